@@ -1,13 +1,13 @@
 /** A translated file's text has its language, and the page's own words stay English (WCAG 3.1.2). */
 import type { ReactElement } from 'react';
 import { expect, it } from 'vitest';
-import { PointFigure } from '../../src/app/picture/point-figure.tsx';
 import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
 import { Offers } from '../../src/course/challenges/ui/act-menu.tsx';
 import { Head } from '../../src/course/challenges/ui/head.tsx';
 import { Narration } from '../../src/course/challenges/ui/task.tsx';
 import { parseLanguage } from '../../src/course/editor/model/places.ts';
 import { InboxPair } from '../../src/course/lessons/ui/pair/inbox-pair.tsx';
+import { PointFigure } from '../../src/course/lessons/ui/point/point-figure.tsx';
 import { Prose } from '../../src/course/lessons/ui/prose.tsx';
 import { Question } from '../../src/course/lessons/ui/question.tsx';
 import { StepText } from '../../src/course/lessons/ui/step-text.tsx';
@@ -87,7 +87,7 @@ it.each([
 ])('a recorded reason and the point "%s"', async (relation) => {
   const text = `${SCENE}\npoint: why R0 waits\npoint: ${relation}\npoint: so 等待\nsay: 说明`;
   const { shot } = good(await engine.lessonStep(text, {}, 1));
-  await expectLanguages(<PointFigure point={shot.point} replacesBoard={false} />);
+  await expectLanguages(<PointFigure point={shot.point} />);
 });
 
 it.each(['步骤', 'previous run', 'previous run | 左 | 右'])('the labels of "beside: %s"', async (line) => {

@@ -4,6 +4,7 @@ import { readLesson } from '../../src/course/lessons/model/lesson.ts';
 import type { PlayedStep } from '../../src/course/lessons/model/played.ts';
 import { withAttempt } from '../../src/course/lessons/service/tools/attempt.ts';
 import { FIRST_LESSON } from '../../src/course/path/model/first-lesson.ts';
+import { stripShare } from '../support/app/point-strip.ts';
 import { chosenLessons, lessons, playLessonText } from '../support/course.ts';
 import { gapsOf, sharesOf, shotsOf } from '../support/focus-gaps.ts';
 import { formatLengths, pointsAboveChance, shownChoices } from '../support/guessing.ts';
@@ -66,6 +67,11 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
   it('draws what its captions name, and has it in focus', () => {
     shares.push(...sharesOf(all));
     expect(gapsOf(all)).toEqual([]);
+  });
+
+  it('leaves most of a phone’s picture to the replicas, the log or the chain', () => {
+    const crowded = all.flatMap(shotsOf).filter((shot) => stripShare(shot) > 0.36);
+    expect(crowded.map((shot) => `${stripShare(shot).toFixed(2)} ${shot.caption}`)).toEqual([]);
   });
 
   it('plays, and each question has a wrong answer that the run refutes', () => {

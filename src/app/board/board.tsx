@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo, useRef } from 'react';
 import type { Board as BoardData, GraphBoard, GridBoard } from '../../session/frames/board.ts';
-import { STATE, speaksOf } from '../../session/frames/step-focus.ts';
+import { KEY, STATE, speaksOf } from '../../session/frames/step-focus.ts';
 import { useShownBoard } from '../store/hooks/hide-answers.ts';
 import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
@@ -79,6 +79,7 @@ export function withoutStates<Kind extends BoardData>(board: Kind, unused: reado
 
 /** A tree without weights does not explain them, and a log says where its deleted entries are. */
 function inBeatWords(board: BoardData, unused: readonly string[]): BoardData {
+  if (unused.includes(KEY)) return { ...board, key: [] };
   if (board.kind === 'tree' && unused.includes('weights'))
     return { ...board, notes: board.notesWithoutWeights ?? board.notes };
   if (board.kind !== 'logs' || !speaksOf('snapshots', unused)) return board;

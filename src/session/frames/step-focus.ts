@@ -57,6 +57,9 @@ export const PICTURES = ['ring', 'board', 'both', 'votes', 'ring and votes'];
 /** The balances and the hash at the end of a row. */
 export const STATE = 'the state';
 
+/** The lines below a board that say what its values pay. */
+export const KEY = 'the key';
+
 export const markKey = {
   endpoint: (id: Endpoint): string => `endpoint ${id}`,
   message: (id: string): string => `message ${id}`,
@@ -90,6 +93,7 @@ export function isUnusedMessage(
   const { from, to, idle, summary } = flight;
   if (typeof from !== 'number' || typeof to !== 'number') return unused.includes('clients');
   if (idle) return unused.includes('heartbeats');
+  if (unused.includes(markKey.type(summary.type))) return true;
   // A message with several entries names only one of their slots.
   return (
     summary.slot !== null && hasValue(summary) && summary.pips <= 1 && slots?.includes(summary.slot) === false

@@ -42,7 +42,7 @@ describe('a recorded reason', () => {
 describe('a relation', () => {
   it('is a change with its before, and takes an outcome', async () => {
     const change = 'point: Before: {before} USD becomes Now: {balance of account 1 at R0} USD';
-    expect(await point(...PAID, change, 'point: so it has paid')).toEqual([
+    expect(await point(...PAID, change, 'point: so it has paid')).toMatchObject([
       {
         parts: [
           {
@@ -90,6 +90,38 @@ describe('a relation', () => {
     const groups = 'point: Liars: {who lies} overlaps Others: {R1, R2}';
     expect(await parts(...FORKED, groups)).toMatchObject([{ shared: [1], liars: [0, 1] }]);
     expect(await parts(...FORKED, 'view: R2', groups)).toMatchObject([{ shared: [1], liars: [] }]);
+  });
+});
+
+describe('the place of a point', () => {
+  const GROUPS = 'point: Up: {who is up} overlaps Leader: {who leads}';
+  const MONEY = 'point: {before} USD becomes {balance of account 1 at R0} USD';
+  const LOGS = 'point: {log of R0} = {log of R1}';
+
+  it.each([
+    ['ring', GROUPS, { groups: [{ members: [0, 1, 2] }, { members: [0] }], isOnRows: false, boxed: [] }],
+    ['board', GROUPS, { groups: [{}, {}], isOnRows: true, boxed: [] }],
+    ['both', 'point: Copies: {who holds A} >= {quorum}', { groups: [{ needed: 3 }], isOnRows: true }],
+    ['diagram', GROUPS, { groups: [], boxed: [{ form: 'quorums' }] }],
+    ['ring', MONEY, { boxed: [{ form: 'change' }] }],
+    ['ring and accounts', MONEY, { groups: [], boxed: [] }],
+    ['ring', LOGS, { boxed: [{ form: 'comparison' }] }],
+    ['both', LOGS, { groups: [], boxed: [] }],
+  ])('in the picture "%s", of "%s"', async (show, line, expected) => {
+    expect(await point(...PAID, `show: ${show}`, line)).toMatchObject([expected]);
+  });
+
+  it('leaves the board in the picture', async () => {
+    const { shot } = await step(...PAID, 'show: both', MONEY, 'focus: A in slot 1 at R1', 'say: Look.');
+    expect(shot.focus.marks['cell 1 slot 1']).toBe(true);
+  });
+
+  it('is nowhere for a reason from a view that the replica has left', async () => {
+    const run = ['scenario: first-light', 'until: c0 is answered', 'do: crash R0'];
+    const change = ['do: pay 1 USD from account 1 to account 2', 'until: R1 sends NEW-VIEW'];
+    const line = 'point: why R1 decides';
+    expect(await point(...run, line)).toMatchObject([{ groups: [{ needed: 3 }] }]);
+    expect(await point(...run, ...change, line)).toMatchObject([{ groups: [], boxed: [] }]);
   });
 });
 

@@ -171,7 +171,7 @@ test(
       await page.goto(`./${hashOfFile(COURSE)}`);
       await expectLanguages(page, '.own-course');
       await page.locator('.stop').first().click();
-      await expectLanguages(page, '.point > svg');
+      await expectLanguages(page, '.point-label');
       await page.locator('.crumbs a').click();
       await page.locator('.stop').last().click();
       await expectLanguages(page, '.course-challenges[data-busy=false]');

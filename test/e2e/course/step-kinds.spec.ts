@@ -37,7 +37,7 @@ scenario: first-light
 until: c0 is answered
 show: ${show}
 say: First there is no point.
-point: Running: {who is up} >= {quorum}
+point: Running: {number of who is up} >= Needed: {quorum}
 say: Then it comes.`;
 const litReplicas = (page: Page) => page.locator('.stage [data-focus=in]');
 const currentLine = (page: Page) => page.locator('.proof [aria-current] b');

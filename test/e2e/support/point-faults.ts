@@ -1,16 +1,17 @@
-/** Finds the values of a beat's point that its held frame does not show. */
+/** Finds the values of a point that its box does not show, and a box that displaces the run. */
+import type { PlacedExplanation } from '../../../src/course/lessons/model/point.ts';
 import { splitAtValues } from '../../../src/session/narration/text/values.ts';
 
 /** The fields of a reason that are drawn as they are, and those that hold a value or replicas. */
-const TEXTS = ['text', 'note', 'label', 'outcome'];
+const TEXTS = ['text', 'note', 'label'];
 const VALUES = ['value', 'chosen'];
 const SEATS = ['voters', 'members'];
 /** More replicas than this may be drawn as a bar or a number. */
 const MAX_SEATS = 5;
 
 /** The words that must be read in the picture. They come from the point's data, and not from its drawing. */
-export function wordsOfPoint(point: readonly { names: Record<string, string> }[] = []): string[] {
-  return point.flatMap(({ names, ...explanation }) => wordsIn(explanation, names));
+export function wordsOfPoint(point: readonly PlacedExplanation[] = []): string[] {
+  return point.flatMap(({ names, boxed }) => wordsIn(boxed, names));
 }
 
 function wordsIn(part: object, names: Record<string, string>): string[] {
@@ -36,5 +37,11 @@ export function pointFaults(words: readonly string[]): string[] {
   const shown = [...document.querySelectorAll('.point text')]
     .filter(isVisible)
     .flatMap(({ textContent }) => textContent.split(' '));
-  return words.filter((word) => !shown.includes(word)).map((word) => `the point does not show "${word}"`);
+  const missing = words.filter((word) => !shown.includes(word));
+  const faults = missing.map((word) => `the point does not show "${word}"`);
+  const box = document.querySelector('.point > svg')?.getBoundingClientRect();
+  const run = document.querySelector('.step-picture > :first-child')?.getBoundingClientRect();
+  if (box && (box.top < run.bottom - 1 || run.height < room.height / 2))
+    faults.push('the point displaces the run');
+  return faults;
 }

@@ -1,5 +1,6 @@
 /** The point of a beat, and where its parts are drawn. A part that the picture already shows has no place. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Reports } from '../../../core/kernel/shown/reason.ts';
 import type { Explanation, QuorumGroup, ShownPart } from '../../../session/frames/reason.ts';
 
 export interface PlacedExplanation extends Explanation {
@@ -8,6 +9,8 @@ export interface PlacedExplanation extends Explanation {
   /** True if the groups are outlined on the rows of the board, and not on the ring. */
   readonly isOnRows: boolean;
   readonly groups: readonly PointGroup[];
+  /** On a ring with accounts, each report stands at its sender. */
+  readonly reports?: Reports | undefined;
   /** The parts that stand in a strip below the picture. */
   readonly boxed: readonly ShownPart[];
 }

@@ -33,7 +33,8 @@ export function StepPicture({ keepsRoom, playsLiars = false, ...picture }: StepP
   const isOnRows = point?.[0]?.isOnRows === true;
   const isOnRing = groups.length > 0 && !isOnRows;
   const [isRingCrowded, setRingCrowded] = useState(false);
-  const owners = shot.beside === null && PICTURES.includes(shot.show) && shot.owners;
+  const reports = point?.find((explanation) => explanation.reports)?.reports;
+  const owners = PICTURES.includes(shot.show) && shot.owners;
   const run = (
     <UnderlayContext.Provider
       value={(ring) => isOnRing && <RingGroups {...ring} onCrowded={setRingCrowded} groups={groups} />}
@@ -46,7 +47,7 @@ export function StepPicture({ keepsRoom, playsLiars = false, ...picture }: StepP
   return (
     <div className="step-picture">
       {owners ? (
-        <WithAccounts owners={owners} playsLiars={playsLiars}>
+        <WithAccounts owners={owners} playsLiars={playsLiars} reports={reports} isPair={shot.beside !== null}>
           {run}
         </WithAccounts>
       ) : (

@@ -119,9 +119,11 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
   };
 }
 
-/** A point is about what the replicas hold, unless it outlines groups on the ring. */
+/** A point is about what the replicas hold, unless it is drawn on the ring. */
 function partOfPoint(point: readonly PlacedExplanation[]): StepFocus['part'] {
-  return point.some(({ groups, isOnRows }) => groups.length > 0 && !isOnRows) ? 'ring' : 'board';
+  return point.some(({ groups, isOnRows, reports }) => reports || (groups.length > 0 && !isOnRows))
+    ? 'ring'
+    : 'board';
 }
 
 function linkName({ at, text, name, marks }: ResolvedName, drawn: readonly PictureMark[]): CaptionName {
@@ -133,7 +135,7 @@ type Omitted = Pick<StepFocus, 'unused' | 'slots'>;
 
 function findOmitted(
   { run, card, hasAccounts }: ScriptState,
-  { frame, marks, types }: FocusTargets,
+  { frame, marks }: FocusTargets,
   source: FocusSource,
 ): Omitted {
   const { caption, question, context, line, slot } = source;
@@ -151,7 +153,9 @@ function findOmitted(
   const kept = [hasClient && 'clients', hasCount && 'votes'];
   const unneeded = unused.filter((detail) => !kept.includes(detail));
   return {
-    unused: hasAccounts ? withUntold(unneeded, words.replace(BLANK, ''), types) : unneeded,
+    unused: hasAccounts
+      ? withUntold(unneeded, words.replace(BLANK, ''), run.assembly.manifest.messages)
+      : unneeded,
     ...(slots.length > 0 && { slots }),
   };
 }

@@ -2,10 +2,11 @@
  * Finds what a beat does not need, so that the picture can leave it out: details, columns and other slots.
  */
 import type { Slot } from '../../../../core/kernel/ids.ts';
+import type { MessageStyle } from '../../../../core/kernel/present.ts';
 import type { GridBoard } from '../../../../session/frames/board.ts';
 import { viewWordOf } from '../../../../session/frames/focus.ts';
 import type { Frame } from '../../../../session/frames/frame.ts';
-import { STATE } from '../../../../session/frames/step-focus.ts';
+import { KEY, markKey, STATE } from '../../../../session/frames/step-focus.ts';
 import { findNames } from './names.ts';
 
 /** A detail is used if the beat's words or lines match. */
@@ -35,6 +36,7 @@ const TOPICS: Readonly<Record<string, RegExp>> = {
 /** A ring with accounts is for beginners, so it shows these details only if the beat calls them by name. */
 const TERMS: Readonly<Record<string, RegExp>> = {
   clients: /client|\bc\d|\brepl(y|ie)/i,
+  replies: /\brepl(y|ie)/i,
   heartbeats: /heartbeat|\b(catch\w*|caught) up/i,
   views: /\b(view|term|ballot|epoch)s?\b/i,
 };
@@ -90,9 +92,17 @@ export function findUnused(
 }
 
 /** What a ring with accounts leaves out. It always keeps the votes and the balances. */
-export function withUntold(unused: readonly string[], text: string, types: readonly string[]): string[] {
+export function withUntold(
+  unused: readonly string[],
+  text: string,
+  messages: readonly MessageStyle[],
+): string[] {
   const untold = Object.keys(TERMS).filter((detail) => !TERMS[detail]?.test(text));
-  if (!types.some((type) => text.includes(type))) untold.push('types');
+  if (!messages.some(({ type }) => text.includes(type))) untold.push('types');
+  const chores = messages.filter(({ hue, type }) => hue === 'neutral' && !text.toUpperCase().includes(type));
+  if (untold.includes('heartbeats')) untold.push(...chores.map(({ type }) => markKey.type(type)));
+  // The picture has a key of its own.
+  untold.push(KEY);
   return [...new Set([...unused, ...untold])].filter((detail) => detail !== 'votes' && detail !== STATE);
 }
 

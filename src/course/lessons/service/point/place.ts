@@ -37,7 +37,9 @@ export function placePoint(
   return point.map((explanation) => {
     const groups: PointGroup[] = [];
     const boxed: ShownPart[] = [];
-    for (const part of explanation.parts.filter((candidate) => !hidden.has(candidate))) {
+    const drawn = explanation.parts.filter((part) => !hidden.has(part));
+    const reports = showsBalances(scene) ? drawn.find((part) => part.form === 'reports') : undefined;
+    for (const part of drawn.filter((other) => other !== reports)) {
       const own = listGroups(part);
       if (own.length === 0 || own.length > room) boxed.push(part);
       else {
@@ -45,15 +47,14 @@ export function placePoint(
         room -= own.length;
       }
     }
-    return { ...explanation, groups, isOnRows, boxed };
+    return { ...explanation, groups, isOnRows, reports, boxed };
   });
 }
 
 /** True if the picture shows both sides of a written relation. Only balances show their change. */
 export function repeatsPicture(line: string, { form }: ShownPart, scene: ScriptState): boolean {
   const sides = line.match(BLANK) ?? [];
-  const hasBalances =
-    scene.hasAccounts && hasRing(scene.show) && !scene.beside && countReplicas(scene) <= MAX_RING_REPLICAS;
+  const hasBalances = showsBalances(scene);
   if (hasBalances && sides.some((side) => side.startsWith('{balance') && SHOWN.accounts.test(side)))
     return true;
   const board = shownBoard(scene);
@@ -69,6 +70,11 @@ export function repeatsPicture(line: string, { form }: ShownPart, scene: ScriptS
 export function isCountOnChain({ form }: ShownPart, { parts }: Explanation, scene: ScriptState): boolean {
   const board = shownBoard(scene) && boardAt(stretchOf(scene));
   return form === 'count' && board?.kind === 'tree' && (board.epochs !== undefined || parts.length > 1);
+}
+
+function showsBalances(scene: ScriptState): boolean {
+  const { hasAccounts = false, show, beside } = scene;
+  return hasAccounts && hasRing(show) && !beside && countReplicas(scene) <= MAX_RING_REPLICAS;
 }
 
 function shownBoard(scene: ScriptState): 'grid' | 'tree' | null {

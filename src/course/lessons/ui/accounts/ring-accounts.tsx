@@ -1,5 +1,5 @@
 /** Gives a picture the names of the account holders, a key of the payments, and balances on its ring. */
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useCallback, useMemo } from 'react';
 import { ValueChip } from '../../../../app/parts/value-chip.tsx';
 import { type OwnLabels, OwnLabelsContext } from '../../../../app/stage/glyphs/additions.ts';
 import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
@@ -8,6 +8,7 @@ import { useUi } from '../../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../../app/store/state/state.ts';
 import { NamesProvider, useNames } from '../../../../app/widgets/jsx-runtime.ts';
 import type { MessageStyle } from '../../../../core/kernel/present.ts';
+import type { Reports } from '../../../../core/kernel/shown/reason.ts';
 import { markKey } from '../../../../session/frames/step-focus.ts';
 import { readNames } from '../../../script/model/accounts.ts';
 import { MAX_RING_REPLICAS, type RingAccounts } from '../../model/accounts.ts';
@@ -18,19 +19,40 @@ import './ring-accounts.css';
 interface WithAccountsProps {
   readonly owners: string;
   readonly playsLiars: boolean;
+  /** The reports of the point on display. */
+  readonly reports: Reports | undefined;
+  /** True for two runs side by side, which only take the names. */
+  readonly isPair: boolean;
   readonly children: ReactNode;
 }
 
 const NONE: RingAccounts = { payments: [], balances: [] };
 const PLAIN_WORDS: Partial<Record<MessageStyle['hue'], string>> = { proposal: 'proposal', vote1: 'vote' };
 
-export function WithAccounts({ owners, playsLiars, children }: WithAccountsProps): ReactNode {
+export function WithAccounts({
+  owners,
+  playsLiars,
+  reports,
+  isPair,
+  children,
+}: WithAccountsProps): ReactNode {
   const cursor = useUi(selectCursor);
   const viewer = useUi(({ frame }) => frame?.viewer);
   const info = useUi((state) => state.info);
   const asked = useAsk(`${useRunKey()} ${viewer} ${cursor}`, (engine) => engine.lessonRingAccounts(cursor));
   const accounts = asked.value ?? NONE;
-  const isPlain = useUnused().includes('types');
+  const unused = useUnused();
+  const isPlain = unused.includes('types');
+  const showsReplies = !unused.includes('replies');
+  // A client that has asked for nothing has no part in the story.
+  const clients = useUi(
+    ({ frame }) => 1 + (frame?.clients.findLastIndex(({ request, unknown }) => request || unknown) ?? 0),
+  );
+  const layOut = useCallback<OwnLabels['layOut']>(
+    (replicas, _clients, width, height, minText, hasDock) =>
+      layOutAccounts(replicas, Math.max(1, clients), width, height, minText, hasDock, showsReplies),
+    [clients, showsReplies],
+  );
   const outerNames = useNames();
   const names = useMemo(() => ({ ...outerNames, ...readNames(owners) }), [outerNames, owners]);
   const mark = useMarks();
@@ -38,7 +60,7 @@ export function WithAccounts({ owners, playsLiars, children }: WithAccountsProps
     if (info === null || info.replicas > MAX_RING_REPLICAS) return null;
     const renamed = isPlain ? info.protocol.messages : [];
     return {
-      layOut: layOutAccounts,
+      layOut,
       draw: (replica, { telling, layout }) => (
         <AccountLabel
           replica={replica}
@@ -46,12 +68,14 @@ export function WithAccounts({ owners, playsLiars, children }: WithAccountsProps
           layout={layout}
           accounts={accounts}
           playsLiars={playsLiars}
+          reports={reports}
         />
       ),
-      describe: (replica, telling) => describeAccounts({ replica, telling, accounts, playsLiars }),
+      describe: (replica, telling) => describeAccounts({ replica, telling, accounts, playsLiars, reports }),
       typeWords: Object.fromEntries(renamed.map(({ type, hue }) => [type, PLAIN_WORDS[hue] ?? type])),
     };
-  }, [info, isPlain, accounts, playsLiars]);
+  }, [info, isPlain, accounts, playsLiars, reports, layOut]);
+  if (isPair) return <NamesProvider value={names}>{children}</NamesProvider>;
   return (
     <NamesProvider value={names}>
       <div className="with-accounts" data-plain={isPlain} aria-busy={asked.loading}>

@@ -5,12 +5,13 @@ import type { RingDrawing } from '../../../../app/stage/glyphs/additions.ts';
 import { Label } from '../../../../app/stage/glyphs/label.tsx';
 import { estimateWidth, type LabelLine } from '../../../../app/stage/glyphs/lines.ts';
 import { type LabelContext, statusLine } from '../../../../app/stage/glyphs/replica-lines.ts';
-import { describeRole, isLiar } from '../../../../app/stage/glyphs/roles.ts';
+import { actsAsLeader, describeRole, isLiar } from '../../../../app/stage/glyphs/roles.ts';
 import { Quorum, quorumWidth } from '../../../../app/stage/glyphs/seats.tsx';
 import { type ShownVotes, seatedVoters, shownVotes } from '../../../../app/stage/glyphs/votes.ts';
 import { type Box, boxWithin, LEADING, SEATS_HEIGHT } from '../../../../app/widgets/geometry/boxes.ts';
 import { endpointPosition, TEXT } from '../../../../app/widgets/geometry/geometry.ts';
 import { asDisplayed } from '../../../../app/widgets/measured-names.ts';
+import type { Reports } from '../../../../core/kernel/shown/reason.ts';
 import { endpointNames, formatCount } from '../../../../core/text/names.ts';
 import type { Frame, ReplicaFrame } from '../../../../session/frames/frame.ts';
 import type { RingAccounts } from '../../model/accounts.ts';
@@ -22,6 +23,8 @@ export interface LabelSubject {
   readonly accounts: RingAccounts;
   /** True if the learner plays the liars. */
   readonly playsLiars: boolean;
+  /** While a point shows reports, they take the place of the votes. */
+  readonly reports?: Reports | undefined;
 }
 
 const ROW_HEIGHT = 15;
@@ -42,7 +45,7 @@ export function AccountLabel({ layout, ...subject }: LabelSubject & RingDrawing)
         <Label lines={lines} box={{ ...rest, bottom: box.bottom }} near={at} />
       </g>
     );
-  const votes = rest.bottom - rest.top < SEATS_HEIGHT ? null : countedVotes(replica, telling);
+  const votes = rest.bottom - rest.top < SEATS_HEIGHT ? null : seatedVotes(subject);
   const width = votes ? quorumWidth(votes, rest.right - rest.left) : 0;
   const foot = { x: (rest.left + rest.right) / 2, y: rest.bottom - (votes ? SEATS_HEIGHT : 0) };
   const rows = Math.floor((foot.y - rest.top + 1) / LEADING);
@@ -112,8 +115,8 @@ function shorten(name: string, width: number): string {
 }
 
 export function describeAccounts(subject: LabelSubject): string {
-  const { replica, telling, accounts } = subject;
-  const votes = countedVotes(replica, telling);
+  const { replica, accounts } = subject;
+  const votes = seatedVotes(subject);
   const parts = [
     `R${replica.id}`,
     describeRole(replica),
@@ -133,9 +136,38 @@ export function countedVotes(replica: ReplicaFrame, telling: LabelContext): Show
   return hasDecided && votes.ring.count < votes.ring.threshold ? null : votes;
 }
 
-function listLines({ replica, telling, playsLiars }: LabelSubject): LabelLine[] {
+/** The votes that the replica counts, or those that prove its report. */
+function seatedVotes({ replica, telling, reports }: LabelSubject): ShownVotes | null {
+  if (reports === undefined) return countedVotes(replica, telling);
+  const { frame } = telling;
+  const { value, signers } = reports.reports.find(({ from }) => from === replica.id) ?? {};
+  if (!value || !signers?.length) return null;
+  const name = frame.letters?.[value] ?? null;
+  const segments = frame.replicas.map(({ id }) => (signers.includes(id) ? 'heard' : 'none'));
+  const count = signers.length;
+  const ring = { label: '', hue: 'vote1', segments, proposer: null, count, threshold: count } as const;
+  return { ring, colour: valueColour(frame, name), name, view: null };
+}
+
+/** "reports A" and "prepared in view 0". The leader also says what follows from the reports. */
+function reportLines(replica: ReplicaFrame, { reports, chosen }: Reports, { letters }: Frame): LabelLine[] {
+  const report = reports.find(({ from }) => from === replica.id);
+  const nameOf = (value: string): string => letters?.[value] ?? 'a value';
+  const lines: LabelLine[] = [];
+  if (report?.value) lines.push({ forms: [`reports ${nameOf(report.value)}`], tone: 'strong' });
+  else if (report) lines.push({ forms: ['reports nothing', 'empty report'], tone: 'plain' });
+  if (actsAsLeader(replica) && report) {
+    const forms = chosen ? [`must keep ${nameOf(chosen)}`] : ['is free to choose', 'may choose'];
+    lines.push({ forms, tone: 'strong' });
+  }
+  if (report?.value) lines.push({ forms: [report.note, report.note.replace(/^\S+ /, '')], tone: 'plain' });
+  return lines;
+}
+
+function listLines({ replica, telling, playsLiars, reports }: LabelSubject): LabelLine[] {
   const yours = playsLiars && isLiar(replica) ? [replica.id] : [];
   const status = statusLine(replica, { ...telling, yours, replacesBoard: true });
+  if (reports) return [...reportLines(replica, reports, telling.frame), ...(status ? [status] : [])];
   const votes = countedVotes(replica, telling);
   return [status, votes && countLine(votes)].filter((line) => line !== null);
 }

@@ -14,7 +14,7 @@ import {
 
 export const CARD_HEIGHT = 48;
 const LABEL_HEIGHT = CARD_HEIGHT + SEATS_HEIGHT + 2 * LEADING;
-const LABEL_WIDTH = { min: 80, max: 116, share: 0.225 } as const;
+const LABEL_WIDTH = { max: 116, share: 0.225 } as const;
 /** A stage that is larger than this is enlarged. Six replicas or more need more height. */
 const UNZOOMED = { width: 600, height: 320, crowdedHeight: 350 } as const;
 /** How much wider than high the ring may be, and how much higher than wide. */
@@ -22,6 +22,8 @@ const STRETCH = 1.5;
 const CROWN_HEIGHT = 18;
 /** The dock has one row of pickers, and a line of words. */
 const DOCK_HEIGHT = 72;
+const REPLIES_WIDTH = 380;
+const REPLIES_HEIGHT = SEATS_HEIGHT + LEADING;
 const GAP = 2;
 
 export const layOutAccounts: typeof stageLayout = (
@@ -31,6 +33,7 @@ export const layOutAccounts: typeof stageLayout = (
   heightPx,
   minText = 0,
   hasDock,
+  showsReplies = false,
 ) => {
   const usualHeight = count > 5 ? UNZOOMED.crowdedHeight : UNZOOMED.height;
   const zoom = Math.max(1, minText / TEXT, Math.min(widthPx / UNZOOMED.width, heightPx / usualHeight));
@@ -38,11 +41,21 @@ export const layOutAccounts: typeof stageLayout = (
   const height = heightPx / zoom;
   const foot = { left: GAP, right: width - GAP, top: height - LEADING, bottom: height };
   const dock = hasDock ? { ...foot, top: height - DOCK_HEIGHT } : undefined;
-  const room = { ...foot, top: GAP, bottom: (dock ?? foot).top };
-  const labelWidth = Math.max(LABEL_WIDTH.min, Math.min(LABEL_WIDTH.max, LABEL_WIDTH.share * width));
+  const replyRow = showsReplies
+    ? {
+        ...foot,
+        right: Math.min(foot.right, REPLIES_WIDTH),
+        top: foot.top - REPLIES_HEIGHT,
+        bottom: foot.top,
+      }
+    : undefined;
+  const room = { ...foot, top: GAP, bottom: (dock ?? replyRow ?? foot).top };
   const usual = stageLayout(count, clients, width, room.bottom);
   const glyph = Math.max(28, Math.min(usual.level.glyph, width / (count > 5 ? 13 : 10.5)));
   const reach = glyph / 2 + HALO + GAP;
+  // With five replicas or more, four labels stand side by side at the top.
+  const available = count > 4 ? (width / 2 - reach) / 2 - GAP : LABEL_WIDTH.share * width;
+  const labelWidth = Math.min(LABEL_WIDTH.max, available);
   const ring = placeRing(count, {
     left: room.left + labelWidth + reach,
     right: room.right - labelWidth - reach,
@@ -51,7 +64,7 @@ export const layOutAccounts: typeof stageLayout = (
   });
   const clientLabel = {
     ...room,
-    right: Math.max(LABEL_WIDTH.min, width / 2 - reach - labelWidth - GAP),
+    right: width / 2 - reach - labelWidth - GAP,
     bottom: GAP + 2 * LEADING,
   };
   return {
@@ -69,6 +82,8 @@ export const layOutAccounts: typeof stageLayout = (
     clientLabel,
     foot,
     dock,
+    showsReplies,
+    replyRow,
   };
 };
 

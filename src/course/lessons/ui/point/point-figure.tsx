@@ -61,7 +61,7 @@ interface Fitted {
 }
 
 /** The roomiest layout that is low enough, or else the lowest. The caption tells the outcome. */
-function fitPoint(
+export function fitPoint(
   { point, labelsGroups }: PointFigureProps,
   size: Size,
   colourOf: BubbleStyle['colourOf'],
