@@ -1,8 +1,8 @@
 /** The judgement does not depend on the number of threads, or on which of them is fastest. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { judgeOnThreads } from '../../../src/course/workshop/schedule.ts';
 import { timedOut } from '../../../src/course/workshop/workers/messages.ts';
-import { judgeOnThreads } from '../../../src/course/workshop/workers/schedule.ts';
 import { readStage } from '../../support/workshop.ts';
 
 const request = { stage: readStage(1).text, search: true };

@@ -21,7 +21,7 @@ import {
 import { parseStage } from '../model/parse-stage.ts';
 import { type StageVerdict, type StoredAttack, stageVerdicts, type WorkshopStage } from '../model/stage.ts';
 import { describePass } from '../model/summaries.ts';
-import { type JudgeThread, judgeOnThreads, type OnProgress } from '../workers/schedule.ts';
+import { type JudgeThread, judgeOnThreads, type OnProgress } from '../schedule.ts';
 import { buildReplay } from './diagram.ts';
 import { listDecisions, listWaiting, untilException } from './facts.ts';
 import type { StageRun } from './run.ts';

@@ -6,10 +6,10 @@ import type { ProtocolModule } from '../../../assembly/custom/manifest.ts';
 import { describeError, setScriptAddress } from '../../../assembly/custom/watch.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { StageJudgement } from '../model/judgement.ts';
+import type { JudgeThread } from '../schedule.ts';
 import { createJudge } from '../service/judge.ts';
 import { withRecording } from '../service/recording/record.ts';
 import { HEARTBEAT, type JudgeTask, unjudged, workerLimits } from './messages.ts';
-import type { JudgeThread } from './schedule.ts';
 
 let thread: JudgeThread | undefined;
 

@@ -1,8 +1,8 @@
 /** Compiles and judges a draft. Its code runs without the network and without the page's storage (ADR 12). */
 import { limits as searchLimits } from '../../../../explore/attack/limits.ts';
 import type { JudgeRequest, StageJudgement } from '../../model/judgement.ts';
+import { type JudgeThread, judgeOnThreads } from '../../schedule.ts';
 import { type JudgeTask, unjudged } from '../../workers/messages.ts';
-import { type JudgeThread, judgeOnThreads } from '../../workers/schedule.ts';
 import { compileDraft, startCompiler } from './compiler.ts';
 import { fetchJudge, openFrame } from './frame.ts';
 import { readReports } from './reports.ts';

@@ -3,10 +3,10 @@
  * parts of the search. The earliest part that does not pass gives the answer, so the answer does not depend
  * on the number of threads or on their speed.
  */
-import { broken } from '../../../core/kernel/assert.ts';
-import type { JudgeRequest, StageJudgement } from '../model/judgement.ts';
-import { parseStage } from '../model/parse-stage.ts';
-import { describePass } from '../model/summaries.ts';
+import { broken } from '../../core/kernel/assert.ts';
+import type { JudgeRequest, StageJudgement } from './model/judgement.ts';
+import { parseStage } from './model/parse-stage.ts';
+import { describePass } from './model/summaries.ts';
 
 export type OnProgress = (judgement: StageJudgement) => void;
 
