@@ -66,10 +66,10 @@ export function repeatsPicture(line: string, { form }: ShownPart, scene: ScriptS
   return form === 'comparison' && sides.every((side) => patterns.some((pattern) => pattern.test(side)));
 }
 
-/** A chain marks its certified blocks, and its arcs count all votes. A replica's own count would compete. */
-export function isCountOnChain({ form }: ShownPart, { parts }: Explanation, scene: ScriptState): boolean {
+/** Arcs show the votes that a recorded reason counts or compares, and a chain marks its certified blocks. */
+export function repeatsChain({ form }: ShownPart, { parts }: Explanation, scene: ScriptState): boolean {
   const board = shownBoard(scene) && boardAt(stretchOf(scene));
-  return form === 'count' && board?.kind === 'tree' && (board.epochs !== undefined || parts.length > 1);
+  return board?.kind === 'tree' && (board.epochs !== undefined || (form === 'count' && parts.length > 1));
 }
 
 function showsBalances(scene: ScriptState): boolean {

@@ -7,7 +7,7 @@ import { atLine } from '../../../script/service/at-line.ts';
 import { fillForParsing } from '../../../script/service/blanks.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import type { PlacedExplanation } from '../../model/point.ts';
-import { isCountOnChain, placePoint, repeatsPicture } from './place.ts';
+import { placePoint, repeatsChain, repeatsPicture } from './place.ts';
 import { findRecordedReason } from './recorded.ts';
 import { readLabel, readRelation } from './relation.ts';
 
@@ -35,7 +35,7 @@ function addLine(
   const [, keyword, rest = ''] = /^(why|so) (.*)/.exec(text) ?? [];
   if (keyword === 'why') {
     const { isPast, ...reason } = findRecordedReason(fillForParsing(rest, scene, stretchOf(scene)), scene);
-    for (const part of reason.parts) if (isPast || isCountOnChain(part, reason, scene)) hidden.add(part);
+    for (const part of reason.parts) if (isPast || repeatsChain(part, reason, scene)) hidden.add(part);
     return [...point, reason];
   }
   const last = point.at(-1);

@@ -109,16 +109,17 @@ function placeLabel(at: Point, { centre, replicas }: Ring, room: Box, width: num
   const sideOf = ({ x }: Point): number => Math.sign(Math.round(x - centre.x));
   const side = sideOf(at);
   if (side === 0) {
+    const halfWidth = Math.min(reach + width, at.x - room.left - width - GAP);
     const y = at.y < centre.y ? at.y - CROWN_HEIGHT : at.y + HALO;
-    return boxWithin(room, { x: at.x, y }, 2 * (reach + width), SEATS_HEIGHT + 2 * LEADING);
+    return boxWithin(room, { x: at.x, y }, halfWidth * 2, SEATS_HEIGHT + 2 * LEADING);
   }
   const column = replicas.filter((other) => sideOf(other) === side);
   const pitch = (room.bottom - room.top) / column.length;
   const top = room.top + pitch * column.filter(({ y }) => y < at.y).length;
   const height = Math.min(LABEL_HEIGHT, pitch - GAP);
   const outermost = Math.max(...column.map(({ x }) => Math.abs(x - centre.x)));
-  // In a full column, the first label must clear that of R0.
-  const distance = Math.max(outermost, column.length > 1 ? width + GAP : 0) + reach + width / 2;
+  // The column must clear the label of R0.
+  const distance = Math.max(outermost, width + GAP) + reach + width / 2;
   // The balances are level with the replica if there is room.
   const middle = { x: centre.x + side * distance, y: at.y - (height - CARD_HEIGHT) / 2 };
   return boxWithin({ ...room, top, bottom: top + pitch - GAP }, middle, width, height);
