@@ -94,6 +94,7 @@ const EXPLAINED_IN = {
   fork: 'twenty-minutes',
   f: 'twenty-minutes',
   log: 'one-decision',
+  committed: 'one-decision',
   slashing: 'two-liars',
   commit: 'why-commit',
   'no-op': 'new-leader-proves',
