@@ -132,6 +132,9 @@ test(
       await crashed(page).toEqual([1]);
     },
     'the lesson’s own solution plays on request': async (page) => {
+      await page.locator('.task-help').click();
+      await button(page, 'Keep silent.').click();
+      await expect(action(page)).toContainText('Keep silent.');
       await waitUntilIdle(page);
       await pressInLesson(page);
       await pressInLesson(page, button(page, 'Show me how'));
