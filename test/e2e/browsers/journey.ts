@@ -10,8 +10,8 @@ import { expect, type Visitor } from './visitor.ts';
 const MAX_PRESSES = 80;
 /** A step that jumps shows its two ends, and little else. */
 const MIN_PICTURES = 6;
-/** The answer to the task of lesson 1.1. */
-const SOLUTION = 'Crash R2 and R3';
+/** The answers to the tasks of lesson 1.1. */
+const SOLUTIONS = /Cut R3 off|to R2 and R3|three honest replies/;
 const MAIN_BUTTON = '.course-buttons .primary';
 
 const STATEMENT = 'Date,Payee,Amount\n1.3.,Salary,1200.00\n2.3.,Rent,-700.00';
@@ -400,7 +400,7 @@ async function pressOn(visitor: Visitor): Promise<void> {
   if ((await visitor.texts(`${MAIN_BUTTON}[aria-disabled=true]`)).length > 0) {
     if ((await visitor.texts('.task-help')).length > 0) await visitor.press('.task-help');
     const answers = await visitor.texts('.course-answers > button');
-    const answer = answers.find((text) => text.includes(SOLUTION)) ?? answers[0];
+    const answer = answers.find((text) => SOLUTIONS.test(text)) ?? answers[0];
     if (answer !== undefined) await visitor.press('.course-answers button', answer.trim());
   }
   await visitor.see(`${MAIN_BUTTON}:not([aria-disabled=true])`);
