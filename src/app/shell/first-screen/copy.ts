@@ -24,10 +24,16 @@ export function fitCopy(copy: HTMLElement): void {
   if (caption?.parentElement) fitCaption(caption.parentElement, caption);
   const stage = copy.querySelector('.stage');
   if (stage !== null) fitRing(stage, [...copy.querySelectorAll('template')]);
-  // In a column that is too short, a lesson's question waits until the learner continues.
   const column = copy.querySelector('.course-text');
-  const overflow = column === null ? 0 : column.scrollHeight - column.clientHeight;
-  copy.classList.toggle('is-short', overflow > COLUMN_PADDING);
+  if (column !== null && column.scrollHeight > column.clientHeight + COLUMN_PADDING) holdQuestion(copy);
+}
+
+/** In a column that is too short, a lesson's question waits until the learner continues. */
+function holdQuestion(copy: HTMLElement): void {
+  const main = copy.querySelector('.course-buttons .primary');
+  copy.querySelector('.question')?.remove();
+  main?.classList.remove('is-help');
+  main?.querySelector('span')?.replaceChildren('Continue');
 }
 
 /** The store reads the same preference, but importing its code would bring React along. */
