@@ -5,7 +5,7 @@ import type { Notice } from '../../../app/store/state/state.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 
 const QUESTION =
-  'Erase your progress, solutions, workshop code, drafts, saved sessions and settings from this browser?\n\n' +
+  'Erase your progress, solutions, code, drafts, saved sessions and settings from this browser?\n\n' +
   'This cannot be undone. Close any other tabs of Quorumscope first, because they may save your work again.';
 
 const ERASED: Notice = { tone: 'info', text: 'Your work has been erased from this browser.' };
