@@ -1,6 +1,7 @@
 /** Decides where the parts of a point are drawn: on the replicas, below the picture, or not at all. */
 import { weightOf } from '../../../../core/kernel/members.ts';
 import type { Explanation, ShownPart } from '../../../../session/frames/reason.ts';
+import { markValue } from '../../../../session/narration/text/values.ts';
 import type { ScriptLine } from '../../../script/model/lines.ts';
 import { BLANK } from '../../../script/service/blanks.ts';
 import { boardAt } from '../../../script/service/reading.ts';
@@ -43,7 +44,7 @@ export function placePoint(
       const own = listGroups(part);
       if (own.length === 0 || own.length > room) boxed.push(part);
       else {
-        groups.push(...own.map((group) => ({ ...group, value: explanation.names[group.value ?? ''] ?? '' })));
+        groups.push(...own.map((group) => nameValue(group, explanation)));
         room -= own.length;
       }
     }
@@ -86,6 +87,13 @@ function shownBoard(scene: ScriptState): 'grid' | 'tree' | null {
 
 function countReplicas({ run }: ScriptState): number {
   return run.assembly.plan.replicas;
+}
+
+/** The label of a group wears the group's value, so that no meaning depends on colour alone. */
+function nameValue(group: PointGroup, { names }: Explanation): PointGroup {
+  const value = names[group.value ?? ''] ?? '';
+  const isNamed = value === '' || group.label.includes(markValue(value));
+  return { ...group, value, label: isNamed ? group.label : `${markValue(value)} ${group.label}` };
 }
 
 function listGroups(part: ShownPart): readonly PointGroup[] {

@@ -16,7 +16,6 @@ import { endpointPosition } from '../../../../app/widgets/geometry/geometry.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { endpointNames } from '../../../../core/text/names.ts';
 import { markKey } from '../../../../session/frames/step-focus.ts';
-import { markValue } from '../../../../session/narration/text/values.ts';
 import type { PointGroup } from '../../model/point.ts';
 import { countedVotes } from '../accounts/ring-label.tsx';
 import '../../../../app/stage/reason/reason.css';
@@ -129,10 +128,9 @@ export function drawGroupLabels(groups: readonly PointGroup[], style: BubbleStyl
   return [...labels, drawLabel(both, 'point-shared')];
 }
 
-function nameGroup({ label, value, members, votes = members.length, needed }: PointGroup): string {
-  const name = value && !label.includes(markValue(value)) ? `${markValue(value)} ${label}` : label;
+function nameGroup({ label, members, votes = members.length, needed }: PointGroup): string {
   const count = needed === undefined ? `${votes}` : `${votes} (${needed} needed)`;
-  return `${name}: ${count.replaceAll(' ', '\u00a0')}`;
+  return `${label}: ${count.replaceAll(' ', '\u00a0')}`;
 }
 
 /** Null unless the point is about what two groups share. */

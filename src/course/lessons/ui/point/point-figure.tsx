@@ -1,16 +1,15 @@
 /** Draws the parts of a point that have no place in the picture, and tells all of it to screen readers. */
 import { type ReactNode, useRef } from 'react';
 import { useValueColours } from '../../../../app/parts/value-chip.tsx';
+import { PointText } from '../../../../app/picture/point-text.tsx';
 import { type Block, flow, row } from '../../../../app/stage/reason/blocks.tsx';
 import { drawReason, PADDING } from '../../../../app/stage/reason/content.tsx';
 import { BubbleFrame } from '../../../../app/stage/reason/frame.tsx';
 import { type BubbleStyle, DENSITIES, word } from '../../../../app/stage/reason/pieces.tsx';
 import { useTextSpacing } from '../../../../app/widgets/text-spacing.ts';
 import { type Size, useSize } from '../../../../app/widgets/use-size.ts';
-import { describeExplanation } from '../../../../session/narration/text/reason.ts';
 import type { PlacedExplanation } from '../../model/point.ts';
 import { drawGroupLabels } from './groups.tsx';
-import { TranslatedPoint } from './translated-point.tsx';
 
 /** In a wider strip, the drawing is enlarged as the picture is. */
 const UNZOOMED_WIDTH = 660;
@@ -46,11 +45,7 @@ export function PointFigure(props: PointFigureProps): ReactNode {
           {fitted.drawing.node}
         </svg>
       )}
-      {point.some(({ language }) => language) ? (
-        <TranslatedPoint point={point} />
-      ) : (
-        <p className="visually-hidden">{point.map(describeExplanation).join(' ')}</p>
-      )}
+      <PointText point={point} />
     </div>
   );
 }

@@ -1,16 +1,16 @@
 /**
- * Describes the point of a translated lesson to screen readers. Its sentences mix the teacher's labels with
- * our English words, so they cannot be an `aria-label`, which has only one language.
+ * Describes the point of a beat to screen readers. A translated lesson mixes the teacher's labels with our
+ * English words, so the text cannot be an `aria-label`, which has only one language.
  */
 import type { ReactNode } from 'react';
-import type { Operand } from '../../../../core/kernel/shown/reason.ts';
-import type { Explanation, ShownPart } from '../../../../session/frames/reason.ts';
-import { describeExplanation } from '../../../../session/narration/text/reason.ts';
+import type { Operand } from '../../core/kernel/shown/reason.ts';
+import type { Explanation, ShownPart } from '../../session/frames/reason.ts';
+import { describeExplanation } from '../../session/narration/text/reason.ts';
 
 /** Stands before and after each text of the file. A line of a file cannot contain it. */
 const BOUNDARY = '\n';
 
-export function TranslatedPoint({ point }: { readonly point: readonly Explanation[] }): ReactNode {
+export function PointText({ point }: { readonly point: readonly Explanation[] }): ReactNode {
   const language = point.find((explanation) => explanation.language)?.language;
   const pieces = point.map(markExplanation).map(describeExplanation).join(' ').split(BOUNDARY);
   return (
