@@ -6,9 +6,9 @@ import { splitWords } from '../../format/words.ts';
 const STOP_WORDS = new Set(
   splitWords(
     `a about actually an and any are as at be between but by can can't could did do does doesn't don't even
-    exactly explain for from get gets happen happens has have how I if in instead into is isn't it it's its just
-    many me mean means much my need needs of on or our really should so than that the their them then there
-    they this to vs was way we what when where which who why will with would you your`,
+    exactly explain for from get gets happen happens has have how I if in instead into is isn't it it's its
+    just many me mean means much my need needs of on or our really should so than that the their them then
+    there they this to vs was way we what when where which who why will with would you your`,
   ),
 );
 
