@@ -1,5 +1,6 @@
 /** The page's search gives one answer with any number of workers. Here they take turns in one thread. */
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { startSearch } from '../../src/explore/page-search/client.ts';
 import { createQuestion } from '../../src/explore/page-search/rule-question.ts';
 import { createSharedSearch, serveBatches } from '../../src/explore/page-search/threads.ts';
 
@@ -37,3 +38,21 @@ it('gives no answer if a helper fails', async () => {
   });
   await expect(search([], 400)).rejects.toThrow('broken');
 }, 300_000);
+
+it('goes on without a helper that does not load, but not without one that breaks', () => {
+  const workers = [];
+  class FakeWorker extends EventTarget {
+    postMessage = () => workers.push(this);
+    terminate = () => {};
+  }
+  vi.stubGlobal('Worker', FakeWorker);
+  vi.stubGlobal('navigator', { hardwareConcurrency: 3 });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const news = [];
+  startSearch({ protocol: 'pbft', without: [], seed: 1 }, (latest) => news.push(latest));
+  workers[0].dispatchEvent(new MessageEvent('message', { data: { elapsedMs: 5_000 } }));
+  workers[1].dispatchEvent(new Event('error'));
+  expect(news.at(-1).isOver).toBe(false);
+  workers[2].dispatchEvent(Object.assign(new Event('error'), { message: 'broken' }));
+  expect(news.at(-1)).toMatchObject({ isOver: true, problem: expect.any(String) });
+});

@@ -30,14 +30,18 @@ export function startSearch(request: SearchRequest, onNews: (news: SearchNews) =
   const fail = (): void => report({ problem: 'the browser did not start a worker', isOver: true });
   function startWorker(message: SearchRequest | null, ports: MessagePort[]): void {
     if (news.isOver) return;
+    const isFirst = message !== null;
     try {
       const worker = new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' });
       workers.push(worker);
       worker.addEventListener('message', ({ data }: MessageEvent<Partial<SearchNews>>) => report(data));
-      worker.addEventListener('error', fail);
+      worker.addEventListener('error', (event) => {
+        // An event without a message means that the script did not load. Such a helper never gets a batch.
+        if (isFirst || event.message !== undefined) fail();
+      });
       worker.postMessage(message, ports);
     } catch {
-      fail();
+      if (isFirst) fail();
     }
   }
   // The exhaustive search alone is one batch, which gets all the memory.

@@ -9,9 +9,9 @@ const running = { ...passed, status: 'running' };
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function listen() {
+function listen(signal = new AbortController().signal) {
   const [port, progress] = [{ onmessage: null }, []];
-  const result = readReports(port, (judgement) => progress.push(judgement), new AbortController().signal);
+  const result = readReports(port, (judgement) => progress.push(judgement), signal);
   const send = (data) => port.onmessage({ data });
   function sendEachSecond(data, seconds) {
     for (let i = 0; i < seconds; i++) {
@@ -62,10 +62,22 @@ it.each([
   const statusAfter = async (seconds) => {
     const worker = listen();
     wait(worker, seconds);
+    await vi.advanceTimersByTimeAsync(0);
     worker.send(JSON.stringify(passed));
     return (await worker.result).status;
   };
   expect([await statusAfter(limit - 1), await statusAfter(limit)]).toEqual(['passed', 'mistake']);
+});
+
+it('counts the time of all jobs of an attempt together', async () => {
+  const { signal } = new AbortController();
+  for (const status of ['passed', 'mistake']) {
+    const job = listen(signal);
+    job.sendEachSecond(JSON.stringify(running), limits.totalSeconds / 2);
+    await vi.advanceTimersByTimeAsync(0);
+    job.send(JSON.stringify(passed));
+    expect((await job.result).status).toBe(status);
+  }
 });
 
 it('says that a busy computer may have caused the end of a wait', async () => {

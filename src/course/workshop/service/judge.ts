@@ -50,10 +50,10 @@ export function judgeStage(
 
 /** It registers the code as this thread's custom protocol, so a thread judges one file at a time. */
 export function createJudge(module: ProtocolModule, request: JudgeRequest): JudgeThread {
-  let draft: LoadedDraft | undefined;
   return async (part, onProgress) => {
     try {
-      draft ??= loadDraft(module, request);
+      // What the code and the checks of its purity remember must not depend on the thread's earlier jobs.
+      const draft = loadDraft(module, request);
       if (part === null) return await judgeStored(draft, request, onProgress);
       return await judgePart(draft, part, onProgress);
     } catch (error) {

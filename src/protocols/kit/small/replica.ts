@@ -84,7 +84,7 @@ export function runStep(parts: SmallParts, turn: Turn<SmallState>, input: Handle
     const received = watchNames(turn.ctx, toReceived(parts.messages, message));
     parts.on[message.type]?.(me, new Proxy(received, { get: readMember }));
   }
-  // Most steps only store a message. The old state is then kept, because it is already frozen and hashed.
+  // Most steps only store a message. The old state is then kept, because it is already hashed.
   const after = me.state === checkedDraft ? draft : me.state;
   const state = isSameState(before, after) ? before : copyState(after);
   turn.state = { ...turn.state, view: me.view, leader: me.leader, state };

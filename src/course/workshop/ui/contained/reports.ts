@@ -2,9 +2,15 @@
  * Reads what the judge's worker says, and gives up on one that hangs. The draft may have written any of it.
  */
 import * as v from 'valibot';
+import { remembered } from '../../../../core/kernel/maps/remembered.ts';
 import { judgementSchema, type StageJudgement } from '../../model/judgement.ts';
 import { HEARTBEAT, workerLimits as limits, timedOut, unjudged } from '../../workers/messages.ts';
 import { startCountdown } from './countdown.ts';
+
+/** All jobs of an attempt have the same signal, so they share this limit. */
+const waitForTotalLimit = remembered(
+  (signal: AbortSignal) => new Promise<void>((end) => startCountdown(limits.totalSeconds, signal, end)),
+);
 
 /** Resolves with the last judgement of one job. The signal ends the time limits. */
 export function readReports(
@@ -17,7 +23,9 @@ export function readReports(
       startCountdown(seconds, signal, () => resolve(timedOut(expected, seconds)));
     const onHeartbeat = allow(limits.silentSeconds, 'code that ends and fits into the memory');
     const onReport = allow(limits.answerSeconds, 'a run that ends');
-    allow(limits.totalSeconds, 'code that is fast enough for the search');
+    void waitForTotalLimit(signal).then(() =>
+      resolve(timedOut('code that is fast enough for the search', limits.totalSeconds)),
+    );
     const start = performance.now();
     let messages = 0;
     /** A recording is large, so later reports of progress do not repeat it. */
