@@ -115,6 +115,11 @@ it.each([
   expect(first).toEqual(expect.arrayContaining([term, expect.stringMatching(/^#\/lesson\//)]));
 });
 
+it('finds a name that consists of common words, but nothing for other such words', () => {
+  expect(screenForHash(search('what if')[0].hash)).toBe('situation');
+  expect(['', 'why is'].flatMap(search)).toEqual([]);
+});
+
 it('finds a rule by its words', () => {
   const [rule] = search('pbft regularly send STATUS');
   expect([rule.kind, parseManualHash(rule.hash).id]).toEqual(['rule', 'protocols/pbft']);

@@ -37,7 +37,9 @@ export function createSearch(places: readonly Searchable[]): Search {
     const ranked = scored.sort((a, b) => b.score - a.score).map(({ place }) => place);
     // Whoever types just the name of a screen or a term wants that one.
     const byTitle = places.filter(({ title, parent }) => parent === undefined && isSameName(title, typed));
-    const byOtherName = ranked.filter(({ also }) => also?.some((name) => isSameName(name, typed)));
+    const byOtherName = [...ranked, ...places].filter(({ also }) =>
+      also?.some((name) => isSameName(name, typed)),
+    );
     return selectVaried([...byTitle, ...byOtherName, ...ranked]).map((place) =>
       withBestPassage(place, stems),
     );

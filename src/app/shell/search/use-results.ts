@@ -21,8 +21,9 @@ export function useResults(typed: string): Results {
     () => createSearch([...listAllPlaces(catalogue ?? []), ...(manual ? listManualPlaces(manual) : [])]),
     [catalogue, manual],
   );
+  const matches = useMemo(() => search(typed), [search, typed]);
   // The first words of a question, such as "why is", have no subject yet.
-  const found = useMemo(() => (toStems(typed).length > 0 ? search(typed) : listScreens()), [search, typed]);
+  const found = matches.length > 0 || toStems(typed).length > 0 ? matches : listScreens();
   if (retry !== undefined)
     return { found, remark: 'The manual could not be loaded. Open the search again to retry.' };
   return { found, remark: hasManual() && manual === undefined ? 'Loading the manual …' : null };
