@@ -170,11 +170,14 @@ it.each([
   [placed('at: slot 1'), 'found 4', 9],
   [placed('at: REQUEST'), 'found 0', 9],
   [placed('at: row R1'), 'card:', 9],
-  ['id: 2\n## U\nsay: So.', 'id 1', 5],
   ['## U\nid: 1\nsay: So.\n## V\nid: 1\nsay: So.', 'no other', 9],
   ['## U\nid: 3\nsay: So.', '"3"', 6],
 ])('%j is a mistake that names %s and its line', async (lines, named, line) => {
   await expect(playLessonText(START + lines)).rejects.toThrow(
     new RegExp(`^expected .*${named}.*, at line ${line}$`),
   );
+});
+
+it('a step with any id may come first', async () => {
+  expect(await playLessonText(`${START}id: 2\n## U\nsay: So.`)).toHaveLength(2);
 });
