@@ -35,6 +35,7 @@ const notBounds: Readonly<Record<string, readonly string[]>> = {
   ],
   'the size of a run': ['maxMessages', 'slotsPerEpoch', 'fullStake', 'replicas'],
   'the layout of a list': ['small', 'large', 'inSmall', 'viewsWithoutIndex', 'viewsPerBlock'],
+  'the size of a cache': ['recentBroadcasts'],
   'a guard against an endless loop': ['maxRounds'],
   'a mistake in a user’s file': ['types', 'fields', 'broadcasts', 'inbox', 'stateSize', 'stateDepth'],
 };

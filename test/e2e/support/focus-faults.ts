@@ -50,7 +50,8 @@ export async function focusFaults(): Promise<string[]> {
   /** A mark is a painted square of this many px. Arrows, arcs and letters are thinner. */
   const SOLID = 6;
   const isCovered = (label: Element): boolean => {
-    if (!canvas?.clientWidth) return false;
+    // A liar's choice may hide the messages.
+    if (!canvas?.clientWidth || !canvas.checkVisibility({ visibilityProperty: true })) return false;
     const [box, all] = [label.getBoundingClientRect(), canvas.getBoundingClientRect()];
     const scale = canvas.width / all.width;
     // The box of a line is higher than its letters.

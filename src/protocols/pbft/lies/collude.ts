@@ -38,7 +38,12 @@ export const collude: Behaviour<PbftState> = {
       says: 'Replicas that are told the requests in exchanged order. Default: the other half.',
     },
     upTo: { ...lastSlot, says: 'The last slot of which the two sides hear. Default: no last one.' },
-    rounds: { ...lastSlot, most: 2, says: 'With 1, it sends no COMMIT. Default: 2 rounds of votes.' },
+    rounds: {
+      ...lastSlot,
+      most: 2,
+      inFilesOnly: true,
+      says: 'With 1, it sends no COMMIT. Default: 2 rounds of votes.',
+    },
   },
   outbound({ effects, state, parameters, memory, ctx }) {
     const fellows = replicasIn(parameters.with, ctx);

@@ -65,6 +65,7 @@ export const prematureViewChange: Behaviour<PbftState> = {
       kind: 'choice',
       choices: ['COMMIT', 'PREPARE'],
       optional: true,
+      inFilesOnly: true,
       says: 'The vote with which it asks. The default is COMMIT.',
     },
   },

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { weightOf } from '../../../../core/kernel/members.ts';
 import type { ReplicaEvent } from '../../../../core/kernel/trace.ts';
-import { endpointNames, groupDigits, joinWithAnd, pluralOf } from '../../../../core/text/names.ts';
+import { endpointNames, inMs, joinWithAnd, pluralOf } from '../../../../core/text/names.ts';
 import type { Frame } from '../../../../session/frames/frame.ts';
 import type { Wait } from '../../../../session/frames/reason.ts';
 import { receivedMessage } from '../../../../session/history/taken-in.ts';
@@ -57,9 +57,7 @@ export async function listFacts(task: Task, end: ScriptState): Promise<readonly 
     ...(results.length > 0 ? results : ['Nothing new was decided']),
     ...(waits.length > 0 ? waits : [await describeSurvivors(outcome)]),
     /client/i.test(shownWords(step)) ? describeRequests(outcome) : '',
-    /\bms\b/.test(shownWords(step))
-      ? `The run has lasted ${groupDigits(Math.round(after.at / 1000))} ms`
-      : '',
+    /\bms\b/.test(shownWords(step)) ? `The run has lasted ${inMs(Math.round(after.at / 1000) * 1000)}` : '',
     describeViolation(outcome),
   ];
 }
