@@ -102,6 +102,8 @@ const ADDED: Readonly<Record<string, (names: string) => string>> = {
 /** "The lesson also crashed R0." Empty if none of the commands is a fault. */
 export function describeAdded(commands: readonly Command[]): string {
   const byName = groupBy(commands, (command) => command.do);
+  if (byName.size === 1 && byName.has('expire'))
+    return `Then ${nameEnds(commands.map(({ replica }) => replica))} timed out.`;
   const parts = [...byName].flatMap(([name, group]) => {
     if (name === 'drop-all' || name === 'delay-all') return group.map(describeRule);
     if (name === 'cut') return describeCuts(group);

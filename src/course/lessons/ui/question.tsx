@@ -99,7 +99,7 @@ export function Running(open: OpenStep): ReactNode {
     <div data-current lang="en">
       <Feedback isRight={null} title="Watch what happens">
         {chosen && <Move open={open} answer={chosen} />}
-        {!chosen && ran && step.question?.isTask && <p>One solution is {quoted(open, ran)}</p>}
+        {!chosen && ran && step.question?.isTask && <p>The move shown is {quoted(open, ran)}</p>}
       </Feedback>
     </div>
   );
@@ -113,7 +113,7 @@ export function Result({ children, ...open }: OpenStep & { readonly children?: R
     return (
       <div className="course-feedback task-result" data-current data-right={chosen?.isRight} lang="en">
         {chosen?.isRight === false && <strong>Not there yet</strong>}
-        {chosen ? <Move open={open} answer={chosen} /> : <p>One solution is {quoted(open, ran)}</p>}
+        {chosen ? <Move open={open} answer={chosen} /> : <p>The move shown is {quoted(open, ran)}</p>}
         {children}
       </div>
     );
