@@ -9,7 +9,9 @@ import { lessons } from '../support/course.ts';
 /** Endings count, as in "locked". The words inside a blank do not, because nobody reads them. */
 function says(caption: string, term: string): boolean {
   const forms = [term, ...(SENSES.get(term) ?? []).flatMap((sense) => sense.forms)];
-  return new RegExp(`\\b(${forms.join('|')})(s|es|d|ed)?\\b`, 'i').test(caption.replace(/\{[^}]*\}/g, ''));
+  // As on the page, "pre-prepared" is not a use of "prepared".
+  const pattern = new RegExp(`(?<!pre-)\\b(${forms.join('|')})(s|es|d|ed)?\\b`, 'i');
+  return pattern.test(caption.replace(/\{[^}]*\}/g, ''));
 }
 
 /** The terms of each step, and what a learner reads there with each answer. The summary comes last. */
