@@ -48,6 +48,11 @@ it('shows clients, views and types only in a beat that names them', async () => 
   expect(shot.focus.unused.filter((detail) => details.includes(detail))).toEqual([]);
 });
 
+it('leaves out the votes only in a beat about replies', async () => {
+  const [{ before, shot }] = await playLessonText(`${LIE}\nsay: The client waits for replies.`);
+  expect([before[0], shot].map(({ focus }) => focus.unused.includes('votes'))).toEqual([false, true]);
+});
+
 it.each([
   [382, 265],
   [450, 460],

@@ -51,7 +51,9 @@ export function ReplicaGlyphView(props: ReplicaProps) {
   const replicas = layout.replicas.length;
   // The name of the liar's message takes the place of its label.
   const isChoosing = useOpenChoice()?.liar === id;
-  const blamed = isBlamed(replica, telling.frame);
+  // The verdict on a fork names only two replicas, while a lesson's balances show all that disagree.
+  const showsFork = own !== null && telling.frame.broken?.property === 'agreement';
+  const blamed = !showsFork && isBlamed(replica, telling.frame);
   const ledgerSign = replica.corrupted ? 'corrupted' : isRepaired(replica, telling.frame) && 'repaired';
   return (
     <g className={`replica-figure${stateClass(replica)}${blamed ? ' is-blamed' : ''}`} {...mark}>

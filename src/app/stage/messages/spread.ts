@@ -61,10 +61,10 @@ function keepOnStage(mark: MessageMark): void {
 }
 
 function collectObstacles(layout: Layout, reserved: readonly Box[]): Obstacles {
-  const { replicas, clients, clientRadius, level, labels, clientLabel, foot } = layout;
+  const { replicas, clients, clientRadius, level, labels, clientLabel, foot, clearance = GAP } = layout;
   return {
     circles: [
-      ...replicas.map((place) => ({ ...place, radius: level.glyph / 2 + GAP })),
+      ...replicas.map((place) => ({ ...place, radius: level.glyph / 2 + clearance })),
       ...clients.map((place) => ({ ...place, radius: clientRadius + GAP })),
     ],
     boxes: [...labels, foot, ...(clients.length > 0 ? [clientLabel] : []), ...reserved],

@@ -31,6 +31,8 @@ export interface Layout {
   readonly showsReplies: boolean;
   /** Without a column, the seats for replies are here, below the ring. */
   readonly replyRow?: Box | undefined;
+  /** The distance that messages keep from the replicas, if it is not the usual one. */
+  readonly clearance?: number;
   /** The lines below the ring. */
   readonly foot: Box;
   /** The fixed place of a reason's bubble on a narrow stage. It includes the foot. */

@@ -91,7 +91,7 @@ export function findUnused(
   ];
 }
 
-/** What a ring with accounts leaves out. It always keeps the votes and the balances. */
+/** What a ring with accounts leaves out. The balances stay, and the votes yield only to replies. */
 export function withUntold(
   unused: readonly string[],
   text: string,
@@ -103,7 +103,8 @@ export function withUntold(
   if (untold.includes('heartbeats')) untold.push(...chores.map(({ type }) => markKey.type(type)));
   // The picture has a key of its own.
   untold.push(KEY);
-  return [...new Set([...unused, ...untold])].filter((detail) => detail !== 'votes' && detail !== STATE);
+  if (!untold.includes('replies') && !DETAILS.votes?.test(text)) untold.push('votes');
+  return [...new Set([...unused.filter((detail) => detail !== 'votes' && detail !== STATE), ...untold])];
 }
 
 /** The empty columns, the minor ones, and the counters beside a log, unless the text speaks of them. */

@@ -48,10 +48,14 @@ export function WithAccounts({
   const clients = useUi(
     ({ frame }) => 1 + (frame?.clients.findLastIndex(({ request, unknown }) => request || unknown) ?? 0),
   );
+  // Empty seats would give away how many replies the client needs.
+  const hasReply = useUi(({ frame }) => frame?.clients.some(({ tallies }) => tallies?.[0]?.replies.length));
   const layOut = useCallback<OwnLabels['layOut']>(
-    (replicas, _clients, width, height, minText, hasDock) =>
-      layOutAccounts(replicas, Math.max(1, clients), width, height, minText, hasDock, showsReplies),
-    [clients, showsReplies],
+    (replicas, _clients, width, height, minText, hasDock) => ({
+      ...layOutAccounts(replicas, Math.max(1, clients), width, height, minText, hasDock, showsReplies),
+      ...(!hasReply && { replyRow: undefined }),
+    }),
+    [clients, showsReplies, hasReply],
   );
   const outerNames = useNames();
   const names = useMemo(() => ({ ...outerNames, ...readNames(owners) }), [outerNames, owners]);

@@ -7,6 +7,7 @@ import { estimateWidth, type LabelLine } from '../../../../app/stage/glyphs/line
 import { type LabelContext, statusLine } from '../../../../app/stage/glyphs/replica-lines.ts';
 import { actsAsLeader, describeRole, isLiar } from '../../../../app/stage/glyphs/roles.ts';
 import { Quorum, quorumWidth } from '../../../../app/stage/glyphs/seats.tsx';
+import { hasTimedOut, runningTimer } from '../../../../app/stage/glyphs/timers.ts';
 import { type ShownVotes, seatedVoters, shownVotes } from '../../../../app/stage/glyphs/votes.ts';
 import { type Box, boxWithin, LEADING, SEATS_HEIGHT } from '../../../../app/widgets/geometry/boxes.ts';
 import { endpointPosition, TEXT } from '../../../../app/widgets/geometry/geometry.ts';
@@ -50,6 +51,7 @@ export function AccountLabel({ layout, ...subject }: LabelSubject & RingDrawing)
   const foot = { x: (rest.left + rest.right) / 2, y: rest.bottom - (votes ? SEATS_HEIGHT : 0) };
   const rows = Math.floor((foot.y - rest.top + 1) / LEADING);
   const near = card.left === rest.left ? foot : at;
+  const seatsLeft = boxWithin(rest, near, width, 0).left;
   const edge = boxWithin(card, at, 0, 0);
   const share = layout.level.glyph / 2 / Math.hypot(edge.left - at.x, edge.top - at.y);
   const rim = { x: at.x + share * (edge.left - at.x), y: at.y + share * (edge.top - at.y) };
@@ -57,14 +59,17 @@ export function AccountLabel({ layout, ...subject }: LabelSubject & RingDrawing)
     <g className="account-label" fontSize={TEXT}>
       <path className="account-tie" d={`M${rim.x} ${rim.y}L${edge.left} ${edge.top}`} />
       <Label lines={lines} box={{ ...rest, top: foot.y - rows * LEADING, bottom: foot.y }} near={near} />
-      {votes && (
-        <Quorum
-          votes={votes}
-          x={boxWithin(rest, near, width, 0).left}
-          y={foot.y + SEATS_HEIGHT / 2 - 1}
-          width={width}
+      {votes?.ring.hue === 'vote2' && (
+        <rect
+          className="second-round"
+          x={seatsLeft - 1}
+          y={foot.y}
+          width={width + 2}
+          height={SEATS_HEIGHT - 2}
+          rx={3}
         />
       )}
+      {votes && <Quorum votes={votes} x={seatsLeft} y={foot.y + SEATS_HEIGHT / 2 - 1} width={width} />}
       <BalanceCard id={replica.id} accounts={accounts} frame={telling.frame} box={card} />
     </g>
   );
@@ -169,10 +174,30 @@ function listLines({ replica, telling, playsLiars, reports }: LabelSubject): Lab
   const status = statusLine(replica, { ...telling, yours, replacesBoard: true });
   if (reports) return [...reportLines(replica, reports, telling.frame), ...(status ? [status] : [])];
   const votes = countedVotes(replica, telling);
-  return [status, votes && countLine(votes)].filter((line) => line !== null);
+  return [status, votes && (meaningLine(replica, votes, telling) ?? countLine(votes))].filter(
+    (line) => line !== null,
+  );
 }
 
-/** "3 votes for A", "B: one vote short", "2 COMMITs short" */
+/** What the seats mean, where their number would not explain the picture: "prepared A", "no proposal". */
+function meaningLine(
+  replica: ReplicaFrame,
+  { ring, name }: ShownVotes,
+  { slot }: LabelContext,
+): LabelLine | null {
+  const isFull = ring.count >= ring.threshold;
+  if (ring.hue === 'change' && isFull && runningTimer(replica) && !hasTimedOut(replica))
+    return { forms: ['starts a new timer', 'new timer'], tone: 'muted' };
+  const entry = replica.glyph?.slots.find((one) => one.slot === slot);
+  if (ring.hue !== 'vote1' || entry === undefined) return null;
+  if (name === null)
+    return entry.level === 0 ? { forms: ['votes, no proposal', 'no proposal'], tone: 'muted' } : null;
+  return isFull && entry.level === 2
+    ? { forms: [`${entry.phase} ${name}`, entry.phase], tone: 'strong' }
+    : null;
+}
+
+/** "3 votes for A", "B: 1 vote short", "2 COMMITs short" */
 function countLine(votes: ShownVotes): LabelLine {
   const { count, threshold, hue, label } = votes.ring;
   const { name } = votes;
@@ -184,7 +209,6 @@ function countLine(votes: ShownVotes): LabelLine {
   const held = formatCount(threshold, noun);
   if (count >= threshold) return { forms: name ? [`${held} for ${name}`, held] : [held], tone: 'muted' };
   const missing = `${formatCount(threshold - count, noun)} short`;
-  const inWords = missing.replace(/^1 /, 'one ');
-  const named = name ? [`${name}: ${inWords}`, `${name}: ${missing}`] : [];
-  return { forms: [...named, inWords, missing, formatCount(count, noun)], tone: 'strong' };
+  const named = name ? [`${name}: ${missing}`] : [];
+  return { forms: [...named, missing, `${threshold - count} short`], tone: 'strong' };
 }

@@ -24,6 +24,10 @@ const CROWN_HEIGHT = 18;
 const DOCK_HEIGHT = 72;
 const REPLIES_WIDTH = 380;
 const REPLIES_HEIGHT = SEATS_HEIGHT + LEADING;
+/** The word on a reply must clear the halo of its sender. */
+const REPLY_CLEARANCE = 18;
+/** With four replicas, the labels at the top and the bottom step aside for the outline of a group. */
+const OUTLINE_ROOM = 40;
 const GAP = 2;
 
 export const layOutAccounts: typeof stageLayout = (
@@ -62,9 +66,10 @@ export const layOutAccounts: typeof stageLayout = (
     top: room.top + CROWN_HEIGHT + glyph / 2,
     bottom: room.bottom - Math.max(reach, CARD_HEIGHT / 2),
   });
+  const aside = count === 4 ? Math.max(0, Math.min(OUTLINE_ROOM, ring.radii.x - LABEL_WIDTH.max - GAP)) : 0;
   const clientLabel = {
     ...room,
-    right: width / 2 - reach - labelWidth - GAP,
+    right: width / 2 - reach - aside - labelWidth - GAP,
     bottom: GAP + 2 * LEADING,
   };
   return {
@@ -74,7 +79,7 @@ export const layOutAccounts: typeof stageLayout = (
     height,
     zoom,
     level: { ...usual.level, glyph },
-    labels: ring.replicas.map((at) => placeLabel(at, ring, room, labelWidth, reach)),
+    labels: ring.replicas.map((at) => placeLabel(at, ring, room, labelWidth, reach, aside)),
     clients: usual.clients.map((_, index) => ({
       x: (index + 0.5) * 3 * usual.clientRadius,
       y: clientLabel.bottom + GAP + usual.clientRadius,
@@ -84,6 +89,7 @@ export const layOutAccounts: typeof stageLayout = (
     dock,
     showsReplies,
     replyRow,
+    ...(showsReplies && ring.radii.x > count * REPLY_CLEARANCE && { clearance: REPLY_CLEARANCE }),
   };
 };
 
@@ -105,11 +111,18 @@ function placeRing(count: number, { left, top, right, bottom }: Box): Ring {
   return { centre, radii, replicas };
 }
 
-function placeLabel(at: Point, { centre, replicas }: Ring, room: Box, width: number, reach: number): Box {
+function placeLabel(
+  at: Point,
+  { centre, replicas }: Ring,
+  room: Box,
+  width: number,
+  reach: number,
+  aside: number,
+): Box {
   const sideOf = ({ x }: Point): number => Math.sign(Math.round(x - centre.x));
   const side = sideOf(at);
   if (side === 0) {
-    const halfWidth = Math.min(reach + width, at.x - room.left - width - GAP);
+    const halfWidth = Math.min(reach + aside + width, at.x - room.left - width - GAP);
     const y = at.y < centre.y ? at.y - CROWN_HEIGHT : at.y + HALO;
     return boxWithin(room, { x: at.x, y }, halfWidth * 2, SEATS_HEIGHT + 2 * LEADING);
   }
@@ -136,7 +149,7 @@ export function splitLabel(
       card: { ...box, top: box.bottom - CARD_HEIGHT },
       rest: { ...box, bottom: box.bottom - CARD_HEIGHT },
     };
-  const reach = level.glyph / 2 + HALO + GAP;
+  const reach = Math.max(level.glyph / 2 + HALO + GAP, at.x - box.left - LABEL_WIDTH.max);
   return {
     card: { ...box, right: at.x - reach, bottom: box.top + CARD_HEIGHT },
     rest: { ...box, left: at.x + reach },
