@@ -36,6 +36,20 @@ it('finds the inbox equal for a crashed and a slow replica, and draws what is tr
   expect(runs[1][0].inbox).toEqual([]);
 });
 
+it('gives the balances of each run at the viewer, if the lesson shows accounts', async () => {
+  const pay = (payee) => [
+    'scenario: bank',
+    'show: ring and accounts',
+    `do: pay 100 USD from account 1 to account ${payee} by c0`,
+    'until: c0 is answered',
+  ];
+  const { runs } = await compare(...pay(2), ...pay(3), 'view: R1');
+  expect(runs.map((moments) => moments.at(-1).balances.map(({ now }) => Number.parseFloat(now)))).toEqual([
+    [0, 100, 0],
+    [0, 0, 100],
+  ]);
+});
+
 it('calls a replica slow whose messages a rule delays', async () => {
   const { runs } = await compare(...run(), ...run('do: delay every message from R3 by 5000 ms'), 'view: R1');
   expect(runs[1].at(-1).replicas.map(({ fault }) => fault)).toEqual([null, null, null, 'slow']);

@@ -1,6 +1,6 @@
 /** The board: what each replica holds at the playhead. It fills its box. */
 
-import { type ReactNode, useMemo, useRef } from 'react';
+import { type ReactNode, useContext, useMemo, useRef } from 'react';
 import type { Board as BoardData, GraphBoard, GridBoard } from '../../session/frames/board.ts';
 import { KEY, STATE, speaksOf } from '../../session/frames/step-focus.ts';
 import { useShownBoard } from '../store/hooks/hide-answers.ts';
@@ -25,6 +25,7 @@ import {
 } from './grid/fit.ts';
 import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
 import { fitBoth, withColumnsOf } from './grid/pair.ts';
+import { BalancesContext, withBalances } from './parts/balances.ts';
 import { LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
 import './board.css';
@@ -142,10 +143,13 @@ function selectGridBeside({ beside }: UiState): GridBoard | undefined {
 
 function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   const other = useUi(selectGridBeside);
-  const whole = other ? withColumnsOf(own, other) : own;
+  const balances = useContext(BalancesContext);
+  const whole = other ? withColumnsOf(own, other) : withBalances(own, balances);
   const hidesCounts = useUi((state) => selectIsNarrated(state) && state.enlarged !== 'board');
   const pinned = useUi((state) => state.pinnedSlot ?? selectToldSlot(state));
-  const before = useBoardBefore(whole);
+  const earlier = useBoardBefore(whole);
+  // A lesson with balances points at the changes itself, so it has no dots.
+  const before = balances.length > 0 ? undefined : earlier;
   const footLines = size.height < 260 ? 1 : size.height < 340 || size.isInLesson ? 2 : 3;
   const room = innerRoom(size, footLines);
   const stepFocus = useUi((state) => state.focus);

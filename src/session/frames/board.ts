@@ -58,10 +58,18 @@ export interface RowEnd {
   readonly root: Digest;
   /** "75 USD"; null on a board that shows balances of its own. */
   readonly balance: string | null;
+  /** A lesson may draw several balances in columns. `balance` then says them in words. */
+  readonly balances?: readonly AccountBalance[];
   /** The number of slots that another replica has executed and this one has not. */
   readonly behind: number;
   /** Another replica has another state after the same slot. `broken`: this breaks a promise. */
   readonly differs: 'no' | 'yes' | 'broken';
+}
+
+export interface AccountBalance {
+  readonly account: number;
+  /** "75 USD" */
+  readonly now: string;
 }
 
 export interface BoardValue {

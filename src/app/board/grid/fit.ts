@@ -282,7 +282,7 @@ export function footerText(board: GridBoard, { columns, isTall }: Fit, hasDots =
   const notes = [
     board.overview !== undefined && `A box is a slot, with the ${board.overview} of its entry.`,
     ...board.notes,
-    board.rows.some(({ status, end }) => status === 'down' && end !== null) &&
+    board.rows.some(({ status, end }) => status === 'down' && end !== null && !end.balances) &&
       'A grey row shows what is on disk.',
     (!isTall || board.overview !== undefined) &&
       board.kind === 'logs' &&

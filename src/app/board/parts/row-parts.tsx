@@ -71,7 +71,16 @@ export function hasHashes(rows: readonly BoardRow[]): boolean {
   return rows.every(({ end }) => end?.root !== '');
 }
 
+/** The headings of several balances, and the width of each of their columns. */
+function balanceColumns(rows: readonly BoardRow[], font: number): { heads: string[]; pitch: number } {
+  const balances = rows.flatMap(({ end }) => end?.balances ?? []);
+  const heads = [...new Set(balances.map(({ account }) => `Account ${account}`))];
+  return { heads, pitch: Math.max(widestText(heads, smallFont(font)), textWidth('1000', font)) + font / 6 };
+}
+
 export function endWidth(rows: readonly BoardRow[], font: number, shape: RowShape = {}): number {
+  const { heads, pitch } = balanceColumns(rows, font);
+  if (heads.length > 0) return heads.length * pitch;
   const balances = rows.flatMap(({ end }) => end?.balance ?? []);
   if (!hasHashes(rows)) return widestText(['100 USD', ...balances], font);
   if (balances.length === 0) return stateWidth(font);
@@ -85,6 +94,8 @@ export function endHeads(
   shape: RowShape,
 ): readonly (readonly [text: string, x: number])[] {
   if (account === '') return [];
+  const { heads, pitch } = balanceColumns(rows, font);
+  if (heads.length > 0) return heads.map((head, index) => [head, index * pitch]);
   const x = hasHashes(rows) ? balanceOffset(font, shape) : 0;
   const balance = [sentenceCase(account), x] as const;
   return x === 0 ? [balance] : [[shape.isTight ? 'Hash' : 'State hash', 0], balance];
@@ -122,7 +133,12 @@ export function RowEndView({ row, x, y, font, ...shape }: RowProps) {
           {word}
         </text>
       )}{' '}
-      {end.balance !== null && (
+      {end.balances?.map(({ account, now }, index) => (
+        <text key={account} x={x + index * balanceColumns([row], font).pitch} y={y} fontSize={font}>
+          {now.split(/\s/)[0]}
+        </text>
+      ))}
+      {end.balance !== null && !end.balances && (
         <text x={x + offset} y={y - shift} fontSize={font}>
           {end.balance}
         </text>

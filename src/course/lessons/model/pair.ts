@@ -1,5 +1,6 @@
 /** Two runs that a lesson compares. Of each pair, the earlier run comes first, and the second one plays. */
 import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import type { Balance } from './accounts.ts';
 
 export type Pair<T> = readonly [T, T];
 
@@ -24,6 +25,8 @@ export interface RunMoment {
   readonly told: readonly { readonly from: ReplicaId; readonly to: ReplicaId; readonly value: string }[];
   /** Routine messages come last. */
   readonly inbox: readonly InboxRow[];
+  /** At the viewer. Absent unless the lesson shows accounts. */
+  readonly balances?: readonly Balance[];
 }
 
 export interface ReplicaSummary {

@@ -93,8 +93,12 @@ export function Lesson({ place, tool }: LessonProps) {
 function secondButton(open: OpenStep, go: (cue: Cue) => void): Press | undefined {
   const { place, step, chosen } = open;
   if (!step.question?.isTask || place.presenting) return undefined;
-  if (chosen?.isRight === false)
-    return { label: 'Show me how', act: () => go({ step: place.step, ran: true }) };
+  const showSolution = (): void => {
+    // This button disappears while the solution plays.
+    document.querySelector<HTMLElement>('.course-buttons > .primary')?.focus({ preventScroll: true });
+    go({ step: place.step, ran: true });
+  };
+  if (chosen?.isRight === false) return { label: 'Show me how', act: showSolution };
   const label = chosen === null ? 'Try it myself' : step.lie ? 'Try another lie' : 'Try another';
   return { label, act: () => go(cueOfNextTry(open)) };
 }

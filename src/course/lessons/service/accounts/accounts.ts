@@ -151,7 +151,7 @@ function listArrivals(
   });
 }
 
-function readBalances(
+export function readBalances(
   replica: ReplicaId,
   accounts: readonly number[],
   { run, to }: EventRange,

@@ -5,6 +5,7 @@ import type { ReplicaEvent } from '../../../../core/kernel/trace.ts';
 import { focusSlot, slotGlyph } from '../../../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../../../session/frames/frame.ts';
 import { evenCursors } from '../../../../session/frames/way.ts';
+import { RING_ACCOUNTS } from '../../model/accounts.ts';
 import type {
   InboxComparison,
   InboxRow,
@@ -14,6 +15,7 @@ import type {
   ReplicaSummary,
   RunMoment,
 } from '../../model/pair.ts';
+import { readBalances } from '../accounts/accounts.ts';
 import { explainLetters, type NamedRun, valueOfMessage } from './shared-names.ts';
 
 /** The run that plays is shown at this many moments. */
@@ -79,7 +81,7 @@ function judge(a: readonly Delivery[], b: readonly Delivery[]): InboxVerdict {
 }
 
 function momentAt(
-  { run, deliveries, inbox, commits, letters }: History,
+  { run, deliveries, inbox, commits, letters, owners }: History,
   cursor: number,
   viewer: ReplicaId,
 ): RunMoment {
@@ -116,7 +118,9 @@ function momentAt(
     )
       told.set(`${from},${to}`, { from, to, value });
   const rows = summarise(inbox.filter(isPast), run.assembly.manifest.idleTypes);
-  return { cursor, replicas, links, told: [...told.values()], inbox: rows };
+  const moment = { cursor, replicas, links, told: [...told.values()], inbox: rows };
+  if (!owners) return moment;
+  return { ...moment, balances: readBalances(viewer, RING_ACCOUNTS, { run, from: 0, to: cursor }) };
 }
 
 /** The links that are slower than the network, or on which a message is held up, each as "from,to". */

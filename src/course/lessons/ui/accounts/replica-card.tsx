@@ -34,6 +34,7 @@ export function ReplicaCard(props: ReplicaCardProps): ReactNode {
     >
       <b className="accounts-name">R{id}</b>
       {role !== null && <Role {...replica} />}
+      {balances.length > 0 && <p className="accounts-order">Arrivals:</p>}
       <ol>
         {received.map(({ letter, outcome }) => (
           <li key={letter} data-outcome={outcome} data-colour={colourOf(letter)}>

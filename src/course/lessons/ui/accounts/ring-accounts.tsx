@@ -1,5 +1,6 @@
 /** Gives a picture the names of the account holders, a key of the payments, and balances on its ring. */
 import { type ReactNode, useCallback, useMemo } from 'react';
+import { BalancesContext } from '../../../../app/board/parts/balances.ts';
 import { ValueChip } from '../../../../app/parts/value-chip.tsx';
 import { type OwnLabels, OwnLabelsContext } from '../../../../app/stage/glyphs/additions.ts';
 import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
@@ -90,7 +91,9 @@ export function WithAccounts({
             </span>
           ))}
         </p>
-        <OwnLabelsContext.Provider value={labels}>{children}</OwnLabelsContext.Provider>
+        <OwnLabelsContext.Provider value={labels}>
+          <BalancesContext.Provider value={accounts.balances}>{children}</BalancesContext.Provider>
+        </OwnLabelsContext.Provider>
       </div>
     </NamesProvider>
   );

@@ -60,7 +60,7 @@ export function InboxPair({ compared, labels, language, payments }: InboxPairPro
 }
 
 function Inbox({
-  moment: { inbox, replicas },
+  moment: { inbox, replicas, balances },
   viewer,
 }: {
   readonly moment: RunMoment;
@@ -89,6 +89,16 @@ function Inbox({
         {more > 0 && <li>and {formatCount(more, 'more message')}</li>}
         {silent.length > 0 && <li>nothing from {senderWords(silent)}</li>}
       </ul>
+      {balances && (
+        <p className="inbox-balances">
+          <b>R{viewer}’s accounts</b>
+          {balances.map(({ account, now }) => (
+            <span key={account}>
+              {`Account ${account}`} <b>{now.split(/\s/)[0]}</b>
+            </span>
+          ))}
+        </p>
+      )}
     </div>
   );
 }
