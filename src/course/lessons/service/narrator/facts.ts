@@ -1,8 +1,9 @@
 /** Reads from a learner's run what has happened since the question, in the words that its step uses. */
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { weightOf } from '../../../../core/kernel/members.ts';
+import { inMs } from '../../../../core/kernel/time-text.ts';
 import type { ReplicaEvent } from '../../../../core/kernel/trace.ts';
-import { endpointNames, inMs, joinWithAnd, pluralOf } from '../../../../core/text/names.ts';
+import { endpointNames, joinWithAnd, pluralOf } from '../../../../core/text/names.ts';
 import type { Frame } from '../../../../session/frames/frame.ts';
 import type { Wait } from '../../../../session/frames/reason.ts';
 import { receivedMessage } from '../../../../session/history/taken-in.ts';
