@@ -3,7 +3,14 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
 import { expectNoAxeViolations } from '../support/axe.ts';
-import { currentBeat, feedback, openCourse, releasedLesson, waitUntilIdle } from '../support/course.ts';
+import {
+  currentBeat,
+  feedback,
+  mainButton,
+  openCourse,
+  releasedLesson,
+  waitUntilIdle,
+} from '../support/course.ts';
 import { resize } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
@@ -50,6 +57,8 @@ test(
       await expectNoAxeViolations(speaker);
       await speaker.keyboard.press('PageDown');
       await expect(page.locator('.course-feedback')).toContainText('solution');
+      // The solution is named while it still runs, and a press would then only show its result.
+      await expect(mainButton(page)).toHaveText('Continue');
       await speaker.keyboard.press('PageDown');
       await expectBoth(page, speaker, /\/7\?/, 'raft-first');
       await page.keyboard.press('ArrowLeft');
