@@ -66,6 +66,13 @@ describe.each(builtIn)('$id', (old) => {
     }
   });
 
+  it('opens the id 1 at an address that has a beat or a result, but no step', () => {
+    for (const cue of ['beat=2', 'choice=1&ran=1'])
+      expect(parseLessonPlace(`#/lesson/${old.id}?${cue}`).cue).toEqual(
+        parseLessonPlace(`#/lesson/${old.id}/1?${cue}`).cue,
+      );
+  });
+
   it('gives work at any stage at least its released score', () => {
     const asked = stepsWithQuestions(old);
     expect([...releasedSteps(old.id, 3)].map((step) => step === '?')).toEqual(asked);

@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { Footer, footLines } from '../../../src/app/stage/foot.tsx';
-import { clientLines } from '../../../src/app/stage/glyphs/client.tsx';
+import { clientLines, describeClient } from '../../../src/app/stage/glyphs/client.tsx';
 import { fitLines, type LabelLine } from '../../../src/app/stage/glyphs/lines.ts';
 import { Links } from '../../../src/app/stage/links/links.tsx';
 import { computeBands } from '../../../src/app/stage/links/operator-bands.tsx';
@@ -147,4 +147,11 @@ describe('cuts', () => {
     expect(groupWords([2, 0])).toBe('R0 R2');
     expect(groupWords([0, 1, 2, 3, 4, 9])).toBe('R0–R4 R9');
   });
+});
+
+it('tells a screen reader how many replies a client needs only when the picture shows that', () => {
+  const client = (equal) => ({ id: 'c0', request: { text: 'pay', outcome: null, threshold: 3, equal } });
+  expect(describeClient(client([]), false)).not.toContain('3');
+  expect(describeClient(client([]), true)).toContain('0 of 3');
+  expect(describeClient(client([1]), false)).toContain('1 of 3');
 });

@@ -1,5 +1,7 @@
 /** What a lesson computes for `point:`, and the points that it refuses. */
 import { describe, expect, it } from 'vitest';
+import { needsStrip } from '../../../src/course/lessons/model/cues.ts';
+import { stripShare } from '../../support/app/point-strip.ts';
 import { playLessonText } from '../../support/course.ts';
 
 const step = async (...lines) => (await playLessonText(['# Points', '## Step', ...lines].join('\n')))[0];
@@ -111,6 +113,13 @@ describe('the place of a point', () => {
     expect(await point(...PAID, `show: ${show}`, line)).toMatchObject([expected]);
   });
 
+  it.each([GROUPS, MONEY, LOGS])('is the strip for a written outcome of "%s"', async (line) => {
+    const plain = await step(...PAID, 'show: both', line, 'say: Look.');
+    const { shot } = await step(...PAID, 'show: both', line, 'point: so it has paid', 'say: Look.');
+    expect(needsStrip(shot)).toBe(true);
+    expect(stripShare(shot)).toBeGreaterThan(stripShare(plain.shot));
+  });
+
   it('leaves the board in the picture', async () => {
     const { shot } = await step(...PAID, 'show: both', MONEY, 'focus: A in slot 1 at R1', 'say: Look.');
     expect(shot.focus.marks['cell 1 slot 1']).toBe(true);
@@ -121,7 +130,7 @@ describe('the place of a point', () => {
     const change = ['do: pay 1 USD from account 1 to account 2', 'until: R1 sends NEW-VIEW'];
     const line = 'point: why R1 decides';
     expect(await point(...run, line)).toMatchObject([{ groups: [{ needed: 3 }] }]);
-    expect(await point(...run, ...change, line)).toMatchObject([{ groups: [], boxed: [] }]);
+    expect(await point(...run, ...change, line)).toMatchObject([{ groups: [], boxed: [], conclusion: '' }]);
   });
 });
 

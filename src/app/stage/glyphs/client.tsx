@@ -31,6 +31,7 @@ interface ClientsProps {
 export function Clients(props: ClientsProps) {
   const { frame, layout, selected, isQuiet, isLabelCovered, namesReplies, letters, mark } = props;
   const { clientRadius: half, clientLabel, hasClientColumn, showsReplies } = layout;
+  const hasSeats = hasClientColumn || layout.replyRow !== undefined;
   const hidden = frame.clients.length - CLIENTS_SHOWN;
   return (
     <>
@@ -49,7 +50,7 @@ export function Clients(props: ClientsProps) {
             role="button"
             tabIndex={-1}
             aria-pressed={client.id === selected}
-            aria-label={`${describeClient(client)}${letter ? `, called ${letter}` : ''}${more}`}
+            aria-label={`${describeClient(client, hasSeats)}${letter ? `, called ${letter}` : ''}${more}`}
             data-client={client.id}
             {...mark?.(markKey.endpoint(client.id))}
           >
@@ -105,12 +106,15 @@ export function ValueTag({
   );
 }
 
-export function describeClient(client: ClientFrame): string {
+/** It tells how many replies are needed only when the picture does, because a lesson may ask for that. */
+export function describeClient(client: ClientFrame, hasSeats: boolean): string {
   const { request, unknown } = client;
   if (unknown === true) return `Client ${client.id}, whose requests are not known here`;
   if (request === null) return `Client ${client.id}, no request yet`;
   const held = `${weightOf(request, request.equal)} of ${request.threshold}`;
-  const outcome = request.outcome ?? `waiting, ${repliesWords(held, request.threshold, request)}`;
+  const showsCount = hasSeats || request.equal.length > 0;
+  const waiting = showsCount ? `waiting, ${repliesWords(held, request.threshold, request)}` : 'waiting';
+  const outcome = request.outcome ?? waiting;
   const tally = client.tallies?.[0];
   const replies = tally?.replies.length || tally?.missing ? `. Replies: ${describeTally(tally)}` : '';
   return `Client ${client.id}: ${request.text}, ${outcome}${replies}`;

@@ -29,12 +29,15 @@ export interface LessonPlace {
 export function parseLessonPlace(hash: string): LessonPlace | Problem {
   const read = routes.lesson.read(hash);
   if (!read?.ok) return { problem: read?.problem ?? 'expected the id of a lesson, found none' };
-  const { lesson, step: id, n, seed, present, speaker, handout, file } = read.value;
+  const { lesson, step: namedId, n, seed, present, speaker, handout, file } = read.value;
   const { beat, line, choice, guess, did, ran } = read.value;
   const found = findLinkedItem({ kind: 'lesson', id: lesson }, file, parseOutline);
   if ('problem' in found) return found;
   const { read: outline, course } = found;
   const { length } = outline.steps;
+  // In a released link, a beat or an answer without a step belongs to the id 1, which may have moved since.
+  const hasCue = (beat ?? line ?? choice ?? guess ?? did ?? ran) !== undefined;
+  const id = namedId ?? (hasCue ? 1 : undefined);
   const step =
     id === undefined
       ? firstPosition(outline.steps)

@@ -22,7 +22,10 @@ export function hasPoint(step: PlayedStep): boolean {
 
 /** True if the picture has a strip below it for a box, or for the labels of groups on a board. */
 export function needsStrip({ point = [] }: Shot): boolean {
-  return point.some(({ boxed, groups, isOnRows }) => boxed.length > 0 || (isOnRows && groups.length > 0));
+  return point.some(
+    ({ boxed, conclusion, groups, isOnRows }) =>
+      boxed.length > 0 || conclusion !== '' || (isOnRows && groups.length > 0),
+  );
 }
 
 /** True if this shot leaves room for a strip of its step, so that its picture keeps its size. */

@@ -13,6 +13,8 @@ export interface PlacedExplanation extends Explanation {
   readonly reports?: Reports | undefined;
   /** The parts that stand in a strip below the picture. */
   readonly boxed: readonly ShownPart[];
+  /** The words after `point: so`, which also stand in the strip. Empty if there are none. */
+  readonly conclusion: string;
 }
 
 /** Its `value` is the name of a value, and not a digest. */

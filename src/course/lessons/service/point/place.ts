@@ -48,7 +48,9 @@ export function placePoint(
         room -= own.length;
       }
     }
-    return { ...explanation, groups, isOnRows, reports, boxed };
+    // The outcome of a recorded reason would only repeat the caption.
+    const conclusion = 'replica' in explanation ? '' : explanation.outcome;
+    return { ...explanation, groups, isOnRows, reports, boxed, conclusion };
   });
 }
 

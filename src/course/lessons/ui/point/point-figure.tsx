@@ -55,7 +55,7 @@ interface Fitted {
   readonly scale: number;
 }
 
-/** The roomiest layout that is low enough, or else the lowest. The caption tells the outcome. */
+/** The roomiest layout that is low enough, or else the lowest. */
 export function fitPoint(
   { point, labelsGroups }: PointFigureProps,
   size: Size,
@@ -76,11 +76,11 @@ export function fitPoint(
 }
 
 /** A recorded reason stands beside the name of its replica. */
-function drawBox({ boxed, names, replica }: PlacedExplanation, style: BubbleStyle): Block | null {
-  if (boxed.length === 0) return null;
+function drawBox({ boxed, conclusion, names, replica }: PlacedExplanation, style: BubbleStyle): Block | null {
+  if (boxed.length === 0 && conclusion === '') return null;
   const owner = replica !== undefined && boxed[0]?.form !== 'quorums' && word(`R${replica}`, 'strong');
   const width = style.width - (owner ? owner.width + GAP : 0);
-  const box = framed(drawReason({ parts: boxed, outcome: '', names }, { ...style, names, width }));
+  const box = framed(drawReason({ parts: boxed, outcome: conclusion, names }, { ...style, names, width }));
   return row([owner && { ...owner, node: <g className="reason-bubble">{owner.node}</g> }, box], GAP);
 }
 
