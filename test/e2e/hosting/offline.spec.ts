@@ -58,16 +58,11 @@ test('a link that the copy cannot read opens in the new version', async ({ page,
   });
   await page.goto('about:blank');
   await publishSmall(site, 'Second edition');
-  // Another tab holds the download back.
-  const other = await page.context().newPage();
-  await other.goto(`${site.address}start.js`);
-  await other.evaluate(
-    () => void navigator.locks.request('quorumscope playing', () => new Promise(() => {})),
-  );
+  const resume = await pauseDownload(page, site);
   await page.goto(`${site.address}#/new-protocol/its-scenario?at=4`);
   await expect(page.locator('.awaits-version')).toContainText('is loading');
   await expect(page.getByRole('alert')).toHaveCount(0);
-  await other.close();
+  await resume();
   await afterUpdate(page, () => expect(page).toHaveTitle('Second edition', { timeout: 5_000 }));
   expect(new URL(page.url()).hash).toBe('#/new-protocol/its-scenario?at=4');
 });
@@ -245,9 +240,13 @@ async function firstVisit(page: Page, { address }: Site): Promise<void> {
 async function newVersion(page: Page, site: Site): Promise<void> {
   await page.goto('about:blank');
   await publishSmall(site, 'Second edition');
+  const resume = await pauseDownload(page, site);
   await page.goto(`${site.address}#/pbft/primary-crash?at=40`);
   await expectCursor(page, 40);
-  await expectNewVersion(page);
+  // On a quiet page the workers change by themselves. After `stopIdleWorker`, requests may bypass the copy.
+  await page.waitForLoadState('networkidle');
+  await resume();
+  await expect(page.getByText('A newer version of this page is ready')).toBeVisible();
   await expect(page).toHaveTitle(/Quorumscope/);
 }
 
@@ -264,9 +263,14 @@ async function stopIdleWorker(page: Page): Promise<void> {
   await debug.detach();
 }
 
-function expectNewVersion(page: Page): Promise<void> {
-  const notice = page.getByText('A newer version of this page is ready');
-  return afterUpdate(page, () => expect(notice).toBeVisible({ timeout: 5_000 }));
+/** Another tab holds the download back, until the returned function is called. */
+async function pauseDownload(page: Page, { address }: Site) {
+  const other = await page.context().newPage();
+  await other.goto(`${address}start.js`);
+  await other.evaluate(
+    () => void navigator.locks.request('quorumscope playing', () => new Promise(() => {})),
+  );
+  return () => other.close();
 }
 
 /** Repeats a check until the new version has taken over. */
