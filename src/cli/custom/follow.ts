@@ -1,5 +1,5 @@
 /** Serves the page with a protocol file, and attacks it whenever one of its files is saved. */
-import { watchFile } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { scriptName } from '../../assembly/custom/watch.ts';
 import { invariant } from '../../core/kernel/assert.ts';
@@ -43,6 +43,7 @@ export async function watchProtocolFiles(
   let { code, id } = first;
   let status = attacking;
   let stop = () => {};
+  let saves = 0;
   const home = () => `#/${id}/${id}-first`;
   const rewrite = rewriting(() => ({
     code,
@@ -58,15 +59,15 @@ export async function watchProtocolFiles(
   /** Each file that the protocol has asked for is watched, also one that is still missing. */
   const watched = new Set<string>();
   const readText: Cli['readText'] = (path, maxBytes) => {
-    // Node reports a missing file once, which is no save.
-    if (!watched.has(path))
-      watchFile(path, { interval: pollMs }, (now, old) => now.nlink + old.nlink > 0 && onSave());
+    if (!watched.has(path)) pollFile(path, onSave);
     watched.add(path);
     return cli.readText(path, maxBytes);
   };
 
   async function onSave(): Promise<void> {
+    const save = ++saves;
     const compiled = await compileProtocol({ readText }, file, task.demands);
+    if (save !== saves) return;
     stop();
     cli.out('\n');
     if (!compiled.ok) return complain(compiled.problem);
@@ -84,6 +85,26 @@ export async function watchProtocolFiles(
   }
 
   await onSave();
+}
+
+/** Node's `watchFile` takes its first look only later, so it would miss a save right after our reading. */
+function pollFile(path: string, onChange: () => void): void {
+  let known = readFileVersion(path);
+  setInterval(() => {
+    const before = known;
+    known = readFileVersion(path);
+    if (known !== before) onChange();
+  }, pollMs);
+}
+
+/** It includes the size, because two saves may fall into one tick of the clock. Null without a file. */
+function readFileVersion(path: string): string | null {
+  try {
+    const { ctimeMs, size } = statSync(path);
+    return `${ctimeMs} ${size}`;
+  } catch {
+    return null;
+  }
 }
 
 function trialStatus(trial: Trial): Status {

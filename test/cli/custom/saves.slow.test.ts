@@ -1,6 +1,6 @@
 /** No file ends a running `try`: each bad save gets one sentence, and the next save works. */
 import { EventEmitter, once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, unwatchFile, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
@@ -39,7 +39,14 @@ const cli: Cli = {
 };
 const servedScript = () => site?.rewrite(scriptName, () => '');
 
+const polls = [];
+
 beforeAll(async () => {
+  const start = setInterval;
+  vi.stubGlobal('setInterval', (...all) => {
+    polls.push(start(...all));
+    return polls.at(-1);
+  });
   // A trial starts the program that runs now.
   process.argv[1] = fromRoot('scripts/sim.mjs');
   writeFileSync(file, good);
@@ -48,8 +55,8 @@ beforeAll(async () => {
 }, 120_000);
 
 afterAll(() => {
-  unwatchFile(file);
-  unwatchFile(part);
+  for (const poll of polls) clearInterval(poll);
+  vi.unstubAllGlobals();
   vi.unstubAllEnvs();
   rmSync(folder, { recursive: true });
 });
