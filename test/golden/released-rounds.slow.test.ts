@@ -6,10 +6,10 @@ import { judgeExercise } from '../../src/course/grading/service/grading.ts';
 import {
   ASSIGNED_VERSION,
   createRoundHandIn,
-  listAssignedRounds,
   requestFor,
   roundDigest,
 } from '../../src/course/practice/model/assigned.ts';
+import { listAssignedRounds } from '../../src/course/practice/model/assigned-list.ts';
 import { listPractice } from '../../src/course/practice/service/protocols.ts';
 import { drawRound } from '../../src/course/practice/service/round.ts';
 import { practiceRoute, ruleName } from '../../src/course/practice/ui/route.ts';

@@ -56,7 +56,7 @@ test(
       await expect(feedback(page)).toHaveAttribute('data-right', 'false');
       await expectNoAxeViolations(speaker);
       await speaker.keyboard.press('PageDown');
-      await expect(page.locator('.course-feedback')).toContainText('solution');
+      await expect(page.locator('.course-feedback')).toContainText('The move shown');
       // The solution is named while it still runs, and a press would then only show its result.
       await expect(mainButton(page)).toHaveText('Continue');
       await speaker.keyboard.press('PageDown');
