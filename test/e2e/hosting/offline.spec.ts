@@ -244,7 +244,11 @@ async function newVersion(page: Page, site: Site): Promise<void> {
   await page.goto(`${site.address}#/pbft/primary-crash?at=40`);
   await expectCursor(page, 40);
   // On a quiet page the workers change by themselves. After `stopIdleWorker`, requests may bypass the copy.
-  await page.waitForLoadState('networkidle');
+  await page.waitForFunction(() =>
+    performance
+      .getEntriesByType('resource')
+      .every(({ responseEnd }) => responseEnd < performance.now() - 2000),
+  );
   await resume();
   await expect(page.getByText('A newer version of this page is ready')).toBeVisible();
   await expect(page).toHaveTitle(/Quorumscope/);
