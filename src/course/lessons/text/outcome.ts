@@ -6,7 +6,7 @@ import type { MissingCause, MissingMessage } from '../../../session/frames/reaso
 import { joinClauses } from './moves.ts';
 
 /** What one replica has done, in words that also fit several: "decided A". */
-export interface Deed {
+export interface ReplicaAction {
   readonly replica: ReplicaId;
   readonly words: string;
 }
@@ -37,9 +37,9 @@ const CAUSES: Readonly<Record<MissingCause, (names: string, count: number) => st
   unsent: (names) => `none has come from ${names}`,
 };
 
-/** "R1 and R2 decided A", for each kind of deed. */
-export function describeDeeds(deeds: readonly Deed[]): readonly string[] {
-  return [...groupBy(deeds, ({ words }) => words)].map(([words, group]) => {
+/** "R1 and R2 decided A", for each kind of action. */
+export function describeActions(actions: readonly ReplicaAction[]): readonly string[] {
+  return [...groupBy(actions, ({ words }) => words)].map(([words, group]) => {
     const replicas = [...new Set(group.map(({ replica }) => replica))].sort((a, b) => a - b);
     return `${endpointNames(replicas)} ${words}`;
   });

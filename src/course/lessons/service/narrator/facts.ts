@@ -15,11 +15,11 @@ import { parseClaim } from '../../../script/service/expressions.ts';
 import { listPayments } from '../../../script/service/payments.ts';
 import { claimHolds, type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import {
-  type Deed,
+  describeActions,
   describeClients,
-  describeDeeds,
   describeShortfalls,
   describeUnpaid,
+  type ReplicaAction,
   type Shortfall,
 } from '../../text/outcome.ts';
 import type { Task } from '../picture-task.ts';
@@ -48,13 +48,13 @@ export async function listFacts(task: Task, end: ScriptState): Promise<readonly 
     .filter(({ replica }) => after.replicas[replica]?.behaviour === 'honest');
   const outcome = { task, end, before: scene.run.frame(scene.cursor), after, steps };
   const decisions = listDecisions(outcome);
-  const results = describePayments(outcome) ?? describeDeeds(decisions);
+  const results = describePayments(outcome) ?? describeActions(decisions);
   const deciders = decisions.map(({ replica }) => replica);
   const waits = describeShortfalls(listShortfalls(outcome, deciders));
   return [
-    ...describeDeeds(listRefusals(outcome)),
+    ...describeActions(listRefusals(outcome)),
     /lead/i.test(shownWords(step)) ? describeLeader(outcome) : '',
-    ...describeDeeds(listQuorums(outcome, deciders)),
+    ...describeActions(listQuorums(outcome, deciders)),
     ...(results.length > 0 ? results : ['Nothing new was decided']),
     ...(waits.length > 0 ? waits : [await describeSurvivors(outcome)]),
     /client/i.test(shownWords(step)) ? describeRequests(outcome) : '',
@@ -63,7 +63,7 @@ export async function listFacts(task: Task, end: ScriptState): Promise<readonly 
   ];
 }
 
-function listRefusals({ task, after, steps }: Outcome): readonly Deed[] {
+function listRefusals({ task, after, steps }: Outcome): readonly ReplicaAction[] {
   return steps.flatMap((event) => {
     const { from, message } = receivedMessage(event) ?? {};
     const isFromLiar = typeof from === 'number' && after.replicas[from]?.behaviour !== 'honest';
@@ -86,7 +86,7 @@ function describeLeader({ before, after }: Outcome): string {
     : '';
 }
 
-function listDecisions({ end, after, steps }: Outcome): readonly Deed[] {
+function listDecisions({ end, after, steps }: Outcome): readonly ReplicaAction[] {
   return after.replicas.flatMap(({ id, decided }) => {
     const commits = steps
       .flatMap(({ replica, effects }) => (replica === id ? effects : []))
@@ -106,17 +106,17 @@ function describePayments({ end, after }: Outcome): readonly string[] | null {
   const range = stretchOf(end);
   const accounts = new Set(listPayments(range).map(({ row }) => Number(row.to)));
   if (end.owners === undefined || accounts.size === 0) return null;
-  const deeds: Deed[] = [];
+  const actions: ReplicaAction[] = [];
   const unpaid: string[] = [];
   for (const account of accounts) {
     const name = ownerOf(account, end.owners);
     const payers = after.replicas.filter(({ id }) =>
       parseClaim(`R${id} has paid account ${account}`, end)(range),
     );
-    deeds.push(...payers.map(({ id }) => ({ replica: id, words: `paid ${name}` })));
+    actions.push(...payers.map(({ id }) => ({ replica: id, words: `paid ${name}` })));
     if (payers.length === 0) unpaid.push(name);
   }
-  return [...describeDeeds(deeds), describeUnpaid(unpaid)];
+  return [...describeActions(actions), describeUnpaid(unpaid)];
 }
 
 function listShortfalls({ task, end, after }: Outcome, deciders: readonly ReplicaId[]): readonly Shortfall[] {
@@ -153,7 +153,10 @@ function isAboutToEnd(wait: Wait, { inFlight, replicas }: Frame): boolean {
 }
 
 /** The replicas that have collected a new quorum, but have not decided yet. */
-function listQuorums({ task, end, before, after }: Outcome, deciders: readonly ReplicaId[]): readonly Deed[] {
+function listQuorums(
+  { task, end, before, after }: Outcome,
+  deciders: readonly ReplicaId[],
+): readonly ReplicaAction[] {
   const quorumAt = ({ replicas }: Frame, id: ReplicaId): string | undefined => {
     const slot = replicas[id]?.glyph?.slots[0];
     const ring = slot?.rings.findLast(({ count, threshold, answer }) => count >= threshold && !answer);
