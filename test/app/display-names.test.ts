@@ -56,7 +56,7 @@ it('does not take a client for the replica whose number is its name', () => {
   expect(renderToStaticMarkup(jsx(NamesProvider, { value, children }))).toBe('<p>R2</p>');
 });
 
-it.each(['', '{who}', 'a\nb', 'thirteen long'])('refuses the name %j', async (name) => {
+it.each(['', '{who}', 'a\nb', 'x'.repeat(26)])('refuses the name %j', async (name) => {
   const { engine } = await sandbox('first-light');
   expect((await engine.restart({ names: { replicas: { 0: name } } })).problem).toContain('/names/replicas/0');
 });

@@ -7,6 +7,7 @@ import type { Situation, SituationAnswer, SituationRun } from '../../core/situat
 import { type Claim, ROUND_MS, type RunScript } from '../../core/situation/solver.ts';
 import { known } from '../on-demand/known.ts';
 import { Driver, ScriptFailure } from './driver.ts';
+import { nameRun } from './run-names.ts';
 
 /** @param lastCaption what the run says at its end; absent: only what its script says */
 export async function confirmClaim(
@@ -28,10 +29,11 @@ export async function confirmClaim(
 
 /** Plays the script, and then checks its claim in a fresh run of the recorded scenario. */
 async function recordRun(
-  { protocol, rows, bugs }: Situation,
+  situation: Situation,
   script: RunScript<unknown>,
   lastCaption: string | undefined,
 ): Promise<SituationRun> {
+  const { protocol, rows, bugs } = situation;
   const setup = {
     version: 1,
     id: 'situation',
@@ -39,6 +41,7 @@ async function recordRun(
     protocol: { id: protocol, replicas: rows.length, bugs, options: script.options },
     network: { delayMs: ROUND_MS },
     workload: { count: 0 },
+    ...nameRun(situation, script.names),
     ...script.scenario,
   };
   const driver = await Driver.create(toScenario(setup));

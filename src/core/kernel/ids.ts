@@ -61,11 +61,22 @@ export function endpointIndex(endpoint: number | string): number {
   return typeof endpoint === 'number' ? endpoint : firstClientIndex + clientNumber(endpoint);
 }
 
+/** How the page numbers slots and views. Terms, rounds and ballots count as views. */
+export interface Numbering {
+  /** With 19, the simulator's slot 1 is shown as slot 20. */
+  readonly slotOffset?: number;
+  /** With 17, the simulator's view 0 is shown as view 17. */
+  readonly viewOffset?: number;
+  /** With 1, ballot 31 is shown as ballot 3.1. The offset is added first. */
+  readonly viewDecimals?: number;
+}
+
 /** What the page calls accounts and replicas, by their numbers. No hash covers these names. */
-export interface DisplayNames {
+export interface DisplayNames extends Numbering {
   readonly accounts?: Readonly<Record<string, string>>;
   readonly replicas?: Readonly<Record<string, string>>;
 }
 
 /** The characters of a display name. */
 export const MAX_NAME_LENGTH = 12;
+export const MAX_REPLICA_NAME_LENGTH = 25;

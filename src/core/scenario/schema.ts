@@ -6,7 +6,7 @@
 
 import * as v from 'valibot';
 import { VALUE_NAME } from '../kernel/form.ts';
-import { MAX_NAME_LENGTH } from '../kernel/ids.ts';
+import { MAX_NAME_LENGTH, MAX_REPLICA_NAME_LENGTH } from '../kernel/ids.ts';
 import type { Declaration } from '../kernel/operation.ts';
 import { sharedProperties } from '../kernel/verdicts/property.ts';
 import { commentaryEntries } from './captions.ts';
@@ -103,17 +103,29 @@ const valueNames = list(
   'By client: what the page calls its first value. Default: A, B and so on.',
 );
 
-const namesByNumber = record(
-  matching(/^(0|[1-9][0-9]{0,9})$/, 'a number as the key'),
-  matching(
-    new RegExp(String.raw`^(?!\s)[^\p{C}{}]{1,${MAX_NAME_LENGTH}}$`, 'u'),
-    `a name of 1 to ${MAX_NAME_LENGTH} characters without braces`,
-  ),
-  'an object such as {"1": "Alice"}',
-);
+function createNamesSchema(length: number) {
+  return record(
+    matching(/^(0|[1-9][0-9]{0,9})$/, 'a number as the key'),
+    matching(
+      new RegExp(String.raw`^(?!\s)[^\p{C}{}]{1,${length}}$`, 'u'),
+      `a name of 1 to ${length} characters without braces`,
+    ),
+    'an object such as {"1": "Alice"}',
+  );
+}
+
+const MAX_OFFSET = 1e15;
 
 const displayNames = object(
-  { accounts: v.exactOptional(namesByNumber), replicas: v.exactOptional(namesByNumber) },
+  {
+    accounts: v.exactOptional(createNamesSchema(MAX_NAME_LENGTH)),
+    replicas: v.exactOptional(createNamesSchema(MAX_REPLICA_NAME_LENGTH)),
+    slotOffset: v.exactOptional(integer(-limits.maxReplicas, MAX_OFFSET, 'Added to each slot shown.')),
+    viewOffset: v.exactOptional(
+      integer(-limits.maxReplicas, MAX_OFFSET, 'Added to each view, term, round or ballot shown.'),
+    ),
+    viewDecimals: v.exactOptional(integer(0, 3, 'With 1, ballot 31 is shown as 3.1.')),
+  },
   'What the page calls accounts and replicas, by their numbers. Names change no hash.',
 );
 

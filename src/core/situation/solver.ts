@@ -3,7 +3,7 @@
  * or views, and turns a plan into a script. A script can only give commands and read states, so the real
  * replicas decide whether the plan works.
  */
-import type { ReplicaId } from '../kernel/ids.ts';
+import type { Numbering, ReplicaId } from '../kernel/ids.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
 import type { ScenarioSource } from '../scenario/schema.ts';
 import type { ScenarioCommandBody } from '../scenario/types.ts';
@@ -64,7 +64,18 @@ export interface Claim<S> extends Explanation {
   readonly script?: RunScript<S>;
 }
 
+/**
+ * The user's names and numbers, which the page puts into all text of a run. A script's captions must
+ * therefore use the simulator's own, with each number right after its noun: "R0", "view 0", "slots 1 to 3".
+ */
+export interface RunNames extends Numbering {
+  /** By replica of the run. Absent: the situation's names, in the order of its rows. */
+  readonly replicas?: readonly string[];
+}
+
 export interface RunScript<S> {
+  /** Needed only if the solver shifts numbers or reorders the rows. */
+  readonly names?: RunNames;
   /** The text of its button. */
   readonly label: string;
   /** Timeouts must outlast the script, but still let the user go on afterwards. */
