@@ -12,6 +12,7 @@ import {
   type SituationAnswer,
   type SituationReport,
   type SituationResult,
+  type TextResult,
 } from '../../core/situation/situation.ts';
 import type { CellMistake, Solution, Solver } from '../../core/situation/solver.ts';
 import { loaded } from '../loaded.ts';
@@ -49,7 +50,7 @@ export async function parseSituation(text: string, fallback?: string): Promise<C
 }
 
 /** Also says which words were skipped. The text may be the link to a situation. */
-export async function readSituation(text: string, fallback?: string): Promise<Checked<Reading>> {
+export async function readSituation(text: string, fallback?: string): Promise<TextResult<Reading>> {
   const { characters } = SITUATION_LIMITS;
   if (text.length > characters)
     return refuse(`expected a situation of at most ${characters} characters, found ${text.length}`);

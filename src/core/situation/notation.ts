@@ -9,8 +9,14 @@ export interface Notation {
   readonly heading: RegExp;
   /** Matches a word that describes a replica's state. A sentence with one is never taken for a title. */
   readonly stateWord: RegExp;
-  /** What a leader's turn is called, if the replicas lead in turn: "view" or "round". */
-  readonly turn?: string;
+  /** What a leader's turn is called, such as "view" or "term". */
+  readonly turn: string;
+  /** The replicas lead in turn. Otherwise any of them may become the leader. */
+  readonly rotates?: true;
+  /** A row without its name, for a refusal. */
+  readonly example: string;
+  /** Matches the protocol's own ways to write an event. It only explains why a text could not be read. */
+  readonly event?: RegExp;
   /** Returns one row for each replica. It throws a `TextMistake` for words that it does not understand. */
   read(text: SortedText, remarks: Remarks): readonly Row[];
   print(row: Row): string;
@@ -52,7 +58,19 @@ export interface Remarks {
 }
 
 export class TextMistake extends Error {
-  constructor(expected: string, { text, line }: Phrase) {
-    super(`expected ${expected}, found ${show(text || undefined)}, at line ${line}`);
+  readonly line: number;
+
+  constructor(expected: string, { text, line }: Phrase, found = show(text || undefined)) {
+    super(`expected ${expected}, found ${found}, at line ${line}`);
+    this.line = line;
+  }
+}
+
+/** Names both of two facts that cannot hold together. */
+export class Contradiction extends TextMistake {
+  constructor(expected: string, one: Phrase, other: Phrase) {
+    const [first, second] = one.line <= other.line ? [one, other] : [other, one];
+    const where = first.line === second.line ? '' : ` (line ${first.line})`;
+    super(expected, second, `both ${show(first.text.trim())}${where} and ${show(second.text.trim())}`);
   }
 }

@@ -30,6 +30,11 @@ export interface Reading {
   readonly warnings?: readonly string[];
 }
 
+/** `isHistory`: the text tells events and not a state, so the sandbox is the place to play it. */
+export type TextResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | (Refused & { readonly isHistory?: true });
+
 /** A cell that says that the replica holds nothing here. */
 export const NOTHING = '-';
 /** A cell that may hold anything. At the end of a list, it stands for any number of entries. */

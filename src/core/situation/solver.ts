@@ -7,7 +7,7 @@ import type { Numbering, ReplicaId } from '../kernel/ids.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
 import type { ScenarioSource } from '../scenario/schema.ts';
 import type { ScenarioCommandBody } from '../scenario/types.ts';
-import type { Notation } from './notation.ts';
+import type { Notation, Row } from './notation.ts';
 import type { Explanation, FollowUp, Place, Situation, SituationForm, SituationReport } from './situation.ts';
 
 /** `S` is the state of one replica. */
@@ -86,6 +86,11 @@ export interface RunScript<S> {
   play(driver: RunDriver<S>): void;
   /** Checks the claim at the end of a fresh run of the recorded commands. */
   confirm(run: RunView<S>): boolean;
+  /**
+   * Reads a replica at the end of the run, in the user's numbers, to be compared with all that the user
+   * stated. The detail `LEADS` lists every turn that it led. Crashes and liars are checked without this.
+   */
+  observe?(run: RunView<S>, row: number): Row;
 }
 
 export interface RunView<S> {

@@ -1,5 +1,6 @@
 /** Writes a situation as text: a few settings, and one line for each replica. `reader/` reads it back. */
 import { nameOfRow, unknownRow } from './cells.ts';
+import { LEADS, listLeaders, NOW } from './leaders.ts';
 import { type Situation, UNKNOWN } from './situation.ts';
 import type { Solver } from './solver.ts';
 
@@ -15,11 +16,19 @@ export function printSituation(situation: Situation, solver: Solver): string {
 function printRow(situation: Situation, row: number, { notation, form }: Solver): string {
   const { rows, names, down = [], details = {} } = situation;
   const cells = (rows[row] ?? []).map((cell) => cell.trim());
-  const given = Object.entries(details).flatMap(([id, texts]) => (texts[row] ? [[id, texts[row]]] : []));
+  const given = Object.entries(details).flatMap(([id, texts]) =>
+    texts[row] && id !== LEADS ? [[id, texts[row]]] : [],
+  );
   const lies = form.hasLiars && cells[0] === 'lies';
   const isUnknown = given.length === 0 && cells.join() === unknownRow(form).join();
   const known = lies ? 'lies' : notation.print({ cells, details: Object.fromEntries(given) });
   const state = isUnknown ? UNKNOWN : known;
   const name = nameOfRow(names?.length === rows.length ? situation : {}, row);
-  return `${name}: ${[down.includes(row) ? 'down' : '', state].filter(Boolean).join(', ')}`.trimEnd();
+  const roles = listLeaders(situation)
+    .filter((leader) => leader.row === row)
+    .map(({ turn }) =>
+      turn === NOW ? 'leader' : `${notation.rotates ? 'leads' : 'led'} ${notation.turn} ${turn}`,
+    );
+  const label = roles.length > 0 ? `${name} (${roles.join(', ')})` : name;
+  return `${label}: ${[down.includes(row) ? 'down' : '', state].filter(Boolean).join(', ')}`.trimEnd();
 }

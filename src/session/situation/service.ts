@@ -1,7 +1,7 @@
 /** Reads and writes situations for the page. The search for their answers has a thread of its own. */
 import { loadSolver, parseSituation, readSituation } from '../../assembly/situation/ask.ts';
 import { accept, type Checked } from '../../core/scenario/problem.ts';
-import type { Reading, Situation, SituationForm } from '../../core/situation/situation.ts';
+import type { Reading, Situation, SituationForm, TextResult } from '../../core/situation/situation.ts';
 import { printSituation } from '../../core/situation/text.ts';
 import { defineCall, type Problem } from '../open/call.ts';
 
@@ -32,7 +32,7 @@ async function loadForm(protocol: string): Promise<LoadedForm | Problem> {
   return { form, examples: parsed.map(unwrap) };
 }
 
-async function read(text: string, fallback?: string): Promise<Checked<FormReading>> {
+async function read(text: string, fallback?: string): Promise<TextResult<FormReading>> {
   const reading = await readSituation(text, fallback);
   if (!reading.ok) return reading;
   const solver = await loadSolver(reading.value.situation.protocol);

@@ -59,7 +59,11 @@ it.each([
   ['a label that looks like a row', 'S1: 1 1\nS2: 1\nCommitted: 1 1', 'line 3'],
   ['several logs without spaces', 'S1: 112\nS2: 11\nS3: 113', 'line 1'],
   ['a crash inside another sentence', 'S1: 1\nS2: 1\nS3: 1\nThen a power cut has crashed S2.', 'line 4'],
-  ['fewer rows than the text counts', 'There are five servers.\nS1: 1\nS2: 1\nS3: 1', 'line 1'],
+  [
+    'fewer rows than a part of the cluster has',
+    'There are five correct servers.\nS1: 1\nS2: 1\nS3: 1',
+    'line 1',
+  ],
   ['thirteen entries', `R0: 1\nR1: ${'1 '.repeat(13)}\nR2:`, 'R1'],
   ['an empty text', '', 'found 0'],
   ['a huge text', '1'.repeat(20_001), '20001'],

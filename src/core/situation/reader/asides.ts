@@ -1,15 +1,12 @@
 /**
  * A title or a question can be skipped. These checks refuse a line that would change the state if it were.
  */
-import { numberWord } from '../../text/names.ts';
 import { type Notation, type Phrase, type Remarks, TextMistake } from '../notation.ts';
 import { NOUN, OTHER_KIND } from './names.ts';
 import { exactPattern, isWhole, pattern } from './scan.ts';
 import { DOWN, LEADER, LIAR, takeStatus } from './status.ts';
 
 const INDEX_LABEL = pattern`(?:${NOUN}\s*[\\/]?\s*)?(?:log )?(?:index|indices|idx|slot|entry|position)?`;
-/** "five servers", or the paper's "n = 4, f = 1". */
-const COUNT = pattern`\b(\d+|three|four|five|six|seven)[ -](?:\w+ )?${NOUN}\b|\bn ?= ?(\d+),? (?:and )?f ?=`;
 const NO_REMARKS: Remarks = {
   skip: () => undefined,
   explain: () => undefined,
@@ -60,11 +57,4 @@ function readsAsRow({ line, text }: Phrase, notation: Notation): boolean {
     if (error instanceof TextMistake) return false;
     throw error;
   }
-}
-
-/** A replica that the text counts but does not describe would silently shrink every quorum. */
-export function countsMoreReplicas(aside: Phrase, replicas: number): boolean {
-  const [, word = '', number = word] = COUNT.exec(aside.text) ?? [];
-  const inWords = [3, 4, 5, 6, 7].find((count) => numberWord(count).toLowerCase() === word.toLowerCase());
-  return replicas > 0 && (inWords ?? Number(number)) > replicas;
 }

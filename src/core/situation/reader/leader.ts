@@ -1,56 +1,91 @@
-/** Finds out whom a text calls the leader, and checks that this replica can lead. */
-import { type Notation, type Phrase, TextMistake } from '../notation.ts';
-import { isPronoun, type Mention, type Mentions } from './mention.ts';
-import { NUMBERED } from './names.ts';
-import { isWhole, pattern, withHeading } from './scan.ts';
+/** Finds out whom a text calls the leader, and of which view, round, term or ballot. */
+import { NOW } from '../leaders.ts';
+import { Contradiction, type Notation, type Phrase, type Remarks, TextMistake } from '../notation.ts';
+import { isPronoun, type Mention, type Mentions, THE_LEADER } from './mention.ts';
+import { keyOfName } from './names.ts';
+import { isWhole, withHeading } from './scan.ts';
 import { LEADER, takeStatus } from './status.ts';
 
-/** The "is S1" of "The leader is S1". */
-const NAMED = pattern`^(?:is |\()?(${NUMBERED}|\p{L})\)?(?:[:,.]|$)(.*)`;
+interface Context {
+  readonly names: readonly string[];
+  readonly text: Mentions;
+  readonly notation: Notation;
+  readonly remarks: Remarks;
+}
 
-/** "The leader" is the replica that is called so, or else R0 in the first view, or else a row of its own. */
-export function resolveLeader(text: Mentions, { turn }: Notation): readonly Mention[] {
+/** "The leader" is the replica that is called so, or else the one whose turn it is, or a row of its own. */
+export function resolveLeader(
+  text: Mentions,
+  { turn, rotates }: Notation,
+  hasSize: boolean,
+): readonly Mention[] {
   const named = text.mentions.filter(({ name }) => !isPronoun(name) && !isWhole(LEADER, name.text));
-  const called = named.filter(({ phrases }) => phrases.some((one) => takeStatus(one.text).status.leads));
-  const isFirstTurn = turn !== undefined && listTurns(listPhrases(text), turn).every((one) => one === 0);
-  const first = isFirstTurn ? named.find(({ name }) => /\D0$/.test(name.text)) : undefined;
-  const leader = called.length === 1 ? called[0] : first;
+  const called = named.filter(({ phrases }) => phrases.some((one) => takeStatus(one.text).status.leads[0]));
+  const [leader] = new Set(called.map(({ name }) => keyOfName(name.text))).size === 1 ? called : [];
+  const isKnown = rotates && listTurns(text, turn).length === 1;
   return text.mentions.map((mention) => {
     const { name, phrases } = mention;
-    const [role, phrase] = phrases;
-    if (!isWhole(LEADER, name.text) || role === undefined || phrase === undefined) return mention;
-    const [, other, rest = ''] = NAMED.exec(phrase.text) ?? [];
-    if (other) return { name: { ...name, text: other }, phrases: [role, { ...phrase, text: rest }] };
+    const [, phrase] = phrases;
+    if (!isWhole(LEADER, name.text) || phrase === undefined) return mention;
     if (leader) return { name: leader.name, phrases };
-    if (/^(?:is|has|crashed)\b/.test(phrase.text)) throw new TextMistake('the name of the leader', phrase);
+    const isSentence = /^(?:is|has|crashed)\b/.test(phrase.text);
+    const hasRow = (hasSize && isSentence) || named.some((other) => /\D0$/.test(other.name.text));
+    if (isKnown && hasRow) return { name: { ...name, text: THE_LEADER }, phrases };
+    if (isSentence) throw new TextMistake('the name of the leader', phrase);
     return mention;
   });
 }
 
-interface Cluster {
-  readonly names: readonly string[];
-  readonly text: Mentions;
-  /** "view" or "round" */
-  readonly turn: string;
-}
-
-/** Where the replicas lead in turn, a leader must have its turn in one of the views that the text names. */
-export function checkLeader(role: Phrase, row: number, { names, text, turn }: Cluster): void {
-  const own = listTurns([role], turn);
-  const possible = own.length > 0 ? own : [0, ...listTurns(listPhrases(text), turn)];
-  if (possible.some((number) => number % names.length === row)) return;
-  const [number = 0] = possible;
-  throw new TextMistake(
-    `${names[number % names.length]} to lead ${turn} ${number}, because the replicas lead in turn`,
-    { ...role, text: `${names[row]}: ${role.text}` },
+/** Returns the turns that each replica leads, given the words that call it a leader. */
+export function findTurns(roles: readonly (readonly Phrase[])[], context: Context): readonly string[] {
+  const { names, notation } = context;
+  const claims = roles.flatMap((phrases, row) =>
+    phrases.flatMap((role) => {
+      const turn = /\d[\d.]*/.exec(role.text)?.[0] ?? inferTurn(role, row, context);
+      return turn === null ? [] : { row, turn, line: role.line, text: `${names[row]}: ${role.text}` };
+    }),
+  );
+  for (const claim of claims) {
+    const rival = claims.find(({ row, turn }) => turn !== NOW && turn === claim.turn && row !== claim.row);
+    if (rival) throw new Contradiction(`one leader of ${notation.turn} ${claim.turn}`, claim, rival);
+  }
+  return roles.map((_, row) =>
+    [...new Set(claims.flatMap((one) => (one.row === row ? one.turn : [])))].join(' '),
   );
 }
 
-function listPhrases({ mentions, asides }: Mentions): readonly Phrase[] {
-  return [...asides, ...mentions.flatMap(({ phrases }) => phrases.map(withHeading))];
+/** Of the turns that the text names, we prefer one that the usual order gives to this replica. */
+function inferTurn(role: Phrase, row: number, { names, text, notation, remarks }: Context): string | null {
+  const isOld = /^(?:was|old|former)/i.test(role.text);
+  const isNext = /^next/i.test(role.text);
+  if (!notation.rotates) {
+    if (!isOld && !isNext) return NOW;
+    remarks.warn(`We skipped “${role.text}” in line ${role.line}, because it names no ${notation.turn}.`);
+    return null;
+  }
+  const named = listTurns(text, notation.turn);
+  const last = Math.max(...named);
+  const isNew = /^new/i.test(role.text);
+  let turns = named;
+  if (isNext || (isNew && last === 0)) turns = [last + 1];
+  else if (isNew) turns = [last, last + 1];
+  else if (isOld) turns = [...named.toReversed(), last - 1];
+  else if (/^current/i.test(role.text)) turns = [last];
+  const turn = turns.find((number) => number % names.length === row) ?? turns[0];
+  if (turn !== row || turns.length > 1)
+    remarks.explain(
+      `We take ${names[row]} for the leader of ${notation.turn} ${turn}, from line ${role.line}.`,
+    );
+  return String(turn);
 }
 
-function listTurns(phrases: readonly Phrase[], turn: string): readonly number[] {
-  const finder = new RegExp(`(?:${turn}\\s*[=:]?|\\b${turn[0]}\\s*=)\\s*(\\d+)`, 'gi');
-  return phrases.flatMap(({ text }) => [...text.matchAll(finder)].map(([, number]) => Number(number)));
+/** The views or rounds that a text describes, the latest one first. A question is about a later one. */
+export function listTurns({ mentions, asides }: Mentions, turn: string): readonly number[] {
+  const finder = new RegExp(`(?:${turn}(?:_p)?\\s*[=:]?|\\b${turn[0]}\\s*=|@)\\s*(\\d+)`, 'gi');
+  const texts = [
+    ...asides.map(({ text }) => text).filter((text) => !/\?$|\b(?:what|which|must|will|next)\b/i.test(text)),
+    ...mentions.flatMap(({ phrases }) => phrases.map((phrase) => takeStatus(withHeading(phrase).text).rest)),
+  ];
+  const numbers = texts.flatMap((text) => [...text.matchAll(finder)].map(([, number]) => Number(number)));
+  return numbers.length > 0 ? [...new Set(numbers)].sort((a, b) => b - a) : [0];
 }

@@ -17,7 +17,8 @@ export interface Mentions {
 /** These stand in place of a name. */
 export const EVERYBODY = '(everybody)';
 export const THE_OTHERS = '(the others)';
+export const THE_LEADER = '(the leader)';
 
 export function isPronoun({ text }: Phrase): boolean {
-  return text === EVERYBODY || text === THE_OTHERS;
+  return [EVERYBODY, THE_OTHERS, THE_LEADER].includes(text);
 }

@@ -1,4 +1,4 @@
-/** Finds out how a text names its replicas, and puts them in order. */
+/** Finds out how a text names its replicas. */
 import { type Notation, type Phrase, TextMistake } from '../notation.ts';
 import { anyOf, exactPattern, isWhole, pattern } from './scan.ts';
 import { DOWN, LEADER, LIAR } from './status.ts';
@@ -20,7 +20,7 @@ export const OTHER_WORD = anyOf(
   /it|this|there|here|each|every(?:one|body)?|no(?:ne|body)?|all|what|which|who|we|you|one/,
 );
 /** The "f = 1" of a title is no replica. */
-const NO_PARAMETER = /(?![nfqhrv]\s*=\s*\d+\s*(?:[,;.(]|$))/;
+const NO_PARAMETER = /(?![nfqhrv]\s*=\s*\d+\s*(?:[,;.(]|$|f\b|and\b|\w{3,}s\b))/;
 
 /** The kinds of names, each with how a line begins that has one. A text uses only one kind. */
 const KINDS: readonly RegExp[] = [
@@ -75,22 +75,4 @@ export function checkKinds(names: readonly Phrase[], notation: Notation): void {
   const kind = findNamePattern(starts, notation) ?? LEADER;
   const odd = names.find(({ text }) => !isWhole(LEADER, text) && !exactPattern`^${kind}:$`.test(`${text}:`));
   if (odd !== undefined) throw new TextMistake(OTHER_KIND, odd);
-}
-
-/** Numbered replicas are sorted, and count from 0 or from 1. Others keep the order of the text. */
-export function sortNames(mentions: readonly Phrase[]): readonly string[] {
-  const distinct = mentions.filter(
-    ({ text }, at) => mentions.findIndex((other) => keyOfName(other.text) === keyOfName(text)) === at,
-  );
-  const numberOf = ({ text }: Phrase): number => Number(/\d+$/.exec(text)?.[0]);
-  if (distinct.some((name) => Number.isNaN(numberOf(name)))) return distinct.map(({ text }) => text);
-  // Beside A1 and A2, P3 is a proposer.
-  const letters = distinct.map(({ text }) => keyOfName(text).replace(/\d+$/, ''));
-  const odd = distinct.find((_, at) => letters[at] !== letters[0]);
-  if (odd !== undefined) throw new TextMistake(OTHER_KIND, odd);
-  const sorted = distinct.toSorted((a, b) => numberOf(a) - numberOf(b));
-  const first = sorted.some((name) => numberOf(name) === 0) ? 0 : 1;
-  for (const [index, name] of sorted.entries())
-    if (numberOf(name) !== first + index) throw new TextMistake(`replica number ${first + index}`, name);
-  return sorted.map(({ text }) => text);
 }

@@ -1,39 +1,62 @@
 /** Reads a situation from the lines of a text. Every word is used, named as skipped, or refused. */
-import { accept, type Checked, refuse } from '../../scenario/problem.ts';
+import { accept, refuse } from '../../scenario/problem.ts';
 import { joinWithAnd } from '../../text/names.ts';
 import { unknownRow } from '../cells.ts';
-import { type Notation, type Phrase, type Remarks, type Row, TextMistake } from '../notation.ts';
-import { type Reading, SITUATION_LIMITS, type Situation } from '../situation.ts';
+import { LEADS } from '../leaders.ts';
+import {
+  Contradiction,
+  type Notation,
+  type Phrase,
+  type Remarks,
+  type Row,
+  TextMistake,
+} from '../notation.ts';
+import { type Reading, SITUATION_LIMITS, type Situation, type TextResult } from '../situation.ts';
 import type { Solver } from '../solver.ts';
 import { printSituation } from '../text.ts';
-import { countsMoreReplicas } from './asides.ts';
+import { findSureEvent, HistoryMistake, listEvents } from './history.ts';
 import { type Line, type SituationLines, splitLines } from './lines.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { checkKinds } from './names.ts';
 import { findPlainRows } from './plain-rows.ts';
 import { collectReplicas } from './replicas.ts';
 import { readSentences } from './sentences.ts';
+import { checkSize, findSize, listSizes } from './size.ts';
 import { isStatus } from './status.ts';
 import { readTable } from './table.ts';
 
-export function readText(text: string, protocol: string, solver: Solver): Checked<Reading> {
-  const split = catchMistake(() => splitLines(text));
-  if (!split.ok) return split;
-  const reading = catchMistake(() => readLines(split.value, protocol, solver));
-  return reading.ok ? reading : (readPlainRows(split.value, protocol, solver) ?? reading);
+export function readText(text: string, protocol: string, solver: Solver): TextResult<Reading> {
+  const reading = catchMistake(() => readState(splitLines(text), protocol, solver));
+  if (!(reading instanceof TextMistake)) return accept(reading);
+  return { ...refuse(reading.message), ...(reading instanceof HistoryMistake && { isHistory: true }) };
+}
+
+function readState(text: SituationLines, protocol: string, solver: Solver): Reading {
+  const { notation, form } = solver;
+  const sure = findSureEvent(text.lines);
+  if (sure) throw new HistoryMistake(sure, notation);
+  const first = catchMistake(() => readLines(text, protocol, solver));
+  const mayBePlain = first instanceof TextMistake && !(first instanceof Contradiction);
+  const reading = (mayBePlain && readPlainRows(text, protocol, solver)) || first;
+  const events = listEvents(text.lines, notation);
+  if (reading instanceof TextMistake) {
+    const event =
+      events.length > text.lines.length / 3 ? events[0] : events.find(({ line }) => line === reading.line);
+    throw event ? new HistoryMistake(event, notation) : reading;
+  }
+  const isOpen = (cells: readonly string[]): boolean =>
+    cells[0] === 'lies' || `${cells}` === `${unknownRow(form)}`;
+  if (events[0] && reading.situation.rows.every(isOpen)) throw new HistoryMistake(events[0], notation);
+  return reading;
 }
 
 /** The second attempt takes each line for one replica. It returns null if that fails too. */
-function readPlainRows(
-  { lines, bugs }: SituationLines,
-  protocol: string,
-  solver: Solver,
-): Checked<Reading> | null {
+function readPlainRows({ lines, bugs }: SituationLines, protocol: string, solver: Solver): Reading | null {
   const plain = findPlainRows(lines, solver.notation);
   if (plain === null) return null;
   const reading = catchMistake(() => readLines({ lines: plain.lines, bugs }, protocol, solver));
-  if (!reading.ok) return null;
-  const { situation, remarks, warnings = [] } = reading.value;
+  if (reading instanceof TextMistake) return null;
+  const { situation, remarks, warnings = [] } = reading;
   const { names } = plain;
   const isSound =
     names === null
@@ -43,23 +66,24 @@ function readPlainRows(
   const named = { ...situation, ...collectNames(names ?? []) };
   // In the saved text, a short row with an odd name must not pass for a title.
   const saved = catchMistake(() => readLines(splitLines(printSituation(named, solver)), protocol, solver));
-  const keepsNames = !saved.ok || JSON.stringify(saved.value.situation.rows) === JSON.stringify(named.rows);
+  const keepsNames =
+    saved instanceof TextMistake || JSON.stringify(saved.situation.rows) === JSON.stringify(named.rows);
   const warning =
     names === null
       ? 'We read the first number of each row as part of its state, so write "R0:" if you mean a name.'
       : `We read the text as one row each for ${joinWithAnd(names)}, so check the table.`;
-  return accept({
+  return {
     situation: keepsNames ? named : situation,
     remarks: [warning, ...remarks],
     warnings: [warning, ...warnings],
-  });
+  };
 }
 
-function catchMistake<T>(read: () => T): Checked<T> {
+function catchMistake(read: () => Reading): Reading | TextMistake {
   try {
-    return accept(read());
+    return read();
   } catch (error) {
-    if (error instanceof TextMistake) return refuse(error.message);
+    if (error instanceof TextMistake) return error;
     throw error;
   }
 }
@@ -76,29 +100,30 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     use: (aside) => void used.add(aside),
   };
   const { mentions, asides } = findMentions(lines, notation, remarks);
-  const replicas = collectReplicas({ mentions, asides }, { notation, form }, remarks);
+  const comments = asides.filter((aside) =>
+    lines.some(({ line, text }) => line === aside.line && text === ''),
+  );
+  const titles = asides.filter((aside) => !comments.includes(aside));
+  const replicas = collectReplicas({ mentions, asides }, findSize(titles, form), { notation, form }, remarks);
   const extra = replicas[SITUATION_LIMITS.replicas];
   if (extra !== undefined) throw new TextMistake(`at most ${SITUATION_LIMITS.replicas} replicas`, extra.name);
   checkKinds(
     replicas.map(({ name }) => name),
     notation,
   );
-  for (const aside of asides.filter((one) => countsMoreReplicas(one, replicas.length))) {
-    if (!lines.some(({ line, text }) => line === aside.line && text === ''))
-      throw new TextMistake(
-        `${replicas.length} replicas, or a line such as "R0: ?" for each further one`,
-        aside,
+  for (const title of titles) checkSize(title, replicas.length, form, remarks);
+  for (const { line, count } of comments.flatMap(listSizes))
+    if (count > replicas.length)
+      remarks.warn(
+        `The comment in line ${line} counts more replicas than the ${replicas.length} that we read.`,
       );
-    remarks.warn(
-      `The comment in line ${aside.line} counts more replicas than the ${replicas.length} that we read.`,
-    );
-  }
   const statements = replicas.map((replica) => replica.statements);
   const rows = notation.read({ rows: statements, asides }, remarks);
-  const cells = replicas.map(({ lies, isDown }, row) => {
+  const cells = replicas.map(({ lies, isDown, isOpen }, row) => {
     const written = rows[row]?.cells ?? [];
     if (lies) return unknownRow(form).map((_, column) => (column === 0 ? 'lies' : ''));
-    return isDown && !written.some(Boolean) ? unknownRow(form) : written;
+    if (!written.some(Boolean)) return isDown || isOpen ? unknownRow(form) : written;
+    return isOpen && !form.isList ? unknownRow(form).map((unknown, at) => written[at] || unknown) : written;
   });
   const names = replicas.map(({ name }) => name.text);
   const down = replicas.flatMap(({ isDown, lies }, row) => (isDown && !lies ? row : []));
@@ -108,7 +133,9 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     bugs,
     ...collectNames(names),
     ...(down.length > 0 && { down }),
-    ...collectDetails(rows),
+    ...collectDetails(
+      replicas.map(({ leads }, row) => ({ ...rows[row]?.details, ...(leads && { [LEADS]: leads }) })),
+    ),
   };
   const unused = [...asides.filter((aside) => !used.has(aside)), ...skipped];
   return {
@@ -146,9 +173,9 @@ function collectNames(names: readonly string[]): Pick<Situation, 'names'> {
   return names.some((name, row) => name.toUpperCase() !== `R${row}`) ? { names } : {};
 }
 
-function collectDetails(rows: readonly Row[]): Pick<Situation, 'details'> {
-  const ids = new Set(rows.flatMap(({ details = {} }) => Object.keys(details)));
-  const columns = [...ids].sort().map((id) => [id, rows.map(({ details }) => details?.[id] ?? '')]);
+function collectDetails(rows: readonly Row['details'][]): Pick<Situation, 'details'> {
+  const ids = new Set(rows.flatMap((details = {}) => Object.keys(details)));
+  const columns = [...ids].sort().map((id) => [id, rows.map((details) => details?.[id] ?? '')]);
   return ids.size > 0 ? { details: Object.fromEntries(columns) } : {};
 }
 

@@ -1,10 +1,14 @@
 /** Gathers what a text says about each replica, and takes out who is down, who lies and who leads. */
-import { type Phrase, type Remarks, type Statement, TextMistake } from '../notation.ts';
+import { joinWithAnd } from '../../text/names.ts';
+import { takesLeaders } from '../leaders.ts';
+import { Contradiction, type Phrase, type Remarks, type Statement, TextMistake } from '../notation.ts';
 import type { Solver } from '../solver.ts';
-import { checkLeader, resolveLeader } from './leader.ts';
-import { EVERYBODY, isPronoun, type Mention, type Mentions, THE_OTHERS } from './mention.ts';
-import { keyOfName, NOUN, sortNames } from './names.ts';
+import { findTurns, listTurns, resolveLeader } from './leader.ts';
+import { EVERYBODY, isPronoun, type Mention, type Mentions, THE_LEADER, THE_OTHERS } from './mention.ts';
+import { keyOfName, NOUN } from './names.ts';
+import { listNames } from './order.ts';
 import { isWhole, NO, NONE, NOT_KNOWN, pattern, withHeading, YES } from './scan.ts';
+import type { Size } from './size.ts';
 import { DOWN, isStatus, LEADER, LIAR, type Status, takeStatus } from './status.ts';
 import { FLAG_HEADING, STATUS_HEADING } from './table.ts';
 
@@ -12,47 +16,92 @@ export interface Replica {
   readonly name: Phrase;
   readonly isDown: boolean;
   readonly lies: boolean;
+  /** The turns that it leads, as the detail `LEADS` holds them. */
+  readonly leads: string;
+  /** The text gives it no row of its own, so whatever its statements leave out is unknown. */
+  readonly isOpen: boolean;
   readonly statements: readonly Statement[];
 }
 
 export function collectReplicas(
   text: Mentions,
+  size: Size | undefined,
   { notation, form }: Pick<Solver, 'notation' | 'form'>,
   remarks: Remarks,
 ): readonly Replica[] {
-  const { turn } = notation;
-  const mentions = resolveLeader({ ...text, mentions: text.mentions.map(splitRole) }, notation);
-  const named = mentions.filter(({ name }) => !isPronoun(name));
-  const names = sortNames(named.map(({ name }) => name));
-  const others = mentions.find(({ name }) => name.text === THE_OTHERS);
-  if (others !== undefined && !others.phrases.every(({ text }) => isOnlyUsual(text)))
-    throw new TextMistake('the names of the other replicas', others.phrases[0] ?? others.name);
-  const shared = mentions.filter(({ name }) => name.text === EVERYBODY);
-  return names.map((name, row) => {
-    const own = named.filter((mention) => keyOfName(mention.name.text) === keyOfName(name));
-    const parts = [...own, ...shared].map(({ phrases }) => phrases.map((one) => splitStatus(one, remarks)));
+  const mentions = resolveLeader(
+    { ...text, mentions: text.mentions.map(splitRole) },
+    notation,
+    size !== undefined,
+  );
+  const about = (one: string): readonly Mention[] =>
+    mentions.filter(({ name }) => keyOfName(name.text) === keyOfName(one));
+  const names = listNames(
+    mentions.flatMap(({ name }) => (isPronoun(name) ? [] : name)),
+    size,
+    remarks,
+  );
+  const [turn = 0] = about(THE_LEADER).length > 0 ? listTurns(text, notation.turn) : [];
+  const rows = names.map((name, row) => ({
+    name,
+    own: [...about(name), ...(row === turn % names.length ? about(THE_LEADER) : [])],
+  }));
+  const unmentioned = rows.flatMap(({ name, own }) => (own.length === 0 ? name : []));
+  const others = about(THE_OTHERS)
+    .flatMap(({ phrases }) => phrases)
+    .find((one) => !isOnlyUsual(one.text));
+  if (others && unmentioned.length === 0) throw new TextMistake('the names of the other replicas', others);
+  if (size && unmentioned.length > 0)
+    remarks.explain(
+      `Line ${size.line} gives ${names.length} replicas, so we added ${joinWithAnd(unmentioned)}. ` +
+        'Whatever the text leaves out there is unknown.',
+    );
+  const split = (some: readonly Mention[]): readonly (readonly SplitPhrase[])[] =>
+    some.map(({ phrases }) => phrases.map((one) => splitStatus(one, remarks)));
+  const replicas = rows.map(({ name, own }) => {
+    const ownParts = split(own.length > 0 ? own : about(THE_OTHERS));
+    const parts = [...ownParts, ...split(about(EVERYBODY))];
     const all = parts.flat();
-    for (const { status, written } of all) {
-      if (status.lies && !form.hasLiars)
-        throw new TextMistake('"down" at most, because this protocol has no liars', written);
-      for (const text of status.roles) remarks.skip({ ...written, text });
-      if (status.leads === '') continue;
-      // Where leaders are elected, the answers assume that no old leader still acts.
-      const role = { ...written, text: status.leads };
-      if (turn === undefined) remarks.skip(role);
-      else checkLeader(role, row, { names, text, turn });
-    }
+    checkStatus(name, all, form.hasLiars === true, remarks);
     const lies = all.some(({ status }) => status.lies);
     const statements = parts.map((part) => part.flatMap(({ rest }) => rest ?? []));
     // Whatever a liar holds or claims, it may say anything later.
     if (lies) for (const phrase of statements.flat().filter(saysSomething)) remarks.skip(withHeading(phrase));
     return {
-      name: { line: own[0]?.name.line ?? 0, text: name },
+      name: { line: own[0]?.name.line ?? size?.line ?? 0, text: name },
       isDown: all.some(({ status }) => status.isDown),
       lies,
+      roles: all.flatMap(({ status, written }) => status.leads.map((role) => ({ ...written, text: role }))),
+      isOpen: ownParts.flat().every(({ rest, written }) => rest === null && !/[:)]$/.test(written.text)),
       statements: lies ? [] : statements.filter((statement) => statement.length > 0),
     };
   });
+  const roles = replicas.map((replica) => replica.roles);
+  if (!takesLeaders(form)) for (const role of roles.flat()) remarks.skip(role);
+  const turns = takesLeaders(form) ? findTurns(roles, { names, text, notation, remarks }) : [];
+  return replicas.map((replica, row) => ({ ...replica, leads: turns[row] ?? '' }));
+}
+
+function checkStatus(name: string, all: readonly SplitPhrase[], hasLiars: boolean, remarks: Remarks): void {
+  const find = (key: keyof Status): Phrase | undefined => {
+    const found = all.find(({ status }) => status[key]);
+    return found && withHeading(found.written);
+  };
+  const refuseBoth = (choice: string, first?: Phrase, second?: Phrase): void => {
+    if (first === undefined || second === undefined) return;
+    const expected = `${name} to be either ${choice}`;
+    throw first.text === second.text
+      ? new TextMistake(expected, first)
+      : new Contradiction(expected, first, second);
+  };
+  const liar = find('lies');
+  const down = find('isDown');
+  if (liar && !hasLiars) throw new TextMistake('"down" at most, because this protocol has no liars', liar);
+  refuseBoth('honest or faulty', find('isHonest'), liar);
+  refuseBoth('up or down', find('isUp'), down);
+  if (liar && down)
+    remarks.warn(`${name} is both faulty and down. We let it lie, so write only “down” if it just crashed.`);
+  for (const { status, written } of all) for (const text of status.roles) remarks.skip({ ...written, text });
 }
 
 function isOnlyUsual(text: string): boolean {
@@ -68,7 +117,10 @@ function saysSomething({ text }: Phrase): boolean {
 function splitRole(mention: Mention): Mention {
   const { line, text } = mention.name;
   if (isPronoun(mention.name)) return mention;
-  const parts = pattern`^((?:(?:${LEADER}|${LIAR}|${DOWN})\s+)*)\(?(.+?)\)?(?:\s*\((.*)\))?[:.]?$`.exec(text);
+  const bracketed = text.replace(/^([^(,]+), (.+)$/, '$1 ($2)');
+  const parts = pattern`^((?:(?:${LEADER}|${LIAR}|${DOWN})\s+)*)\(?(.+?)\)?(?:\s*\((.*)\))?[:.]?$`.exec(
+    bracketed,
+  );
   const [, before = '', name = text, after = ''] = parts ?? [];
   const isSwapped = isWhole(LEADER, name) && /^\p{L}\d$/u.test(after);
   const roles = [before.trim(), isSwapped ? name : after, isWhole(LEADER, name) && !isSwapped ? name : ''];

@@ -3,7 +3,9 @@ import type { Notation, Phrase } from '../notation.ts';
 import { checkAside, isQuestion } from './asides.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { findNamePattern, NOUN, NUMBERED } from './names.ts';
+import { splitOpening } from './opening.ts';
 import { exactPattern, pattern } from './scan.ts';
+import { findNameList, listSizes } from './size.ts';
 import { isStatus } from './status.ts';
 import { readSubjects, skipToSubject, TURN } from './subjects.ts';
 import { readUnnamedRows } from './unnamed.ts';
@@ -25,18 +27,26 @@ export function readSentences(
   known: readonly string[],
   notation: Notation,
 ): Mentions {
-  const sentences = lines.flatMap(splitSentences);
+  const split = lines.flatMap(splitSentences).map((sentence) => splitOpening(sentence, notation));
+  const sentences = split.flatMap(({ rest }) => rest ?? []).map(spellOutPlural);
+  const asides = split.flatMap(({ opening }) => opening ?? []);
+  const listed = asides.flatMap(({ text }) => findNameList(text)?.names ?? []);
   const starts = sentences.map(({ text }) => skipToSubject(text.trim(), notation));
-  const name = findNamePattern([...starts, ...known.map((text) => `${text}:`)], notation);
-  if (name === null) return readUnnamedRows(lines, notation);
+  const kind = findNamePattern([...starts, ...[...known, ...listed].map((text) => `${text}:`)], notation);
+  // "All replicas" and "the primary" need no names.
+  const hasPronoun = sentences.some(({ text }) => /^(?:the|all|every|each|no) .*[^:]$/i.test(text));
+  const hasSize = [...asides, ...sentences].flatMap(listSizes).length > 0;
+  if (kind === null && !(hasPronoun && hasSize)) return readUnnamedRows(lines, notation);
+  const name = kind ?? /R\d/;
   const mentions: Mention[] = [];
-  const asides: Phrase[] = [];
   let previous: readonly Mention[] = [];
   for (const indented of sentences.flatMap((one) => splitTitle(one, name))) {
     const sentence = { line: indented.line, text: indented.text.trim() };
     const found = isQuestion(sentence.text) ? null : readSubjects(sentence, name, notation);
     if (found !== null) {
-      mentions.push(...found);
+      const { heading } = indented;
+      for (const { name, phrases } of found)
+        mentions.push({ name, phrases: phrases.map((one) => ({ ...one, ...(heading && { heading }) })) });
       previous = found;
     } else if (continues(indented.text, previous, notation)) {
       mentions.push(...previous.map((mention) => ({ ...mention, phrases: [sentence] })));
@@ -55,7 +65,6 @@ function splitSentences({ line, text }: Phrase): readonly Phrase[] {
   const indent = plain.slice(0, plain.length - plain.trimStart().length);
   const sentences = plain
     .trimStart()
-    .replace(PLURAL, (_, noun: string, list: string) => list.replace(/\d/g, `${noun} $&`))
     .replace(OWNER, '')
     .replace(LIST_MARKER, '')
     .replaceAll('|', ',')
@@ -63,11 +72,18 @@ function splitSentences({ line, text }: Phrase): readonly Phrase[] {
   return sentences.map((sentence, at) => ({ line, text: at === 0 ? indent + sentence : sentence }));
 }
 
+function spellOutPlural(sentence: Phrase): Phrase {
+  const text = sentence.text.replace(PLURAL, (_, noun: string, list: string) =>
+    list.replace(/\d/g, `${noun} $&`),
+  );
+  return { ...sentence, text };
+}
+
 /** "Of five servers, S1 has crashed" has a title and a sentence about a replica. */
 function splitTitle(sentence: Phrase, name: RegExp): readonly Phrase[] {
   const { line, text } = sentence;
   const subject = exactPattern`${ROLE}${name}(?: and ${name})? (?:is|has|was|are|have) `;
-  const match = exactPattern`(?:[;:,] (?:and |where )?| where | \()(?=${subject})`.exec(text);
+  const match = exactPattern`(?:[;:,] (?:and |where )?|,? (?:where|of which) | \()(?=${subject})`.exec(text);
   if (match === null || isQuestion(text.trim()) || TURN.test(text.trim())) return [sentence];
   const title = text.slice(0, match.index);
   if (exactPattern`^\s*(?:\p{L}+ )?${name}|${name}$`.test(title)) return [sentence];

@@ -1,23 +1,32 @@
 /** Finds the words that any protocol may say about a replica: that it is down, lies or leads. */
-import { isWhole, pattern } from './scan.ts';
+import { anyOf, isWhole, pattern } from './scan.ts';
 
 export interface Status {
   readonly isDown: boolean;
   readonly lies: boolean;
-  /** The words that call it a leader, such as "primary of view 1". Empty if there are none. */
-  readonly leads: string;
+  /** The words that call it a leader, such as "primary of view 1". */
+  readonly leads: readonly string[];
+  readonly isHonest: boolean;
+  readonly isUp: boolean;
   /** Roles that do not change the question, such as "follower". */
   readonly roles: readonly string[];
 }
 
 export const DOWN = /(?:crashed|crashes|down|dead|failed|offline|stopped|crash-stopped)\b/;
 export const LIAR =
-  /(?:lies|liar|lying|byzantine|byz|(?<!non-?)faulty|malicious|traitor|dishonest|corrupt(?:ed)?)\b/;
+  /(?:lies|liar|lying|byzantine|byz|(?<!non-?|not )faulty|malicious|traitor|dishonest|corrupt(?:ed)?)\b/;
 export const LEADER = /(?:leader|primary|proposer)\b/;
-const TURN = /\s*,?\s*(?:(?:of|in|for)\s+)?(?:view|round)\s*\d+/;
-const LEADS = pattern`(?:(?:old|new|current|former)\s+)?${LEADER}(?:\s+(?=of|in|for)${TURN})?`;
+const TURN = /(?:view|round|ballot|proposal)\s*\d+(?:\.\d)?/;
+/** "Leader of term 3" also gives the current term, so those last words are left to the notation. */
+export const LEADS = anyOf(
+  pattern`(?:was(?: the)?|old|former) ${LEADER} (?:of|in|for) term \d+`,
+  pattern`(?:(?:was(?: the)?|old|new|next|current|former)\s+)?${LEADER}(?:\s+(?:of|in|for)\s+${TURN})?`,
+  pattern`(?:leads|led) (?:in )?(?:${TURN}|term \d+)`,
+);
+const HONEST = /(?:honest|correct|(?:non-?|not )faulty)\b/;
+const UP = /(?:up|alive|live|running|online)\b/;
 /** These are what we assume of a replica anyway. */
-const USUAL = /(?:honest|correct|non-?faulty|up|alive|live|running|online|ok)\b/;
+const USUAL = anyOf(HONEST, UP, /ok\b/);
 const ROLE = /(?:follower|candidate|backup)s?\b/;
 const WORD = pattern`${DOWN}|${LIAR}|${LEADS}|${USUAL}|${ROLE}`;
 const VERB = /(?:(?:it|is|are|was|were|has|have|had|just|now|since|then|also|currently|still|the|an?)\s+)*/;
@@ -32,8 +41,6 @@ const AFTER =
 /** In "accepted (3, ok)", the word is a value. */
 const NO_VALUE = /(?<!accepted ?\(\d+, ?)/;
 
-const PAST_LEADER = pattern`\b(?:was(?: the)?|old|former) ${LEADER} (?:of|in|for) term`;
-
 /** The status is replaced by spaces, so the rest of the text keeps its place. */
 export function takeStatus(text: string): { readonly status: Status; readonly rest: string } {
   const clauses: string[] = [];
@@ -43,14 +50,12 @@ export function takeStatus(text: string): { readonly status: Status; readonly re
     return ' '.repeat(clause.length);
   });
   const words = clauses.join(', ');
-  // A replica that was down, or led an earlier term, is left to the notation, which refuses it.
-  const isPast =
-    (DOWN.test(words) && /\b(?:up|alive|running|online)\b/.test(words)) || PAST_LEADER.test(text);
-  if (isPast) return { status: takeStatus('').status, rest: text };
   const status = {
     isDown: pattern`\b${DOWN}`.test(words),
     lies: pattern`\b${LIAR}`.test(words),
-    leads: LEADS.exec(words)?.[0] ?? '',
+    leads: words.match(new RegExp(LEADS, 'giu')) ?? [],
+    isHonest: pattern`\b${HONEST}`.test(words),
+    isUp: pattern`\b${UP}`.test(words),
     roles: words.match(new RegExp(ROLE, 'gi')) ?? [],
   };
   const blank = (match: string): string => ' '.repeat(match.length);

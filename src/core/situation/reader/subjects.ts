@@ -3,7 +3,7 @@ import { type Notation, type Phrase, TextMistake } from '../notation.ts';
 import { EVERYBODY, type Mention, THE_OTHERS } from './mention.ts';
 import { INTRO, NOUN, NUMBERED, TITLE } from './names.ts';
 import { exactPattern, pattern } from './scan.ts';
-import { isStatus, LEADER } from './status.ts';
+import { isStatus, LEADER, LEADS, takeStatus } from './status.ts';
 
 /** "In view 1, R0 has prepared A" */
 export const TURN = /^(?:in |during )?((?:view|round) \d+)\s*[,:]\s*(?=\S)/i;
@@ -21,10 +21,24 @@ const THE_LEADER = pattern`^(?:the )?(${LEADER})(?=${ROW_START})`;
 /** "All servers have the following logs" and "Each acceptor stores (a, b, c)" say nothing about a state. */
 const INTRODUCTION = /(?:following|follows|below|shown)\b|:$|^(?:each|every) [^\d(]*\([^\d,]*,\D*$/i;
 
+/** "The primary of view 2 is" or "The primary," before a name. */
+const ROLE_FIRST = pattern`^(${TITLE}${LEADS}(?: (?:of|in|for) term \d+)?)( is | was |, | ?\(|: (?=\S+ ?\d?$))`;
+
+/** Turns "The primary, R0, is faulty" into "R0, the primary, is faulty". */
+function putNameFirst(text: string, name: RegExp): string {
+  const [start = '', role = '', link] = ROLE_FIRST.exec(text) ?? [];
+  const after = text.slice(start.length).replace(pattern`^${NOUN} (?=\p{L})`, '');
+  const [, found, rest] = exactPattern`^(${name})(?:\)|(?=[,.;:]| and |$))(.*)$`.exec(after) ?? [];
+  if (start === '' || found === undefined) return text;
+  return `${found}, ${link === ' was ' ? 'was ' : ''}${role},${rest?.replace(/^,? (?:which|who)\b/, '')}`;
+}
+
 /** The end of a sentence, from the place where the name of its replica would stand. */
 export function skipToSubject(text: string, notation: Notation): string {
   const [, label = '', list = ''] = pattern`^([^:]+):\s*\{?(${NUMBERED}.*)$`.exec(text) ?? [];
-  return isLabelOfList(label, NUMBERED, notation) ? list : text.replace(TURN, '');
+  return isLabelOfList(label, NUMBERED, notation)
+    ? list
+    : putNameFirst(text.replace(TURN, ''), /\p{L}+ ?\d|\p{Lu}/u);
 }
 
 /** Returns null if the sentence neither begins with a replica nor ends with a list of them. */
@@ -36,17 +50,23 @@ export function readSubjects(sentence: Phrase, name: RegExp, notation: Notation)
   const [, label = '', listed = ''] = exactPattern`^(.+?)\s*[:=]\s*\{?(${list})\}?\.?$`.exec(text) ?? [];
   if (isLabelOfList(label, name, notation)) return mentionAll(listed, label);
   const [prefix = '', turn = ''] = TURN.exec(text) ?? [];
-  const subject = splitSubject(text.slice(prefix.length), list);
+  const subject = splitSubject(putNameFirst(text.slice(prefix.length), name), list);
   if (subject === null) return readPronoun({ line, text: text.slice(prefix.length) }, turn);
   const { role, names, rest } = subject;
   const next = findNextSubject(rest, name, list);
-  const words = [role, turn && `${turn}:`, rest.slice(0, next?.index).trim()];
-  const own = mentionAll(names, words.filter(Boolean).join(', '));
+  const own = mentionAll(names, addTurn(role, turn, rest.slice(0, next?.index).trim()));
   if (next === null) return own;
   const remainder = { line, text: prefix + rest.slice(next.index + next[0].length) };
   const others = readSubjects(remainder, name, notation);
   if (others === null) throw new TextMistake('a sentence for each replica', remainder);
   return [...own, ...others];
+}
+
+/** The "In view 1" before a sentence concerns both its leader and its state. */
+function addTurn(role: string, turn: string, state: string): string {
+  const hasState = turn !== '' && /[\p{L}\d?-]/u.test(takeStatus(state).rest.replace(/\band\b/g, ''));
+  const words = [role, hasState && `${turn}:`, state].filter(Boolean).join(', ');
+  return turn === '' ? words : words.replace(pattern`${LEADER}(?! (?:of|in|for) )`, `$& of ${turn}`);
 }
 
 function mention(line: number, name: string, text: string): Mention {
@@ -100,7 +120,9 @@ function readPronoun({ line, text }: Phrase, turn: string): readonly Mention[] |
   ];
   if (NOBODY.test(text)) {
     const words = text.replace(NOBODY, '').replace(/\.$/, '');
-    return isStatus(words) ? null : say(EVERYBODY, `not ${words}`);
+    if (!isStatus(words)) return say(EVERYBODY, `not ${words}`);
+    const { isDown, lies } = takeStatus(words).status;
+    return isDown || lies ? say(EVERYBODY, isDown ? 'up' : 'honest') : null;
   }
   const leader = THE_LEADER.exec(text)?.[1];
   if (leader !== undefined) return say(leader, text.replace(THE_LEADER, ''));

@@ -144,7 +144,7 @@ function splitFirstCell(
 }
 
 function isRow({ text }: Phrase, first: string, { delimiter, isAligned }: Header): boolean {
-  const name = first.replace(/:$/, '');
+  const name = first.replace(/:$/, '').replace(/, (.+)$/, (all, role) => (isStatus(role) ? '' : all));
   const isSeparated = delimiter === undefined ? isAligned && /\S {2}/.test(text) : text.includes(delimiter);
   if (isSeparated && /^\(?[\p{L}\d][\p{L}\d_.]*\)?(?:\s*\(.*\))?$/u.test(name)) return true;
   const isSentence = /^\s*\S+ (?:is|has|was|and|Raft|Paxos|=) /.test(text);

@@ -3,10 +3,11 @@ import { type Notation, type Phrase, TextMistake } from '../notation.ts';
 import { countsUp, isIndexLine, isQuestion } from './asides.ts';
 import type { Mentions } from './mention.ts';
 import { isWhole, pattern } from './scan.ts';
+import { listSizes } from './size.ts';
 
 export function readUnnamedRows(written: readonly Phrase[], notation: Notation): Mentions {
   const lines = written.map(({ line, text }) => ({ line, text: text.trim() }));
-  const asides = lines.filter(({ text }) => isTitle(text, notation));
+  const asides = lines.filter((line) => isTitle(line.text, notation) || listSizes(line).length > 0);
   const rows = lines.filter((line) => !asides.includes(line)).flatMap(splitRows);
   checkRowNumbers(rows);
   const mentions = rows.map((row, at) => ({ name: { line: row.line, text: `R${at}` }, phrases: [row] }));

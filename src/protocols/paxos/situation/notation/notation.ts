@@ -22,11 +22,15 @@ import { NOTHING, UNKNOWN } from '../../../../core/situation/situation.ts';
 import { BALLOT, PROMISE, VALUE } from '../rows.ts';
 import * as words from './words.ts';
 
-const EXPECTED = 'a row such as "promised 5, accepted (3, X)"';
+const EXAMPLE = 'promised 5, accepted (3, X)';
+const EXPECTED = `a row such as "${EXAMPLE}"`;
 
 export const notation: Notation = {
   heading: words.HEADING,
   stateWord: pattern`\b${words.LABEL}\b`,
+  turn: 'ballot',
+  example: EXAMPLE,
+  event: words.EVENT,
   read,
   print,
   isPlausible: ([promise, ballot]) => ballot === NOTHING || Number(ballot) <= Number(promise),
@@ -47,6 +51,8 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
     for (const phrase of statements.flat().filter(({ text }) => text !== '')) {
       const bare = phrase.heading === undefined ? readBareRow(phrase.text) : null;
       const progress = { cells, column: null, phrase };
+      if (bare?.slice(0, VALUE).some((cell) => /^(?!no$)\p{L}/iu.test(cell)))
+        throw new TextMistake(EXPECTED, phrase);
       if (bare === null) readLabelled(progress);
       else for (const [column, cell] of bare.entries()) set(progress, column, cell);
       if (bare?.every(Boolean) && /\d/.test(phrase.text) && !phrase.text.includes('@'))

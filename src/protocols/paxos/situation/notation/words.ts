@@ -62,3 +62,9 @@ export const NOTHING_ACCEPTED = pattern`${HAS}${anyOf(
   /(?:no accepted|accepted no|no) (?:value|proposal)s?(?: accepted)?|nothing accepted/,
   pattern`${NOT}accepted(?: anything| an?y? (?:value|proposal)s?)?`,
 )}(?: yet)?`;
+
+/** "p4 a4X" or "prepare(4)" after an acceptor's name, and a promise that follows an older acceptance. */
+export const EVENT = anyOf(
+  /(?<=\w[\s:|,[]+)(?:p ?\(?\d[\d.]*(?![\d.]*[:'’])|a ?\(?\d[\d.]*,? ?\p{L}\d?\b)/u,
+  /\b(?:prep(?:are)?|promise|acc(?:ept)?|propose)!? ?[(<⟨]|\bprepare \d|promised.*accepted.*promised/,
+);

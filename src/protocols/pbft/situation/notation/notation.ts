@@ -20,6 +20,9 @@ export const notation: Notation = {
   heading: HEADING,
   stateWord: pattern`\b${PHASE}\b`,
   turn: 'view',
+  rotates: true,
+  example: 'prepared A in view 0',
+  event: /(?:prepare|commit|view)\b.* (?:to|from) (?!view)(?:all|\w+ ?\d)/,
   read,
   print: ({ cells }) =>
     cells

@@ -17,6 +17,9 @@ import * as words from './words.ts';
 export const notation: Notation = {
   heading: words.HEADING,
   stateWord: words.STATE_WORD,
+  turn: 'term',
+  example: '1 1 2',
+  event: /append ?entries|request ?vote|\b(?:AE|RV) ?[(\d]/,
   read,
   print,
   isPlausible: canBeLog,

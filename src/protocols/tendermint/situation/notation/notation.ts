@@ -30,6 +30,9 @@ export const notation: Notation = {
   heading: words.HEADING,
   stateWord: /\b(?:(?:un)?lock|valid(?!ator)|(?:un)?deci[ds]|precommit)/i,
   turn: 'round',
+  rotates: true,
+  example: 'locked X in round 0',
+  event: /\b(?:pre-?vote|pre-?commit|proposal ?\(|unlocks)/,
   read,
   print,
 };

@@ -1,0 +1,25 @@
+/**
+ * The leaders that a situation names. They are a detail of their rows, so links and the table hold them like
+ * any other. A form that lists this detail promises that its solver obeys it.
+ */
+import type { Situation, SituationForm } from './situation.ts';
+
+/** The id of the detail. It holds the user's numbers of views, rounds, terms or ballots, as in "2 6". */
+export const LEADS = 'leads';
+/** In place of a number, where leaders are elected: the replica leads the term or ballot that it is in. */
+export const NOW = 'now';
+
+export interface StatedLeader {
+  readonly row: number;
+  /** A number or `NOW`, unless the user typed something else into the table. */
+  readonly turn: string;
+}
+
+export function listLeaders({ details }: Pick<Situation, 'details'>): readonly StatedLeader[] {
+  const texts = details?.[LEADS] ?? [];
+  return texts.flatMap((text, row) => (text.match(/[^\s?]+/g) ?? []).map((turn) => ({ row, turn })));
+}
+
+export function takesLeaders({ details = [] }: SituationForm): boolean {
+  return details.some(({ id }) => id === LEADS);
+}

@@ -1,0 +1,112 @@
+/**
+ * The property of all situations: a "yes" has a run that ends with every stated fact, and a state of a real
+ * run never gets a "no". A protocol words its facts, and this file writes names, sizes and crashes around
+ * them. The facts are checked in a replay of the answer's session, without the reader or the solver.
+ */
+import { expect, it } from 'vitest';
+import { askSituation, readSituation } from '../../src/assembly/situation/ask.ts';
+import { Driver } from '../../src/assembly/situation/driver.ts';
+import type { SituationRun } from '../../src/core/situation/situation.ts';
+
+export interface Random {
+  below(limit: number): number;
+  pick<T>(list: readonly T[]): T;
+}
+
+export interface Fact {
+  /** A clause of a row, such as "promised none", "lies" or "primary of view 2". */
+  readonly words: string;
+  /** `end` has the events and the final states of the replay. */
+  holds(end: Driver, replica: number, run: SituationRun): boolean;
+}
+
+export interface StatedCase {
+  /** The facts about each replica. One without facts is unknown, and may be left out of the text. */
+  readonly rows: readonly (readonly Fact[])[];
+  /** Lines above the rows. */
+  readonly header?: readonly string[];
+  /** The facts were taken from a real run. */
+  readonly isReal: boolean;
+}
+
+export const DOWN: Fact = {
+  words: 'crashed',
+  holds: ({ events }, replica) =>
+    events.findLast(({ command }) => command?.replica === replica && /crash|recover/.test(command.do))
+      ?.command.do === 'crash',
+};
+
+const PEOPLE = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace'];
+const NAMINGS = [
+  (row) => `R${row}`,
+  (row) => `S${row + 1}`,
+  (row) => `Node ${row + 1}`,
+  (row) => 'ABCDEFG'[row],
+  (row) => PEOPLE[row],
+];
+
+export function testStatedFacts(
+  protocol: string,
+  generate: (random: Random, seed: number) => StatedCase | Promise<StatedCase>,
+  cases = 30,
+): void {
+  const count = Number(process.env.SITUATIONS ?? cases);
+  it(`${protocol}: every stated fact binds, in ${count} texts`, { timeout: 5_000 * count }, async () => {
+    const tally = { yes: 0, no: 0, unknown: 0, refused: 0, real: 0, facts: 0, controls: 0 };
+    for (let seed = 1; seed <= count; seed++) {
+      const random = createRandom(seed);
+      const stated = await generate(random, seed);
+      const names = stated.rows.map((_, row) => NAMINGS[seed % NAMINGS.length](row));
+      const text = writeText(stated, names, random);
+      const reading = await readSituation(text, protocol);
+      const asked = reading.ok ? await askSituation(reading.value.situation) : reading;
+      const { answer = 'refused', run, reason = asked.problem } = asked.value?.report.reachable ?? {};
+      const where = `seed ${seed}\n${text}\n${reason}`;
+      tally[answer]++;
+      tally.real += Number(stated.isReal);
+      if (stated.isReal) expect(answer, where).toBeOneOf(['yes', 'unknown']);
+      if (answer !== 'yes') continue;
+      const { situation } = asked.value;
+      expect(situation.names ?? situation.rows.map((_, row) => `R${row}`), where).toEqual(names);
+      const { scenario } = run.session.session;
+      expect(scenario.protocol.replicas, where).toBe(names.length);
+      const replay = await Driver.create(scenario);
+      // The positive control: the same check must object to a run that has not happened yet.
+      if (listBroken(stated, replay, run).length > 0) tally.controls++;
+      replay.runUntil(scenario.until.ms * 1000);
+      expect(listBroken(stated, replay, run), where).toEqual([]);
+      tally.facts += stated.rows.flat().length;
+    }
+    if (process.env.SITUATIONS) process.stdout.write(`${protocol} ${JSON.stringify(tally)}\n`);
+    expect(Math.min(tally.real, tally.controls)).toBeGreaterThan(count / 5);
+  });
+}
+
+function listBroken({ rows }: StatedCase, end: Driver, run: SituationRun): readonly string[] {
+  return rows.flatMap((facts, row) =>
+    facts.filter(({ holds }) => !holds(end, row, run)).map(({ words }) => `row ${row}: ${words}`),
+  );
+}
+
+function writeText({ rows, header = [] }: StatedCase, names: readonly string[], random: Random): string {
+  const { length } = names;
+  const lists = [`Replicas: ${names.join(', ')}`, `Our cluster has ${length} nodes: ${names.join(', ')}.`];
+  const sizes = /\d/.test(names[0]) ? [`n = ${length}`, `There are ${length} servers.`] : [];
+  const title = random.pick(['', ...lists, ...sizes]);
+  const lines = rows.flatMap((facts, row) => {
+    // A size alone does not say whether the names count from 0 or from 1.
+    const isImplied = lists.includes(title) || (title !== '' && row > 0 && row < length - 1);
+    if (facts.length === 0) return isImplied ? [] : `${names[row]}: ?`;
+    return `${names[row]}: ${facts.map(({ words }) => words).join(', ')}`;
+  });
+  return [title, ...header, ...lines].join('\n');
+}
+
+function createRandom(seed: number): Random {
+  let state = Math.imul(seed, 0x9e3779b1);
+  function below(limit: number): number {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return Math.floor((state / 2 ** 32) * limit);
+  }
+  return { below, pick: (list) => list[below(list.length)] };
+}
