@@ -36,7 +36,8 @@ const CURRENCY_FROM = 108;
 export function AccountLabel({ layout, ...subject }: LabelSubject & RingDrawing): ReactNode {
   const { replica, telling, accounts } = subject;
   const box = layout.labels[replica.id];
-  if (box === undefined) return null;
+  // A phone hides the ring while a card is open, and then the ring has no width.
+  if (box === undefined || layout.width === 0) return null;
   const at = endpointPosition(layout, replica.id);
   const { card, rest } = splitLabel(box, at, layout);
   const lines = listLines(subject);
