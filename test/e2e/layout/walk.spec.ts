@@ -175,6 +175,7 @@ test('the check finds each kind of fault', async ({ page }) => {
   await page.setContent(`
         <p style="width: 20px; overflow: hidden; white-space: nowrap">too long</p>
         <p style="width: 20px; overflow-wrap: anywhere">payment</p>
+        <p>Rundefined</p>
         <p>below</p><p style="margin-top: -36px">above</p>
         <p style="width: 20px; overflow: auto; white-space: nowrap">scrolls away</p>
         <canvas width="200" height="80"></canvas><p style="margin-top: -24px">label</p>
@@ -191,6 +192,7 @@ test('the check finds each kind of fault', async ({ page }) => {
     'cut off: too long',
     'cut off: edge',
     'broken in two: payment',
+    'raw value: Rundefined',
     'overlap: below | above',
     'overlap: label | drawn',
     'overlap: one | two',

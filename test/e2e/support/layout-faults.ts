@@ -36,6 +36,7 @@ export async function layoutFaults(page: Page): Promise<string[]> {
     seenOf,
     intersect,
     brokenWords,
+    rawValue,
     overlapping,
     outOfView,
   ];
@@ -61,6 +62,7 @@ function allFaults(): string[] {
       .filter((field) => field.scrollWidth > field.clientWidth + 1)
       .map(({ value }) => `cut off: ${value}`),
     ...all.flatMap(brokenWords),
+    ...lines.flatMap(rawValue),
     ...overlapping(lines),
     ...[...document.querySelectorAll('[data-in-view]')].flatMap(outOfView),
     ...sideways
@@ -68,6 +70,12 @@ function allFaults(): string[] {
       .map(() => 'scrolls sideways'),
   ];
   return [...new Set(faults.map((fault) => fault.slice(0, 140)))];
+}
+
+/** What a missing or unformatted value leaves in a sentence. Code may contain these words. */
+function rawValue({ text, parent }: Line): string[] {
+  const isRaw = /undefined|NaN|Rnull|\[object /.test(text) && !parent?.closest('code, pre, .code-editor');
+  return isRaw ? [`raw value: ${text}`] : [];
 }
 
 function texts(): Text[] {
