@@ -3,13 +3,14 @@
  */
 import ts from 'typescript';
 import { formatMemberName, type Module, readDocComment, symbolAt } from './declarations.ts';
-import { code, notice, page, paragraph, table } from './markdown.ts';
+import { code, definitions, notice, page, paragraph, table } from './markdown.ts';
 
 const introduction = `These are all names of \`quorumscope/protocol\`, the kit with which the built-in
   protocols are written too. Begin with [Your own protocol](../experiment/your-own-protocol.md). A simple
   log needs only the five sections from The definition on.
   All data is read-only, times are microseconds, and \`?\` marks
-  what may be left out. ${notice}`;
+  what may be left out. A type is omitted where the name gives it, as in \`slot: Slot\` or
+  \`replica: ReplicaId\`. ${notice}`;
 
 /** A file may have to name these types. Their members are for the simulator. */
 const opaque: readonly string[] = ['Manifest', 'MessageTable'];
@@ -35,9 +36,9 @@ export function kitPage(module: Module): string {
     return [
       `## ${title}`,
       paragraph(text),
-      table(['name', 'what it is or does'], values.map(row)),
-      table(['type', 'what it is'], aliases.map(row)),
-      ...interfaces.flatMap((symbol) => formatInterface(checker, symbol)),
+      table(['name', 'meaning'], values.map(row)),
+      table(['type', 'meaning'], aliases.map(row)),
+      ...interfaces.flatMap((symbol) => formatInterface(checker, symbol, shown)),
     ];
   });
   return page(['# The protocol kit', paragraph(introduction), sections.map(link).join('\n'), ...blocks]);
@@ -109,19 +110,26 @@ function requireDoc(checker: ts.TypeChecker, symbol: ts.Symbol): string {
   return doc;
 }
 
-function formatInterface(checker: ts.TypeChecker, symbol: ts.Symbol): readonly string[] {
-  // `holds` exists only for the type checker.
-  const rows = checker
-    .getDeclaredTypeOfSymbol(symbol)
+function formatInterface(
+  checker: ts.TypeChecker,
+  symbol: ts.Symbol,
+  shown: ReadonlySet<ts.Symbol>,
+): readonly string[] {
+  const type = checker.getDeclaredTypeOfSymbol(symbol);
+  const bases = type.getBaseTypes()?.filter((base) => shown.has(base.symbol)) ?? [];
+  const isInherited = ({ name, valueDeclaration }: ts.Symbol): boolean =>
+    bases.some((base) => base.getProperty(name)?.valueDeclaration === valueDeclaration);
+  const rows = type
     .getProperties()
-    .filter(({ name }) => name !== 'holds')
+    .filter((member) => !isInherited(member))
     .map((member) => [code(formatSignature(member)), readDocComment(checker, member)]);
   const plain = rows.flatMap(([member, doc]) => (doc ? [] : member)).join(', ');
   const explained = rows.filter(([, doc]) => doc);
+  const links = bases.map(({ symbol: { name } }) => `It extends [${name}](#${name.toLowerCase()}).`);
   return [
     `### ${symbol.name}`,
-    paragraph(requireDoc(checker, symbol)),
-    table(['member', 'meaning'], explained),
+    paragraph([requireDoc(checker, symbol), ...links].join(' ')),
+    definitions(['member', 'meaning'], explained),
     plain && paragraph(`${explained.length > 0 ? 'Further members' : 'Members'}: ${plain}.`),
   ];
 }
@@ -155,6 +163,7 @@ const maxTypeLength = 64;
 
 function withTypeAnnotation(name: string, type: ts.TypeNode | undefined, sign = ': '): string {
   const text = type?.getText() ?? '';
-  const saysNothing = ['', 'Done', 'undefined'].includes(text);
+  const typeByName = name.replace(/^./, (first) => first.toUpperCase()).replace('?', '');
+  const saysNothing = ['', 'Done', 'undefined', 'void', typeByName, `${typeByName}Id`].includes(text);
   return saysNothing || code(text).length > maxTypeLength ? name : name + sign + text;
 }

@@ -21,12 +21,18 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
     : [line(head), `|${'---|'.repeat(head.length)}`, ...rows.map(line)].join('\n');
 }
 
+/** Names with their meanings. A few of them are a list, because a table's head would outweigh them. */
+export function definitions(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  if (rows.length > 3) return table(head, rows);
+  return rows.map(([name, meaning]) => paragraph(`- ${name}: ${meaning}`, '  ')).join('\n');
+}
+
 /** Wraps a paragraph at 110 characters, but never inside code. */
-export function paragraph(text: string): string {
+export function paragraph(text: string, indent = ''): string {
   const lines = [''];
   for (const word of text.match(/(?:`[^`]*`|\S)+/g) ?? []) {
-    const longer = `${lines.at(-1)} ${word}`.trim();
-    if (longer.length > 110) lines.push(word);
+    const longer = lines.at(-1) ? `${lines.at(-1)} ${word}` : word;
+    if (longer.length > 110) lines.push(indent + word);
     else lines[lines.length - 1] = longer;
   }
   return lines.join('\n');

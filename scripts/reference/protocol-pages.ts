@@ -8,12 +8,7 @@ import { known } from '../../src/assembly/known.ts';
 import { packs } from '../../src/assembly/protocols.ts';
 import type { Threshold } from '../../src/core/kernel/shown/listing.ts';
 import { resolveOptions } from '../../src/core/run/plan.ts';
-import {
-  buildListing,
-  describeDropped,
-  type LinePart,
-  type ListingLine,
-} from '../../src/core/text/listing.ts';
+import { buildListing, type LinePart, type ListingLine } from '../../src/core/text/listing.ts';
 import { fromRoot } from '../run.mjs';
 import { code, table } from './markdown.ts';
 
@@ -53,14 +48,19 @@ function replacePart(path: string, part: string, content: string): string {
   return `${text.slice(0, start)}${opening}\n\n${content}\n\n${text.slice(end)}`;
 }
 
-/** One table for each section, and one for the details. */
+/** One table for each section. The details are left to the page, because protocols share many of them. */
 function writeListing(pack: Pack): string {
-  const { sections, details } = buildListing(pack.definition);
+  const { sections } = buildListing(pack.definition);
   const thresholds = findThresholds(pack);
-  const toRow = (line: ListingLine): string[] => [writeLine(line, thresholds), writeSources(line.sources)];
-  return [...sections, { title: 'Details', lines: details }]
-    .map(({ title, lines }) => table([title, 'Source'], lines.map(toRow)))
-    .join('\n\n');
+  const firstSource = sections[0]?.lines[0]?.sources[0] ?? '';
+  const [, paper = 'Source'] = /^(.+?),? (?:§|lines? |Algorithm )/.exec(firstSource) ?? [];
+  // The head of the column names the protocol's paper, so a row gives only the place in it.
+  const toRow = (line: ListingLine): string[] => [
+    writeLine(line, thresholds),
+    writeSources(line.sources).replaceAll(`${paper}, `, '').replaceAll(`${paper} `, ''),
+  ];
+  const tables = sections.map(({ title, lines }) => table([title, paper], lines.map(toRow)));
+  return [...tables, 'In the sandbox, **Algorithm** also lists the minor rules.'].join('\n\n');
 }
 
 /** Several rules of a line may cite the same work, which is then named once with all their places. */
@@ -102,13 +102,14 @@ function writePlantedBugs({ definition, plantedBugs }: Pack): string {
   const rows = Object.entries(definition.bugs).map(([name, bug]) => {
     const run = plantedBugs.find(({ protocol }) => protocol.bugs?.includes(name));
     const [id = ''] = bug.title.split(':');
-    const rule = `${code(name)}: ${describeDropped(definition, bug)}`;
-    const story = run?.story ?? [bug.instead, bug.why];
+    // A story begins by saying what the bug changes. The variable f must not become a capital.
+    const story = (run?.story ?? [bug.instead, bug.why]).join(' ');
+    const effect = story.replace(/^With this bug, (?!f )(.)/, (_, first: string) => first.toUpperCase());
     const violated = run ? writeViolations(violations[run.id]) : 'no prepared run';
-    return [id, rule, story.join(' '), violated] as const;
+    return [id, code(name), effect, violated] as const;
   });
   rows.sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
-  return table(['id', 'rule removed (`bug-…`)', 'what happens', 'violated'], rows);
+  return table(['id', 'bug', 'what happens with it', 'violated'], rows);
 }
 
 function writeViolations(violations: Violations[string] = {}): string {

@@ -4,7 +4,8 @@
 import ts from 'typescript';
 import { createDeclaration } from '../../src/core/ledger/modules.ts';
 import { formatMemberName, type Module, readDocComment, symbolAt } from './declarations.ts';
-import { code, notice, page, paragraph, table } from './markdown.ts';
+import { formatKeys, type Row } from './key-table.ts';
+import { code, notice, page, paragraph } from './markdown.ts';
 import {
   expandType,
   formatType,
@@ -15,15 +16,6 @@ import {
   type Schema,
   unwrapSchema,
 } from './schema-types.ts';
-
-type Row = readonly [key: string, type: string, doc: string];
-
-const head = ['key', 'type', 'meaning'];
-const asTable = (rows: readonly Row[]) =>
-  table(
-    head,
-    rows.map(([key, type, doc]) => [code(key), code(type), doc]),
-  );
 
 const example = `\`\`\`ts
 import { simulate } from 'quorumscope';
@@ -45,7 +37,7 @@ export function simulatePage(module: Module): string {
   const section = (symbol: ts.Symbol) => [
     `## ${symbol.name}`,
     intro(symbol),
-    asTable(rowsOfType(checker, typeNamed(symbol))),
+    formatKeys(rowsOfType(checker, typeNamed(symbol))),
   ];
   return page([
     '# simulate()',
@@ -53,7 +45,8 @@ export function simulatePage(module: Module): string {
     example,
     ...find('Simulation').map(intro),
     paragraph(`The package exports each type below. \`?\` marks a key that may be absent, and \`[]\` the
-      members of a list. Keys may be added, but none is renamed or removed. ${notice}`),
+      members of a list. A key that recurs with the same meaning is explained once. Keys
+      may be added, but none is renamed or removed. ${notice}`),
     ...scenarioSections(),
     ...find('Report').flatMap(section),
     ...find('TraceEvent').flatMap((symbol) => [
@@ -74,7 +67,7 @@ function scenarioSections(): readonly string[] {
     const [first, ...others] = listUnionOptions(schema);
     const intro = [`## ${name}`, paragraph(doc + more)];
     if (name === 'Endpoint') return intro;
-    if (first === undefined) return [...intro, asTable(rowsOfSchema(schema, named))];
+    if (first === undefined) return [...intro, formatKeys(rowsOfSchema(schema, named))];
     if (!first.entries) return [...intro, code(expandType(schema, named, inline))];
     return [...intro, ...formatVariants([first, ...others].map((option) => rowsOfSchema(option, named)))];
   });
@@ -96,7 +89,7 @@ function rowsOfSchema(object: Schema, named: Named, prefix = ''): readonly Row[]
     const [type, path] = schema.item ? ['list', '[].'] : ['object', '.'];
     return [[key, type, doc], ...rowsOfSchema(inner, named, prefix + name + path)];
   });
-  const open: Row = ['…', 'unknown', 'The parameters of the [lie](lies.md).'];
+  const open: Row = [`${prefix}…`, 'unknown', prefix === '' ? 'The parameters of the [lie](lies.md).' : ''];
   return object.type === 'object_with_rest' ? [...rows, open] : rows;
 }
 
@@ -107,6 +100,7 @@ function formatVariants(
 ): readonly string[] {
   const isShared = (row: Row) =>
     variants.every((rows) => rows.some((other) => String(other) === String(row)));
+  const meanings = new Map<string, string>();
   const own = variants.flatMap((rows, i) => {
     const [[key, values] = [], ...rest] = rows
       .filter((row) => !isShared(row))
@@ -114,10 +108,10 @@ function formatVariants(
     return [
       `### ${code(`${key}: ${values}`)}`,
       paragraph(intros[i] ?? rows.find(([name]) => name === key)?.[2] ?? ''),
-      asTable(rest),
+      formatKeys(rest, meanings),
     ];
   });
-  return [asTable(variants[0]?.filter(isShared) ?? []), ...own];
+  return [formatKeys(variants[0]?.filter(isShared) ?? []), ...own];
 }
 
 const rank = ([key]: Row) => (key === 'kind' || key === 'do' ? 0 : 1);

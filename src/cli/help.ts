@@ -15,7 +15,7 @@ const withFlag: Flag = {
     `${Object.keys(demandFlags).join(', ')}.`,
 };
 
-const commonExitCodes = {
+export const commonExitCodes = {
   2: 'The input is invalid, or the output cannot be written.',
   3: 'Quorumscope itself has a bug. Standard error says where.',
 };
@@ -58,7 +58,7 @@ export function listFlags({ flags, takesProtocolFile }: Command): readonly Row[]
   return Object.entries(shown).map(([name, flag]) => [formatFlag(name, flag), describeFlag(flag)]);
 }
 
-export function listExitCodes({ exitCodes }: Command): readonly Row[] {
+function listExitCodes({ exitCodes }: Command): readonly Row[] {
   return Object.entries({ ...commonExitCodes, ...exitCodes });
 }
 
