@@ -3,6 +3,9 @@ import type { Command } from '../../src/cli/command.ts';
 import { commonExitCodes, formatUsage, listFlags } from '../../src/cli/help.ts';
 import { notice, page, paragraph, table } from './markdown.ts';
 
+/** Help that is this short is quicker to read again than to look up. */
+const maxRepeatedHelp = 50;
+
 export function commandsPage(commands: readonly Command[]): string {
   const overview = commands.map(({ name, summary }) => [`[\`${name}\`](#${name})`, markCode(summary)]);
   return page([
@@ -38,7 +41,8 @@ function describeFlags(command: Command, commands: readonly Command[]): readonly
     const hasSameFlag = (other: Command): boolean =>
       listFlags(other).some(([otherFlag, otherHelp]) => otherFlag === flag && otherHelp === help);
     const { name } = commands.find(hasSameFlag) ?? command;
-    const meaning = name === command.name ? markCode(help) : `As in [\`${name}\`](#${name}).`;
+    const isExplained = name === command.name || help.length <= maxRepeatedHelp;
+    const meaning = isExplained ? markCode(help) : `As in [\`${name}\`](#${name}).`;
     const previous = rows.at(-1);
     if (previous?.[1] === meaning) previous[0] += `, \`${flag}\``;
     else rows.push([`\`${flag}\``, meaning]);

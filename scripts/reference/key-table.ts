@@ -1,5 +1,5 @@
 /** Lists the nested keys of an object, and gives each structure and meaning only once. */
-import { code, definitions, paragraph } from './markdown.ts';
+import { code, definitions, maxInlineCode, paragraph } from './markdown.ts';
 
 /** A nested key has its whole path, such as `commits[].slot`, and follows its parent. */
 export type Row = readonly [key: string, type: string, doc: string];
@@ -11,7 +11,8 @@ export function formatKeys(allRows: readonly Row[], meanings = new Map<string, s
     meanings.set(nameOf(key), doc);
     return [key, type, isKnown ? '' : doc];
   });
-  const isPlain = ([key, , doc]: Row): boolean => doc === '' && rowsBelow(key, rows).length === 0;
+  const isPlain = ([key, type, doc]: Row): boolean =>
+    doc === '' && type.length <= maxInlineCode && rowsBelow(key, rows).length === 0;
   const explained = rows.filter((row) => !isPlain(row));
 
   /** Keys without an explanation need no row, so their parent lists them. */

@@ -2,6 +2,9 @@
 
 export const notice = '`node scripts/run-ts.mjs scripts/write-reference.ts` writes this page from the code.';
 
+/** Longer code needs a table, because a paragraph cannot wrap it. */
+export const maxInlineCode = 80;
+
 /** Code on one line. `readonly` is left out, because all data is. */
 export function code(text: string): string {
   const plain = text
@@ -23,7 +26,7 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 
 /** Names with their meanings. A few of them are a list, because a table's head would outweigh them. */
 export function definitions(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  if (rows.length > 3) return table(head, rows);
+  if (rows.length > 3 || rows.some(([name = '']) => name.length > maxInlineCode)) return table(head, rows);
   return rows.map(([name, meaning]) => paragraph(`- ${name}: ${meaning}`, '  ')).join('\n');
 }
 

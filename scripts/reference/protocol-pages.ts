@@ -48,9 +48,9 @@ function replacePart(path: string, part: string, content: string): string {
   return `${text.slice(0, start)}${opening}\n\n${content}\n\n${text.slice(end)}`;
 }
 
-/** One table for each section. The details are left to the page, because protocols share many of them. */
+/** One table for each section, and one for the details. The page's search finds rules in these tables. */
 function writeListing(pack: Pack): string {
-  const { sections } = buildListing(pack.definition);
+  const { sections, details } = buildListing(pack.definition);
   const thresholds = findThresholds(pack);
   const firstSource = sections[0]?.lines[0]?.sources[0] ?? '';
   const [, paper = 'Source'] = /^(.+?),? (?:§|lines? |Algorithm )/.exec(firstSource) ?? [];
@@ -59,8 +59,19 @@ function writeListing(pack: Pack): string {
     writeLine(line, thresholds),
     writeSources(line.sources).replaceAll(`${paper}, `, '').replaceAll(`${paper} `, ''),
   ];
-  const tables = sections.map(({ title, lines }) => table([title, paper], lines.map(toRow)));
-  return [...tables, 'In the sandbox, **Algorithm** also lists the minor rules.'].join('\n\n');
+  return [...sections, { title: 'Selected details', lines: withoutEarlierDetails(pack, details) }]
+    .map(({ title, lines }) => table([title, paper], lines.map(toRow)))
+    .join('\n\n')
+    .trimEnd();
+}
+
+/** A detail that several protocols share stands only in the manual of the first one. */
+function withoutEarlierDetails(pack: Pack, details: readonly ListingLine[]): readonly ListingLine[] {
+  const earlier = packs
+    .slice(0, packs.indexOf(pack))
+    .flatMap(({ definition }) => buildListing(definition).details)
+    .map((line) => writeLine(line, {}));
+  return details.filter((line) => !earlier.includes(writeLine(line, {})));
 }
 
 /** Several rules of a line may cite the same work, which is then named once with all their places. */
