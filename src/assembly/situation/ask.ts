@@ -31,9 +31,6 @@ export interface AskedSituation {
   fate(id: string): Promise<Fate>;
 }
 
-const ARRIVAL =
-  'The replicas are now in the situation that you set up. The board shows what each of them holds.';
-
 export async function loadSolver(protocol: string): Promise<Checked<Solver>> {
   await loadPack(protocol);
   const pack = loaded.packs.find(({ definition }) => definition.id === protocol);
@@ -81,11 +78,11 @@ export async function askSituation(
   const written = solve(situation);
   if ('expected' in written)
     return { ...refuse(formatMistake(written, situation, solver.value)), place: written.place };
-  const reachable = await confirmClaim(situation, written.solution.reachable, ARRIVAL);
+  const reachable = await confirmClaim(situation, written.solution.reachable, solver.value.form);
   if (reachable.answer !== 'no') return accept(prepareAnswers(written, { reachable }, solve));
   const opened = solve(openEmptyCells(situation, solver.value.form));
   if ('expected' in opened) return accept(prepareAnswers(written, { reachable }, solve));
-  const second = await confirmClaim(opened.situation, opened.solution.reachable, ARRIVAL);
+  const second = await confirmClaim(opened.situation, opened.solution.reachable, solver.value.form);
   if (second.answer === 'yes' && second.filled !== undefined) {
     const possible = { ...second, headline: `Yes, if ${second.filled.condition}.` };
     return accept(prepareAnswers(opened, { reachable: possible, asWritten: reachable }, solve));

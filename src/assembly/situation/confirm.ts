@@ -3,22 +3,31 @@ import { EDITION } from '../../core/scenario/edition.ts';
 import { limits } from '../../core/scenario/limits.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
-import type { Situation, SituationAnswer, SituationRun } from '../../core/situation/situation.ts';
+import type {
+  Situation,
+  SituationAnswer,
+  SituationForm,
+  SituationRun,
+} from '../../core/situation/situation.ts';
 import { type Claim, ROUND_MS, type RunScript } from '../../core/situation/solver.ts';
 import { known } from '../on-demand/known.ts';
 import { Driver, ScriptFailure } from './driver.ts';
 import { nameRun } from './run-names.ts';
+import { findBrokenFact } from './stated.ts';
 
-/** @param lastCaption what the run says at its end; absent: only what its script says */
+const ARRIVAL =
+  'The replicas are now in the situation that you set up. The board shows what each of them holds.';
+
+/** @param form given if the run must end in the situation itself, and does not go on from there */
 export async function confirmClaim(
   situation: Situation,
   claim: Claim<unknown>,
-  lastCaption?: string,
+  form?: SituationForm,
 ): Promise<SituationAnswer> {
   const { script, ...explanation } = claim;
   try {
     if (script === undefined) throw new ScriptFailure('we found no run that leads here');
-    return { ...explanation, run: await recordRun(situation, script, lastCaption) };
+    return { ...explanation, run: await recordRun(situation, script, form) };
   } catch (error) {
     if (!(error instanceof ScriptFailure)) throw error;
     if (claim.answer !== 'yes') return explanation;
@@ -31,7 +40,7 @@ export async function confirmClaim(
 async function recordRun(
   situation: Situation,
   script: RunScript<unknown>,
-  lastCaption: string | undefined,
+  form: SituationForm | undefined,
 ): Promise<SituationRun> {
   const { protocol, rows, bugs } = situation;
   const setup = {
@@ -46,7 +55,7 @@ async function recordRun(
   };
   const driver = await Driver.create(toScenario(setup));
   script.play(driver);
-  if (lastCaption !== undefined) driver.sayAtEnd(lastCaption);
+  if (form !== undefined) driver.sayAtEnd(ARRIVAL);
   const ms = Math.floor(driver.now / 1000) + 1;
   const scenario = toScenario({
     ...setup,
@@ -57,6 +66,8 @@ async function recordRun(
   const replay = await Driver.create(scenario);
   replay.runUntil(ms * 1000);
   if (!script.confirm(replay)) throw new ScriptFailure('the run ended in another state');
+  const broken = form && findBrokenFact(situation, form, script, replay);
+  if (broken) throw new ScriptFailure(`the run and your table differ about ${broken}`);
   const session = { version: 1, session: { scenario, commands: [], edition: EDITION } } as const;
   return { label: script.label, session, from: driver.start, to: replay.events.length };
 }

@@ -71,6 +71,13 @@ export class Contradiction extends TextMistake {
   constructor(expected: string, one: Phrase, other: Phrase) {
     const [first, second] = one.line <= other.line ? [one, other] : [other, one];
     const where = first.line === second.line ? '' : ` (line ${first.line})`;
-    super(expected, second, `both ${show(first.text.trim())}${where} and ${show(second.text.trim())}`);
+    const both = `both ${quote(first)}${where} and ${quote(second)}`;
+    super(expected, second, where === '' && first.text === second.text ? quote(first) : both);
   }
+}
+
+/** Longer than other quotations, because two facts may differ only in their last words. */
+function quote({ text }: Phrase): string {
+  const words = text.replace(/[\s\p{C}]+/gu, ' ').replace(/^[ ,]+|[ ,.]+$/g, '');
+  return JSON.stringify(words.length > 100 ? `${words.slice(0, 100)}…` : words);
 }

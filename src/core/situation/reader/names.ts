@@ -22,12 +22,14 @@ export const OTHER_WORD = anyOf(
 /** The "f = 1" of a title is no replica. */
 const NO_PARAMETER = /(?![nfqhrv]\s*=\s*\d+\s*(?:[,;.(]|$|f\b|and\b|\w{3,}s\b))/;
 
+const LONG_NAME = exactPattern`(?!\p{L}+${VERB} )\p{Lu}[\p{L}\d ]{0,24}?(?=\s*[:(])`;
+
 /** The kinds of names, each with how a line begins that has one. A text uses only one kind. */
 const KINDS: readonly RegExp[] = [
   pattern`^${TITLE}\(?(${NUMBERED})`,
   /^(\d)(?:[.)](?:\s|$)|\s*:)/,
   pattern`^${TITLE}${NO_PARAMETER}\(?(\p{L})(?:[):,|\t]|\s+[-–—=:([\d]|\s\s|$|${VERB})`,
-  exactPattern`^(\p{Lu}[\p{L}\d ]{0,24}?(?=\s*[:(])|\p{Ll}+(?=:)|\p{Lu}\p{Ll}+(?=,|${VERB}))`,
+  exactPattern`^(${LONG_NAME}|\p{Ll}+(?=:)|\p{Lu}\p{Ll}+(?=,|${VERB}))`,
 ];
 
 /** Any name of a replica, as it may head a column. */
@@ -47,7 +49,7 @@ export function findNamePattern(sentences: readonly string[], notation: Notation
   if (numbered.length > 0 && numbered.length >= Math.max(digits.length - 1, letters.length))
     return patternOfNumbered(numbered);
   if (digits.length > 0 && digits.length >= letters.length) return /\d(?=[.):]|\s+\p{L})/u;
-  if (letters.length > 1 || (letters.length > 0 && words.length === 0))
+  if (letters.length > 1 || (letters.length > 0 && words.every(({ length }) => length === 1)))
     return letters.some((name) => /\p{Lu}/u.test(name)) ? /\p{Lu}(?![\p{L}\d])/u : /\p{Ll}(?![\p{L}\d])/u;
   const all = [...words, ...letters].sort((a, b) => b.length - a.length);
   return words.length > 0 ? new RegExp(`(?:${all.join('|')})(?![\\p{L}\\d])`, 'u') : null;

@@ -16,6 +16,7 @@ import type { Solver } from '../solver.ts';
 import { printSituation } from '../text.ts';
 import { findSureEvent, HistoryMistake, listEvents } from './history.ts';
 import { type Line, type SituationLines, splitLines } from './lines.ts';
+import { checkLooseFact } from './loose-facts.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { checkKinds } from './names.ts';
 import { findPlainRows } from './plain-rows.ts';
@@ -40,13 +41,14 @@ function readState(text: SituationLines, protocol: string, solver: Solver): Read
   const reading = (mayBePlain && readPlainRows(text, protocol, solver)) || first;
   const events = listEvents(text.lines, notation);
   if (reading instanceof TextMistake) {
-    const event =
-      events.length > text.lines.length / 3 ? events[0] : events.find(({ line }) => line === reading.line);
+    const isHistory = events.length >= text.lines.length / 3;
+    const event = isHistory ? events[0] : events.find(({ line }) => line === reading.line);
     throw event ? new HistoryMistake(event, notation) : reading;
   }
-  const isOpen = (cells: readonly string[]): boolean =>
-    cells[0] === 'lies' || `${cells}` === `${unknownRow(form)}`;
-  if (events[0] && reading.situation.rows.every(isOpen)) throw new HistoryMistake(events[0], notation);
+  const isMostlyEvents = events.length > text.lines.length / 2;
+  const hasNoState = (cells: readonly string[]): boolean =>
+    cells[0] === 'lies' || `${cells}` === `${unknownRow(form)}` || (isMostlyEvents && !cells.some(Boolean));
+  if (events[0] && reading.situation.rows.every(hasNoState)) throw new HistoryMistake(events[0], notation);
   return reading;
 }
 
@@ -111,7 +113,10 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     replicas.map(({ name }) => name),
     notation,
   );
-  for (const title of titles) checkSize(title, replicas.length, form, remarks);
+  for (const title of titles) {
+    checkSize(title, replicas.length, form, remarks);
+    checkLooseFact(title, replicas, notation, remarks);
+  }
   for (const { line, count } of comments.flatMap(listSizes))
     if (count > replicas.length)
       remarks.warn(

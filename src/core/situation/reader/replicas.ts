@@ -51,11 +51,10 @@ export function collectReplicas(
     .flatMap(({ phrases }) => phrases)
     .find((one) => !isOnlyUsual(one.text));
   if (others && unmentioned.length === 0) throw new TextMistake('the names of the other replicas', others);
-  if (size && unmentioned.length > 0)
-    remarks.explain(
-      `Line ${size.line} gives ${names.length} replicas, so we added ${joinWithAnd(unmentioned)}. ` +
-        'Whatever the text leaves out there is unknown.',
-    );
+  if (size && unmentioned.length > 0) {
+    const added = `${joinWithAnd(unmentioned)}${others ? '' : ' as unknown'}`;
+    remarks.explain(`Line ${size.line} gives ${names.length} replicas, so we added ${added}.`);
+  }
   const split = (some: readonly Mention[]): readonly (readonly SplitPhrase[])[] =>
     some.map(({ phrases }) => phrases.map((one) => splitStatus(one, remarks)));
   const replicas = rows.map(({ name, own }) => {
@@ -88,11 +87,7 @@ function checkStatus(name: string, all: readonly SplitPhrase[], hasLiars: boolea
     return found && withHeading(found.written);
   };
   const refuseBoth = (choice: string, first?: Phrase, second?: Phrase): void => {
-    if (first === undefined || second === undefined) return;
-    const expected = `${name} to be either ${choice}`;
-    throw first.text === second.text
-      ? new TextMistake(expected, first)
-      : new Contradiction(expected, first, second);
+    if (first && second) throw new Contradiction(`${name} to be either ${choice}`, first, second);
   };
   const liar = find('lies');
   const down = find('isDown');

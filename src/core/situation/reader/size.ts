@@ -12,7 +12,7 @@ export interface Size extends Phrase {
 }
 
 const NUMBERS = 'zero one two three four five six seven eight nine ten'.split(' ');
-const NUMBER = new RegExp(`\\d+|${NUMBERS.join('|')}`);
+export const NUMBER = new RegExp(`\\d+|${NUMBERS.join('|')}`);
 const MEMBERS = pattern`(?:(?:raft|paxos|pbft|tendermint) )?(?!follower|backup)${NOUN}\b`;
 const COUNTED = pattern`\b(?:n ?= ?)?(?<![+.] ?|f ?= ?)(${NUMBER})[ -]${MEMBERS}`;
 const SETTING = pattern`^(?:(?:number of )?(?=\w+s\b)${MEMBERS}|(?:cluster )?size) ?(?:[:=]|is) ?(${NUMBER})\.?$`;
@@ -71,7 +71,7 @@ function expandRange(part: string): readonly string[] {
 export function listSizes({ line, text }: Phrase): readonly Size[] {
   const sizes: Size[] = [];
   function add([words, number = '']: RegExpExecArray, isExact: boolean): void {
-    const count = /\d/.test(number) ? Number(number) : NUMBERS.indexOf(number.toLowerCase());
+    const count = toCount(number);
     if (count > 2) sizes.push({ line, text: words, count, isExact });
   }
   const names = findNameList(text)?.names;
@@ -111,7 +111,7 @@ function findMinimum(asides: readonly Phrase[], { hasLiars }: SituationForm): Si
 export function checkSize(aside: Phrase, replicas: number, form: SituationForm, remarks: Remarks): void {
   const { line, text } = aside;
   const part = pattern`\b(${NUMBER}) (?:\w+ )?${NOUN}\b`.exec(text)?.[1] ?? '';
-  if ((Number(part) || NUMBERS.indexOf(part.toLowerCase())) > replicas)
+  if (toCount(part) > replicas)
     throw new TextMistake('the size of the whole cluster, as in "There are 5 replicas"', aside);
   const faults = F.exec(text);
   const tolerated = Math.floor((replicas - 1) / (form.hasLiars ? 3 : 2));
@@ -125,6 +125,11 @@ export function checkSize(aside: Phrase, replicas: number, form: SituationForm, 
   const rest = used.reduce((left, words) => left.replace(words, '\n'), text.replace(F, '\n'));
   for (const piece of rest.split('\n').filter((one) => !isFiller(one)))
     remarks.skip({ line, text: piece.replace(/^[\s,.:;)]+|[\s,.:;(]+$/g, '') });
+}
+
+/** Negative for a word that is no number. */
+export function toCount(word: string): number {
+  return /\d/.test(word) ? Number(word) : NUMBERS.indexOf(word.toLowerCase());
 }
 
 function isFiller(text: string): boolean {

@@ -14,7 +14,7 @@ export interface Status {
 
 export const DOWN = /(?:crashed|crashes|down|dead|failed|offline|stopped|crash-stopped)\b/;
 export const LIAR =
-  /(?:lies|liar|lying|byzantine|byz|(?<!non-?|not )faulty|malicious|traitor|dishonest|corrupt(?:ed)?)\b/;
+  /(?:lies|liar|lying|byzantine|byz|(?<!non-?)faulty|malicious|traitor|dishonest|corrupt(?:ed)?)\b/;
 export const LEADER = /(?:leader|primary|proposer)\b/;
 const TURN = /(?:view|round|ballot|proposal)\s*\d+(?:\.\d)?/;
 /** "Leader of term 3" also gives the current term, so those last words are left to the notation. */
@@ -23,13 +23,13 @@ export const LEADS = anyOf(
   pattern`(?:(?:was(?: the)?|old|new|next|current|former)\s+)?${LEADER}(?:\s+(?:of|in|for)\s+${TURN})?`,
   pattern`(?:leads|led) (?:in )?(?:${TURN}|term \d+)`,
 );
-const HONEST = /(?:honest|correct|(?:non-?|not )faulty)\b/;
-const UP = /(?:up|alive|live|running|online)\b/;
+const HONEST = pattern`(?:honest|correct|non-?faulty)\b|not ${LIAR}`;
+const UP = pattern`(?:up|alive|live|running|online)\b|not ${DOWN}`;
 /** These are what we assume of a replica anyway. */
 const USUAL = anyOf(HONEST, UP, /ok\b/);
 const ROLE = /(?:follower|candidate|backup)s?\b/;
 const WORD = pattern`${DOWN}|${LIAR}|${LEADS}|${USUAL}|${ROLE}`;
-const VERB = /(?:(?:it|is|are|was|were|has|have|had|just|now|since|then|also|currently|still|the|an?)\s+)*/;
+const VERB = /(?:(?:it|is|are|was|were|has|have|had|just|now|since|then|also|currently|still|the|an?)\s+)*?/;
 const LABEL = /(?:(?:status|role|state)\s*[:=]\s*)?/;
 const CLAUSE = pattern`${LABEL}${VERB}${WORD}(?:[\s/]+${WORD})*`;
 
@@ -51,8 +51,8 @@ export function takeStatus(text: string): { readonly status: Status; readonly re
   });
   const words = clauses.join(', ');
   const status = {
-    isDown: pattern`\b${DOWN}`.test(words),
-    lies: pattern`\b${LIAR}`.test(words),
+    isDown: pattern`\b(?<!not )${DOWN}`.test(words),
+    lies: pattern`\b(?<!not )${LIAR}`.test(words),
     leads: words.match(new RegExp(LEADS, 'giu')) ?? [],
     isHonest: pattern`\b${HONEST}`.test(words),
     isUp: pattern`\b${UP}`.test(words),

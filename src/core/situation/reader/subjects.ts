@@ -11,6 +11,7 @@ export const TURN = /^(?:in |during )?((?:view|round) \d+)\s*[,:]\s*(?=\S)/i;
 const LINK = /^\s*(?:['’]s\b)?\s*(?:->|[:=,;|)→.]|[-–—](?=\s+\S|\s*$)(?<= .))?/;
 const CONJUNCTION = /(?:and|while|but|whereas) /;
 
+const LAST_NOUN = pattern` ${NOUN}$`;
 const COUNT = /(?:of the |the )?(?:(?:\d|two|three|four|five|six|seven) )?/;
 const GROUP = pattern`${COUNT}(?:(?:correct|honest) )?${NOUN}`;
 const NOBODY = pattern`^(?:nobody|no one|none|no ${GROUP}) (?:has|have|is|are) `;
@@ -48,7 +49,7 @@ export function readSubjects(sentence: Phrase, name: RegExp, notation: Notation)
   const mentionAll = (names: string, words: string): readonly Mention[] =>
     splitList(names, name).map((one) => mention(line, one, words));
   const [, label = '', listed = ''] = exactPattern`^(.+?)\s*[:=]\s*\{?(${list})\}?\.?$`.exec(text) ?? [];
-  if (isLabelOfList(label, name, notation)) return mentionAll(listed, label);
+  if (isLabelOfList(label, name, notation)) return mentionAll(listed, label.replace(LAST_NOUN, ''));
   const [prefix = '', turn = ''] = TURN.exec(text) ?? [];
   const subject = splitSubject(putNameFirst(text.slice(prefix.length), name), list);
   if (subject === null) return readPronoun({ line, text: text.slice(prefix.length) }, turn);
@@ -75,7 +76,7 @@ function mention(line: number, name: string, text: string): Mention {
 
 /** The "Crashed" of "Crashed: S3". */
 function isLabelOfList(label: string, name: RegExp, { stateWord }: Notation): boolean {
-  return (isStatus(label) || stateWord.test(label)) && label.search(name) !== 0;
+  return (isStatus(label.replace(LAST_NOUN, '')) || stateWord.test(label)) && label.search(name) !== 0;
 }
 
 interface Subject {
@@ -99,7 +100,7 @@ function splitSubject(text: string, list: RegExp): Subject | null {
 /** Finds the ", and " of "S3 has 1 1, and S4 has crashed", or the space of "S1: 1 1 S2: 1". */
 function findNextSubject(text: string, name: RegExp, list: RegExp): RegExpExecArray | null {
   const joint = exactPattern`[,;]\s*${CONJUNCTION}?| ${CONJUNCTION}`;
-  const clause = exactPattern`${list}(?:\s*[:=]|['’]s | (?!and )[a-z])`;
+  const clause = exactPattern`${list}(?:\s*[:=]|['’]s | (?!and )[a-z]|(?<=\p{L}\d) [(\[⊥])`;
   return exactPattern`${joint}(?=${clause})|;\s*(?=${name})|\s+(?=${name}:)`.exec(text);
 }
 
@@ -120,9 +121,7 @@ function readPronoun({ line, text }: Phrase, turn: string): readonly Mention[] |
   ];
   if (NOBODY.test(text)) {
     const words = text.replace(NOBODY, '').replace(/\.$/, '');
-    if (!isStatus(words)) return say(EVERYBODY, `not ${words}`);
-    const { isDown, lies } = takeStatus(words).status;
-    return isDown || lies ? say(EVERYBODY, isDown ? 'up' : 'honest') : null;
+    return isStatus(words) && !isStatus(`not ${words}`) ? null : say(EVERYBODY, `not ${words}`);
   }
   const leader = THE_LEADER.exec(text)?.[1];
   if (leader !== undefined) return say(leader, text.replace(THE_LEADER, ''));

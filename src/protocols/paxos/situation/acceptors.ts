@@ -20,6 +20,14 @@ export interface Acceptor extends Accepted {
   readonly isDown: boolean;
 }
 
+/** The user says that this acceptor started this ballot. */
+export interface Leader {
+  readonly id: ReplicaId;
+  readonly ballot: number;
+  /** It has not given up that ballot yet. */
+  readonly isCurrent: boolean;
+}
+
 /** A promise that the user did not give. The planner may choose any. */
 export const ANY_PROMISE = Number.POSITIVE_INFINITY;
 
@@ -27,6 +35,7 @@ export const ANY_PROMISE = Number.POSITIVE_INFINITY;
 export interface Cluster {
   readonly acceptors: readonly Acceptor[];
   readonly quorum: number;
+  readonly leaders: readonly Leader[];
   /** The known values, in the order of the rows. */
   readonly values: readonly string[];
   /** Ballots such as 3.1 are multiplied by 10. */
@@ -36,6 +45,8 @@ export interface Cluster {
   hasBug(...bugs: readonly Parameters<typeof isPlanted>[1][]): boolean;
   /** The user's names for these acceptors, as a list in words. */
   names(ids: readonly ReplicaId[]): string;
+  /** Puts S5 first for ballot 4.5, because the digit after the dot usually names the proposer. */
+  ownerFirst(ids: readonly ReplicaId[], ballot: number): readonly ReplicaId[];
   /** A ballot as the user writes it, such as "3.1". */
   ballotText(ballot: number): string;
   /** For example, "ballot 3.1". */
@@ -122,4 +133,12 @@ export function findChosen(cluster: Cluster): Accepted | undefined {
 export function findLowPromise(cluster: Cluster): Acceptor | undefined {
   if (cluster.hasBug('promise-not-raised', 'promise-forgotten')) return undefined;
   return cluster.acceptors.find(({ promised, ballot }) => promised < ballot);
+}
+
+/** Our leaders are the first to promise and to accept their own ballots, which the paper does not require. */
+export function findAbsentLeader(cluster: Cluster): Leader | undefined {
+  return cluster.leaders.find(({ id, ballot }) => {
+    const { promised = 0, maxBallot = 0 } = cluster.acceptors[id] ?? {};
+    return promised < ballot || (maxBallot < ballot && holdersOf(cluster, ballot).length > 0);
+  });
 }

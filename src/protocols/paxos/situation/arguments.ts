@@ -66,7 +66,9 @@ function tooFewPromises(cluster: Cluster, { ballot }: Accepted): Explanation | n
     answer: 'no',
     argument: 'no-majority',
     headline: `No, a majority never promised ${cluster.ballotName(ballot)}.`,
-    reason: `${promisesNeeded(cluster)} ${neverPromised(cluster, absent)}`,
+    reason:
+      `${cluster.names(idsOf(holdersOf(cluster, ballot)))} accepted ${cluster.ballotName(ballot)}. ` +
+      `${promisesNeeded(cluster)} ${neverPromised(cluster, absent)}`,
     marks: { clash: [...acceptedCells(holdersOf(cluster, ballot)), ...promiseCells(absent)] },
     groups: againstMajority(cluster, {
       label: `Never promised ${cluster.ballotName(ballot)}`,

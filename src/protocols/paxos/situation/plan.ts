@@ -8,6 +8,7 @@ import {
   type Acceptor,
   ANY_PROMISE,
   type Cluster,
+  findAbsentLeader,
   findLowPromise,
   holdersOf,
   idsOf,
@@ -69,7 +70,7 @@ export function createPlanner(onProgress: (tried: number) => void): Planner {
 
 /** No plan leaves a promise too low, or uses a ballot for two values, as a forgetful proposer can. */
 export function isBeyondPlans(cluster: Cluster): boolean {
-  if (findLowPromise(cluster)) return true;
+  if (findLowPromise(cluster) || findAbsentLeader(cluster)) return true;
   return listProposals(cluster).some(({ ballot }) => valuesOf(holdersOf(cluster, ballot)).length > 1);
 }
 
@@ -140,6 +141,7 @@ function* possibleBallots(
   const holders = holdersOf(cluster, ballot);
   const higher = cluster.acceptors.filter((acceptor) => acceptor.ballot > ballot && acceptor.id !== receiver);
   const values = listValues(cluster, ballot, demand);
+  const stated = cluster.leaders.find((leader) => leader.ballot === ballot);
   const delayable = idsOf(holders.filter((one) => acceptsLate(cluster, one) && !required.includes(one.id)));
   // The leader accepts at once, so one of the holders may have to be on time.
   const delays = [delayable, ...delayable.map((_, at) => delayable.toSpliced(at, 1))];
@@ -149,7 +151,8 @@ function* possibleBallots(
       const punctual = idsOf(holders).filter((id) => !late.includes(id));
       const acceptors = [...new Set([...punctual, ...required, ...extra])].sort();
       const isWaiting = receiver !== undefined && holders.length === 0 && acceptors.length === 0;
-      const leaders = isWaiting ? listWaitingLeaders(cluster, ballot) : acceptors;
+      const able = isWaiting ? listWaitingLeaders(cluster, ballot) : acceptors;
+      const leaders = stated ? able.filter((id) => id === stated.id) : cluster.ownerFirst(able, ballot);
       if (detours > budget || leaders.length === 0) continue;
       for (const value of values) {
         const found = findMajority(cluster, willing, value, leaders);
@@ -196,7 +199,7 @@ export function findMajority(
   const report = reports.sort((a, b) => sign * (b.ballot - a.ballot)).find((one) => one.value === value);
   const stronger = report ? reports.slice(0, reports.indexOf(report)) : reports;
   const allowed = idsOf(held.filter((one) => !stronger.includes(one)));
-  const leader = allowed.find((id) => leaders.includes(id));
+  const leader = leaders.find((id) => allowed.includes(id));
   if (leader === undefined || allowed.length < cluster.quorum) return null;
   const voters = [...new Set([leader, report?.id ?? leader, ...allowed])].slice(0, cluster.quorum).sort();
   return { leader, voters, report };
@@ -209,13 +212,22 @@ export function afterBallot(
   return held.map((old) => (acceptors.includes(old.id) ? { id: old.id, ballot, value } : old));
 }
 
-/** Adds a first phase for each promise that no planned ballot explains. */
-function withPromises({ acceptors }: Cluster, planned: readonly Ballot[]): readonly Ballot[] {
+/** Adds a first phase for each stated leader and each promise that no planned ballot explains. */
+function withPromises(
+  { acceptors, leaders, ownerFirst }: Cluster,
+  planned: readonly Ballot[],
+): readonly Ballot[] {
   const ballots = [...planned];
-  for (const { id, promised } of acceptors) {
+  const started = leaders.map(({ id, ballot }) => ({ id, promised: ballot }));
+  for (const { id, promised } of [...started, ...acceptors]) {
     if ([0, ANY_PROMISE, ...ballots.map(({ ballot }) => ballot)].includes(promised)) continue;
-    const voters = idsOf(acceptors.filter((acceptor) => acceptor.promised === promised));
-    ballots.push({ ballot: promised, leader: id, voters, value: '', acceptors: [] });
+    const voters = idsOf(
+      acceptors.filter((acceptor) => acceptor.promised === promised || acceptor.id === id),
+    );
+    const [leader = id] = leaders.some(({ ballot }) => ballot === promised)
+      ? []
+      : ownerFirst(voters, promised);
+    ballots.push({ ballot: promised, leader, voters, value: '', acceptors: [] });
   }
   return ballots.sort((a, b) => a.ballot - b.ballot);
 }

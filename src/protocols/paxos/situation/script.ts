@@ -4,6 +4,8 @@
  * value is chosen are lost unless the plan needs them, so the board shows what the acceptors hold.
  */
 import { balances, transfer } from '../../../core/scenario/builders.ts';
+import { LEADS, NOW } from '../../../core/situation/leaders.ts';
+import type { Row } from '../../../core/situation/notation.ts';
 import type { MessageFate, RunDriver, RunScript, RunView } from '../../../core/situation/solver.ts';
 import { endpointNames, plural } from '../../../core/text/names.ts';
 import type { Endpoint, ReplicaId } from '../../kit/index.ts';
@@ -19,6 +21,8 @@ interface Play {
   readonly ballots: readonly Ballot[];
   /** By client. */
   readonly names: readonly string[];
+  /** The run continues after the situation, where no old leader may act. */
+  readonly goesOn: boolean;
 }
 
 /** No ballot takes longer, including the restart of its leader. */
@@ -40,6 +44,7 @@ export function createScript(
   const delayed = history.find(({ receiver }) => receiver !== undefined);
   return {
     label,
+    names: { viewOffset: -cluster.offset, viewDecimals: cluster.scale === 1 ? 0 : 1 },
     options: {
       clientRetryMs: 2 * ms,
       // Without a snapshot, a single replica would accept its value again in every ballot.
@@ -50,15 +55,16 @@ export function createScript(
       workload: { source: 'inline', opening, clients: Math.max(1, names.length), names },
     },
     play(driver): void {
-      const play = { driver, cluster, ballots, names };
+      const play = { driver, cluster, ballots, names, goesOn: (last ?? delayed) !== undefined };
       for (const ballot of history) playBallot(play, ballot, false);
       playLateEvents(play);
       playCrashes(play);
-      if (!(last ?? delayed) || !isReached(driver, cluster)) return;
+      if (!play.goesOn || !isReached(driver, cluster)) return;
       driver.markStart();
       if (delayed) playDelayedAccept(play, delayed);
       for (const ballot of future) playBallot(play, ballot, ballot === last);
     },
+    observe: (run, row) => observeRow(run, row, cluster),
     confirm(run): boolean {
       if (last) return nameOf(run.state(last.leader).learned[1], names) === last.value;
       if (delayed?.receiver !== undefined) {
@@ -68,6 +74,21 @@ export function createScript(
       const learned = history.filter(({ isLearned }) => isLearned);
       return isReached(run, cluster) && learned.every(({ value }) => wasExecuted(run, names.indexOf(value)));
     },
+  };
+}
+
+function observeRow(run: RunView<PaxosState>, row: ReplicaId, { values, ballotText }: Cluster): Row {
+  const state = run.state(row);
+  const held = state.accepted[1];
+  const led = run.events
+    .flatMap((event) => (event.kind === 'replica' && event.replica === row ? event.effects : []))
+    .flatMap((effect) => (effect.kind === 'broadcast' ? effect.message : []))
+    .flatMap((message) => (message.type === 'PREPARE' && 'ballot' in message ? Number(message.ballot) : []));
+  const isLeading = ['proposer', 'leader'].includes(roleOf(state));
+  const ballots = [state.promised, held?.ballot].map((ballot) => (ballot ? ballotText(ballot) : ''));
+  return {
+    cells: [...ballots, nameOf(held, values)],
+    details: { [LEADS]: [...led.map(ballotText), ...(isLeading ? [NOW] : [])].join(' ') },
   };
 }
 
@@ -101,11 +122,12 @@ function playBallot(play: Play, planned: Ballot, decides: boolean): void {
     restart(driver, leader);
     for (const _used of earlier) timeOut(driver, leader);
   }
-  driver.say(describeBallot(cluster, planned));
+  driver.say(describeBallot(planned));
   timeOut(driver, leader);
   if (value !== '' && planned.report === undefined) sendRequest(play, planned);
   driver.settle(createFate(play, planned, decides));
-  if (planned.acceptors.length === 0 || decides || isForgetful) return;
+  const staysLeader = !play.goesOn && cluster.leaders.some((one) => one.isCurrent && one.ballot === ballot);
+  if (planned.acceptors.length === 0 || decides || staysLeader || isForgetful) return;
   driver.say(describeOutcome(cluster, planned));
   restart(driver, leader);
 }
@@ -213,11 +235,9 @@ function forgetPromises({ driver }: Play, replicas: readonly ReplicaId[]): void 
   }
 }
 
-function describeBallot(cluster: Cluster, planned: Ballot): string {
+function describeBallot(planned: Ballot): string {
   const { ballot, leader, voters, report, value, acceptors } = planned;
-  const written =
-    cluster.ballotText(ballot) === `${ballot}` ? '' : `, which stands for ${cluster.ballotName(ballot)}`;
-  const start = `R${leader} starts ballot ${ballot}${written}. ${endpointNames(voters)} will promise it`;
+  const start = `R${leader} starts ballot ${ballot}. ${endpointNames(voters)} will promise it`;
   if (value === '') return `${start}, but it ends before a value is proposed.`;
   if (acceptors.length === 0) return `${start}, but the promises are delayed.`;
   if (report) return `${start}, and R${leader} must adopt ${value} from ballot ${report.ballot}.`;

@@ -1,14 +1,15 @@
 /** Situations for Paxos: each acceptor's promise, and the ballot and value that it accepted for one slot. */
+import { LEADS } from '../../../core/situation/leaders.ts';
 import { type SituationForm, UNKNOWN } from '../../../core/situation/situation.ts';
 import type { Solver } from '../../../core/situation/solver.ts';
 import { numberWord, plural } from '../../../core/text/names.ts';
 import type { PaxosState } from '../state.ts';
-import { ANY_PROMISE, type Cluster, findLowPromise, holdersOf } from './acceptors.ts';
+import { ANY_PROMISE, type Cluster, findAbsentLeader, findLowPromise } from './acceptors.ts';
 import { findContradiction } from './arguments.ts';
 import { listFollowUps } from './follow-ups.ts';
 import { type Answer, type Context, giveUp, inquire, type Proof } from './inquiry.ts';
 import { notation } from './notation/notation.ts';
-import { createPlanner } from './plan.ts';
+import { type Ballot, createPlanner } from './plan.ts';
 import { PROMISE } from './rows.ts';
 import { hasUnknownCells, readCluster } from './table.ts';
 
@@ -27,6 +28,7 @@ const form: SituationForm = {
     { title: 'accepted ballot', input: 'number', unknown: UNKNOWN },
     { title: 'accepted value', input: 'name', unknown: UNKNOWN },
   ],
+  details: [{ id: LEADS, title: 'led ballot' }],
   examples: [
     {
       id: 'not-chosen',
@@ -78,17 +80,45 @@ export const solver: Solver<PaxosState> = {
 function askReachable(context: Context): Answer {
   const { table } = context;
   const low = findLowPromise(table);
-  if (low === undefined || findContradiction(table) !== null)
-    return inquire(context, {
-      refute: findContradiction,
-      prove: (cluster) => proveReachable(context, cluster),
-      doubt: 'We found no run that ends in this state, and no argument that rules it out.',
-    });
-  const reason =
-    `${table.names([low.id])} accepted ${table.ballotName(low.ballot)}, but its promise is lower. ` +
-    'That is impossible if accepting also raises the promise, as it does here. The paper does not state ' +
-    'this rule. Raise the promise, or drop the rule.';
-  return { ...giveUp(reason), marks: { subject: [{ row: low.id, column: PROMISE }] } };
+  const absent = findAbsentLeader(table);
+  const contradiction = findContradiction(table);
+  if (contradiction !== null) return contradiction;
+  if (low !== undefined) {
+    const reason =
+      `${table.names([low.id])} accepted ${table.ballotName(low.ballot)}, but ${describePromise(table, low.promised)}. ` +
+      'That is impossible if accepting also raises the promise, as it does here. The paper does not state ' +
+      'this rule. Raise the promise, or drop the rule.';
+    return { ...giveUp(reason), marks: { subject: [{ row: low.id, column: PROMISE }] } };
+  }
+  if (absent !== undefined) {
+    const { promised = 0 } = table.acceptors[absent.id] ?? {};
+    const fact = promised < absent.ballot ? describePromise(table, promised) : 'only others have accepted it';
+    const reason =
+      `${table.names([absent.id])} leads ${table.ballotName(absent.ballot)}, but ${fact}. The paper allows ` +
+      'that, but our leaders are the first to promise and accept their own ballots. Try it without the leader.';
+    return { ...giveUp(reason), marks: { subject: [{ row: absent.id }] } };
+  }
+  return inquire(context, {
+    refute: findContradiction,
+    prove: (cluster) => proveReachable(context, cluster),
+    doubt: 'We found no run that ends in this state, and no argument that rules it out.',
+  });
+}
+
+function describePromise(table: Cluster, promised: number): string {
+  return `it has promised ${promised === 0 ? 'nothing' : `only ${table.ballotName(promised)}`}`;
+}
+
+/** The script delivers exactly these promises and ACCEPTs. */
+function describeBallot({ names, ballotName }: Cluster, planned: Ballot): string {
+  const { ballot, leader, voters, value, acceptors, late = [] } = planned;
+  if (value === '')
+    return `${names([leader])} starts ${ballotName(ballot)}, which is promised by ${names(voters)}.`;
+  const takers = [...acceptors, ...late].sort();
+  return (
+    `${names([leader])} leads ${ballotName(ballot)} with promises from ${names(voters)}, ` +
+    `and ${value} is accepted by ${names(takers)}.`
+  );
 }
 
 function proveReachable(context: Context, cluster: Cluster): Proof | null {
@@ -96,14 +126,11 @@ function proveReachable(context: Context, cluster: Cluster): Proof | null {
   if (history === null) return null;
   const isOpen = context.hasUnknownCells;
   const count = `${numberWord(history.length).toLowerCase()} ${plural(history.length, 'ballot')}`;
-  const hidden = history.find(({ ballot, value }) => value && holdersOf(cluster, ballot).length === 0);
   const omitsPromises = !isOpen && cluster.acceptors.some(({ promised }) => promised === ANY_PROMISE);
   const sentences = [
     isOpen ? 'We built a run that fits this table.' : 'We built a run that ends in exactly this state.',
-    hidden && `On the way, ${hidden.value} is also accepted in ${cluster.ballotName(hidden.ballot)}.`,
     omitsPromises && 'We chose the missing promises.',
-    cluster.scale > 1 && 'The run writes ballots without the dot, so 3.1 becomes 31.',
-    cluster.offset > 0 && 'Our replicas have no ballot 0, so the run adds 1 to every ballot.',
+    ...history.map((planned) => describeBallot(cluster, planned)),
   ];
   const isStart = history.length === 0;
   const start = isOpen ? 'Yes, for example before the first ballot.' : 'Yes, every run starts like this.';

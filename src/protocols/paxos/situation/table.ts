@@ -1,21 +1,25 @@
 /** Checks the cells of a situation and turns them into acceptors, and writes acceptors back into cells. */
 import { nameOfRow } from '../../../core/situation/cells.ts';
+import { LEADS, listLeaders, NOW } from '../../../core/situation/leaders.ts';
 import { NOTHING, type Situation, UNKNOWN } from '../../../core/situation/situation.ts';
 import type { CellMistake } from '../../../core/situation/solver.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import { majority } from '../../kit/index.ts';
-import { type Acceptor, ANY_PROMISE, type Cluster, withAcceptors } from './acceptors.ts';
+import { type Acceptor, ANY_PROMISE, type Cluster, type Leader, withAcceptors } from './acceptors.ts';
 import { BALLOT, normaliseCells, PROMISE, VALUE } from './rows.ts';
 
 type Cells = readonly string[];
+
+const NUMBER = /^\d{1,6}(\.\d)?$/;
 
 export function readCluster(situation: Situation): Cluster | CellMistake {
   const { rows, bugs, down = [] } = situation;
   const table = rows.map(normaliseCells);
   const mistake = table.map(findMistake).find(Boolean);
   if (mistake) return mistake;
-  const scale = table.some((cells) => cells.slice(0, VALUE).join().includes('.')) ? 10 : 1;
-  const offset = table.some(acceptsInBallotZero) ? 1 : 0;
+  const led = listLeaders(situation).map(({ turn }) => turn);
+  const scale = [led, ...table.map((cells) => cells.slice(0, VALUE))].join().includes('.') ? 10 : 1;
+  const offset = table.some(acceptsInBallotZero) || led.map(Number).includes(0) ? 1 : 0;
   function ballotText(ballot: number): string {
     return ((ballot - offset) / scale).toFixed(scale === 1 ? 0 : 1);
   }
@@ -23,20 +27,56 @@ export function readCluster(situation: Situation): Cluster | CellMistake {
     acceptors: [],
     quorum: majority(rows.length),
     values: [],
+    leaders: [],
     scale,
     offset,
     hasBug: (...asked) => asked.some((bug) => bugs.includes(bug)),
     names: (ids) => joinWithAnd(ids.map((id) => nameOfRow(situation, id))),
+    ownerFirst(ids, ballot) {
+      const digit = ballotText(ballot).split('.')[1];
+      const owners = ids.filter((id) => digit !== undefined && nameOfRow(situation, id).endsWith(digit));
+      return [...new Set([...owners, ...ids])];
+    },
     ballotText,
     ballotName: (ballot) => `ballot ${ballotText(ballot)}`,
   };
   const omitsPromises = table.every((cells) => !cells[PROMISE]) && table.some(hasAccepted);
   const acceptors = table.map((cells, id): Acceptor => {
-    const isOmitted = !cells[PROMISE] && (omitsPromises || hasAccepted(cells));
+    const isOmitted =
+      !rows[id]?.[PROMISE]?.trim() &&
+      (omitsPromises || hasAccepted(cells) || situation.details?.[LEADS]?.[id]);
     const promised = isOmitted ? ANY_PROMISE : readBallot(cluster, cells[PROMISE]);
     return { id, promised, ...readAccepted(cluster, cells, promised), isDown: down.includes(id) };
   });
-  return withAcceptors(cluster, acceptors);
+  return addLeaders(withAcceptors(cluster, acceptors), situation);
+}
+
+function addLeaders(cluster: Cluster, situation: Situation): Cluster | CellMistake {
+  const leaders: Leader[] = [];
+  for (const { row, turn } of listLeaders(situation)) {
+    const mistake = { found: turn, place: { row, detail: LEADS } };
+    const isCurrent = turn === NOW;
+    const ballot = isCurrent ? findCurrentBallot(cluster, row) : readBallot(cluster, turn);
+    if (!isCurrent && !NUMBER.test(turn)) return { ...mistake, expected: `a ballot number, or "${NOW}"` };
+    const rival = leaders.find((other) => other.ballot === ballot && other.id !== row);
+    if (rival) {
+      const expected = `one leader of ${cluster.ballotName(ballot)}`;
+      return { ...mistake, expected, found: cluster.names([rival.id, row]) };
+    }
+    leaders.push({ id: row, ballot, isCurrent });
+  }
+  return { ...cluster, leaders };
+}
+
+/** A leader has promised its own ballot. Without a promise, it leads the highest ballot, or a new one. */
+function findCurrentBallot({ acceptors }: Cluster, row: number): number {
+  const { promised = 0, maxBallot = 0 } = acceptors[row] ?? {};
+  if (promised > 0 && promised !== ANY_PROMISE) return promised;
+  const highest = Math.max(
+    1,
+    ...acceptors.flatMap((one) => [one.promised, one.ballot]).filter(Number.isFinite),
+  );
+  return maxBallot < highest && acceptors.some(({ ballot }) => ballot === highest) ? highest + 1 : highest;
 }
 
 function findMistake(cells: Cells, row: number): CellMistake | null {
@@ -45,7 +85,7 @@ function findMistake(cells: Cells, row: number): CellMistake | null {
     return { expected, found: cells[column] ?? '', place: { row, column } };
   }
   for (const column of [PROMISE, BALLOT])
-    if (!/^(\d{1,6}(\.\d)?|\?)?$/.test(cells[column] ?? ''))
+    if (cells[column] && cells[column] !== UNKNOWN && !NUMBER.test(cells[column]))
       return at(column, 'a ballot number below one million, such as 5 or 3.1');
   if (value === UNKNOWN) return null;
   if (value === '')
@@ -84,7 +124,8 @@ function readAccepted(
   const written = readBallot(cluster, ballotCell);
   if (ballotCell !== UNKNOWN && hasAccepted(cells)) return { ballot: written, maxBallot: written, value };
   const mayExceedPromise = cluster.hasBug('promise-not-raised', 'promise-forgotten');
-  const maxBallot = mayExceedPromise ? written : Math.min(written, promised);
+  const maxBallot =
+    mayExceedPromise || (promised === 0 && hasValue(cells)) ? written : Math.min(written, promised);
   return value === '' || maxBallot === 0
     ? { ballot: 0, maxBallot: 0, value: '' }
     : { ballot: 0, maxBallot, value };

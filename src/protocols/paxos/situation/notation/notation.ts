@@ -1,5 +1,6 @@
 /** Reads an acceptor's state in the notations of papers and lecture notes, and writes it back as text. */
 import {
+  Contradiction,
   type Notation,
   type Phrase,
   type Remarks,
@@ -39,27 +40,56 @@ export const notation: Notation = {
 /** The three cells of a row while it is read, and the column that the last label named. */
 interface Progress {
   readonly cells: string[];
+  /** The phrase that filled each cell. */
+  readonly sources: Phrase[];
   column: number | null;
+  isLabelNew?: boolean;
   phrase: Phrase;
 }
 
 function read(text: SortedText, remarks: Remarks): readonly Row[] {
   const sorted = applyLegend(text, notation, remarks);
   checkPairs(sorted);
-  return sorted.rows.map((statements) => {
-    const cells = ['', '', ''];
-    for (const phrase of statements.flat().filter(({ text }) => text !== '')) {
-      const bare = phrase.heading === undefined ? readBareRow(phrase.text) : null;
-      const progress = { cells, column: null, phrase };
-      if (bare?.slice(0, VALUE).some((cell) => /^(?!no$)\p{L}/iu.test(cell)))
-        throw new TextMistake(EXPECTED, phrase);
-      if (bare === null) readLabelled(progress);
-      else for (const [column, cell] of bare.entries()) set(progress, column, cell);
-      if (bare?.every(Boolean) && /\d/.test(phrase.text) && !phrase.text.includes('@'))
-        remarks.explain('We read each row as the promise, the accepted ballot and the accepted value.');
-    }
-    return { cells: complete(cells) };
+  const rows = sorted.rows.map((statements) => statements.flat().filter(({ text }) => text !== ''));
+  const others = rows.map((phrases) =>
+    readRow(
+      phrases.filter((one) => !isBareNone(one)),
+      remarks,
+    ),
+  );
+  const hasPairs = others.some(([promise, ballot = '']) => promise === '' && /\d/.test(ballot));
+  if (hasPairs && rows.flat().some(isBareNone))
+    remarks.explain(
+      'A bare “⊥” or “none” beside accepted pairs means “accepted nothing”, whatever was promised.',
+    );
+  const hasPromises = others.some(([promise]) => promise !== '');
+  return rows.map((phrases) => {
+    if (!hasPairs || !phrases.some(isBareNone)) return { cells: readRow(phrases, remarks) };
+    const labelled = phrases.map((one) => (isBareNone(one) ? { ...one, heading: 'accepted' } : one));
+    const [promise, ...accepted] = readRow(labelled, remarks);
+    return { cells: [promise || (hasPromises ? UNKNOWN : ''), ...accepted] };
   });
+}
+
+/** "⊥", or the pair "(0, ⊥)". */
+function isBareNone({ heading, text }: Phrase): boolean {
+  return heading === undefined && pattern`^[(<⟨[]?(?:(?:0|${NONE}), ?)?${NONE}[)>⟩\]]?[.,;}]?$`.test(text);
+}
+
+function readRow(phrases: readonly Phrase[], remarks: Remarks): readonly string[] {
+  const cells = ['', '', ''];
+  const sources: Phrase[] = [];
+  for (const phrase of phrases) {
+    const bare = phrase.heading === undefined ? readBareRow(phrase.text) : null;
+    const progress = { cells, sources, column: null, phrase };
+    if (bare?.slice(0, VALUE).some((cell) => /^(?!no$)\p{L}/iu.test(cell)))
+      throw new TextMistake(EXPECTED, phrase);
+    if (bare === null) readLabelled(progress);
+    else for (const [column, cell] of bare.entries()) set(progress, column, cell);
+    if (bare?.every(Boolean) && /\d/.test(phrase.text) && !phrase.text.includes('@'))
+      remarks.explain('We read each row as the promise, the accepted ballot and the accepted value.');
+  }
+  return complete(cells);
 }
 
 /** Of two numbers in a pair, we take the first for the ballot. A legend must not say otherwise. */
@@ -92,6 +122,7 @@ function toCell(word: string): string {
 function readLabelled(progress: Progress): void {
   const label = (column: number): void => {
     progress.column = column;
+    progress.isLabelNew = true;
   };
   const fill = (cell: string, ...columns: readonly number[]): void => {
     for (const column of columns) set(progress, column, cell);
@@ -123,9 +154,13 @@ function readLabelled(progress: Progress): void {
 /** A word without a label of its own goes to the column after the last one that was filled. */
 function setNext(progress: Progress, cell: string): void {
   const { cells, column: named } = progress;
-  const column = cells.findIndex((one, at) => at >= (named ?? PROMISE) && one === '');
-  const isRepeated = cell === NOTHING && cells[named ?? PROMISE] === NOTHING;
-  if (isRepeated) return;
+  const first = named ?? PROMISE;
+  // A second promise must not pass for an accepted ballot, nor a second ballot for a value.
+  const staysAtLabel =
+    progress.isLabelNew && (first === PROMISE || cells[first] === NOTHING || cells[VALUE] !== '');
+  const column = staysAtLabel ? first : cells.findIndex((one, at) => at >= first && one === '');
+  progress.isLabelNew = false;
+  if (cell === NOTHING && cells[first] === NOTHING) return;
   // In "accepted (X, 3)", the value came first.
   set(progress, column >= 0 ? column : (named ?? VALUE), cell);
   if (named === VALUE && cells[VALUE] === cell) progress.column = BALLOT;
@@ -151,14 +186,15 @@ function setBallot(progress: Progress, ballot: string): void {
   set(progress, BALLOT, ballot);
 }
 
-function set({ cells, phrase }: Progress, column: number, cell: string): void {
+function set({ cells, sources, phrase }: Progress, column: number, cell: string): void {
   if (cell === '') return;
-  if (cells[column] !== '' && cells[column] !== cell)
-    throw new TextMistake(
-      'one promise, and only the last ballot and value that were accepted',
-      withHeading(phrase),
-    );
+  if (cells[column] !== '' && cells[column] !== cell) {
+    const expected =
+      column === PROMISE ? 'only the highest promise' : 'only the last accepted ballot and value';
+    throw new Contradiction(expected, withHeading(sources[column] ?? phrase), withHeading(phrase));
+  }
   cells[column] = cell;
+  sources[column] = phrase;
 }
 
 /** "Accepted nothing" concerns both the ballot and the value, and so does "accepted ?". */
@@ -167,8 +203,7 @@ function complete([promise = '', ballot = '', value = '']: readonly string[]): r
     (ballot === NOTHING && /^(?:no)?$/i.test(value)) || (value === NOTHING && /^(?:0|0\.0)?$/.test(ballot));
   if (isNone) return [promise, NOTHING, NOTHING];
   if (ballot === UNKNOWN && value === '') return [promise, UNKNOWN, UNKNOWN];
-  // A dash beside an accepted value leaves the promise open.
-  return [promise === NOTHING && /\d/.test(ballot) ? '' : promise, ballot, value];
+  return [promise, ballot, value];
 }
 
 function print({ cells: [promise = '', ballot = '', value = ''] }: Row): string {
@@ -176,7 +211,7 @@ function print({ cells: [promise = '', ballot = '', value = ''] }: Row): string 
   if (ballot === NOTHING && value === NOTHING)
     return [promised, 'accepted nothing'].filter(Boolean).join(', ');
   // Only a bare row can have a value that is called like a label.
-  if (notation.stateWord.test(value)) return `${promise || NOTHING} ${ballot || NOTHING} ${value}`;
+  if (notation.stateWord.test(value)) return `${promise || UNKNOWN} ${ballot || NOTHING} ${value}`;
   const isPlain = ballot !== '' && value !== '';
   const accepted = isPlain
     ? [`accepted (${ballot}, ${value})`]

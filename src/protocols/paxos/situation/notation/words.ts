@@ -63,8 +63,9 @@ export const NOTHING_ACCEPTED = pattern`${HAS}${anyOf(
   pattern`${NOT}accepted(?: anything| an?y? (?:value|proposal)s?)?`,
 )}(?: yet)?`;
 
-/** "p4 a4X" or "prepare(4)" after an acceptor's name, and a promise that follows an older acceptance. */
+/** "p4 a4X" or "prepare(4)" after an acceptor's name, or several promises or pairs in a row. */
 export const EVENT = anyOf(
-  /(?<=\w[\s:|,[]+)(?:p ?\(?\d[\d.]*(?![\d.]*[:'’])|a ?\(?\d[\d.]*,? ?\p{L}\d?\b)/u,
-  /\b(?:prep(?:are)?|promise|acc(?:ept)?|propose)!? ?[(<⟨]|\bprepare \d|promised.*accepted.*promised/,
+  /^\W*\w+(?: \w)?[\s:|,[]+p[ (_]?\d[\d.]*(?![\d.]*[:'’])|\ba(?:\d[\d.]*|\(\d[\d.]*, ?)\p{L}/u,
+  /\b(?:prep(?:are)?|promise|acc(?:ept)?|propose)!?[(<⟨]|\bprepare \d/,
+  /promised[^:;.]*accepted[^:;.]*promised|\)[\s,→>-]*(?:accepted )?\(\d+,/,
 );

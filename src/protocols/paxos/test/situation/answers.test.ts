@@ -1,6 +1,7 @@
 /** How Paxos situations are read and answered. Every "yes" here has been confirmed by the real replicas. */
 import { expect, it } from 'vitest';
 import { askSituation, parseSituation } from '../../../../assembly/situation/ask.ts';
+import { confirmClaim } from '../../../../assembly/situation/confirm.ts';
 import { nextBallot } from '../../options.ts';
 import { solver } from '../../situation/solver.ts';
 
@@ -26,6 +27,16 @@ it.each([
   // Two leaders pick the same value independently.
   ['1 1 X; 2; 2 2 X', 'yes'],
   ['1 2 X; 2 2 X; 2', 'unknown'],
+  ['accepted (3, u); accepted (6, w); promised none, accepted none', 'no'],
+  ['(3, u); (6, w); - - -', 'no'],
+  ['(3, u); (6, w); ⊥', 'yes'],
+  ['(3, u); 6 6 w; (0, ⊥)', 'yes'],
+  ['- 1 X; 1; 1', 'unknown'],
+  ['- ? X; 1; 1', 'unknown'],
+  ['0 0 X; 0 0 X; -', 'yes'],
+  ['A: 2 2 X\nB (leader): 2 2 X\nC (led ballot 1): 1', 'yes'],
+  ['A: 2 2 X\nB: 2 2 X\nC (leader): ?', 'yes'],
+  ['A: 2 2 X\nB: 2 2 X\nC (led ballot 2): 1', 'unknown'],
   ['bugs: promise-not-raised\n1 2 X; 2 2 X; 2', 'yes'],
   ['bugs: reports-ignored\n1 1 X; 2 1 X; 2 2 Y', 'yes'],
   ['bugs: promise-ignored\n1 1 X; 2 1 X; 2 2 Y', 'yes'],
@@ -64,4 +75,18 @@ it('gives each listed ballot to its proposer, and the higher ones to the replica
   const setting = { replicas: 3, options: { own: { ballots: '5:R0, 8:R0' } } };
   expect([0, 5, 8].map((known) => nextBallot(setting, 0, known))).toEqual([5, 8, 10]);
   expect([1, 2].map((self) => nextBallot(setting, self, 0))).toEqual([11, 9]);
+});
+
+it.each([
+  ['A: 2 2 X\nB: 2\nC: -', 'yes'],
+  ['A: 2 2 X\nB: no promise\nC: -', 'unknown'],
+  ['A: 2 2 Y\nB: 2\nC: -', 'unknown'],
+  ['A: 2 2 X\nB (led ballot 2): 2\nC: -', 'unknown'],
+  ['A (leader): 2 2 X\nB: 2\nC: -', 'unknown'],
+  ['A: 2 2 X\nB: 2\nC: down', 'unknown'],
+])('checks a run against %j, even if its solver saw another table', async (text, answer) => {
+  const seen = await parseSituation('2 2 X; 2; -', 'paxos');
+  const stated = await parseSituation(text, 'paxos');
+  const { reachable } = solver.solve(seen.value, () => undefined);
+  expect((await confirmClaim(stated.value, reachable, solver.form)).answer).toBe(answer);
 });

@@ -1,5 +1,6 @@
 /** Asks about states from random runs of the real replicas. `SITUATIONS=1000` sets their number. */
 import { expect, it } from 'vitest';
+import { DOWN, testStatedFacts } from '../../../../../test/support/stated-facts.ts';
 import { known } from '../../../../assembly/on-demand/known.ts';
 import { loadSolver } from '../../../../assembly/situation/ask.ts';
 import { Driver } from '../../../../assembly/situation/driver.ts';
@@ -111,7 +112,13 @@ async function createRun(seed: number, bugs: string[] = []) {
     return cells.map((cell) => (hidesRow || random() < share / 2 ? '?' : cell));
   });
   const situations = [whole, hidden].map((rows) => ({ protocol: 'paxos', rows, down, bugs }));
-  return { situations, chosen: listChosen(), acceptable: listAcceptable(), later: goOn() };
+  const led = ids.map((id) => listLed(driver, id));
+  return { situations, led, chosen: listChosen(), acceptable: listAcceptable(), later: goOn() };
+}
+
+function listLed({ events }: Driver, id: number): number[] {
+  const messages = events.flatMap(({ replica, sent = [] }) => (replica === id ? sent : []));
+  return messages.flatMap(({ message }) => (message.type === 'PREPARE' ? message.ballot : []));
 }
 
 /** Whether the real run shows that the answer to this question is yes. */
@@ -176,4 +183,39 @@ it('reaches real states again, and rules out nothing that happens', { timeout: 1
 
 it.each(BUGS)('rules out nothing that happens with the bug %s', { timeout: 600_000 }, async (bug) => {
   await check(COUNT / 10, [bug]);
+});
+
+// Every third text replaces facts of the real run by "none", so that some answers must be no.
+testStatedFacts('paxos', async (random, seed) => {
+  const { situations, led } = await createRun(seed % 10 === 9 ? 10 * seed : seed);
+  const [{ rows, down }] = situations;
+  const isReal = seed % 3 > 0;
+  const omitsPromises = random.below(2) === 0;
+  const facts = rows.map((cells, row) => {
+    const [promised, ballot, value] = !isReal && random.below(3) === 0 ? ['0', '', ''] : cells;
+    const turn = random.pick(led[row]);
+    const promise = {
+      words:
+        promised === '0'
+          ? random.pick(['promised none', 'no promise', 'promised -'])
+          : `promised ${promised}`,
+      holds: (end, id) => end.state(id).promised === Number(promised),
+    };
+    const accepted = {
+      words: ballot ? `accepted (${ballot}, ${value})` : random.pick(['accepted ⊥', 'nothing accepted']),
+      holds(end, id, { session }) {
+        const held = end.state(id).accepted[1];
+        const name = session.session.scenario.workload.names?.[held?.request.client.slice(1)] ?? '';
+        return (held?.ballot ?? 0) === Number(ballot) && name === value;
+      },
+    };
+    const leader = { words: `leader of ballot ${turn}`, holds: (end, id) => listLed(end, id).includes(turn) };
+    const state = omitsPromises && promised !== '0' ? [accepted] : [promise, accepted];
+    return [
+      ...(down.includes(row) ? [DOWN] : []),
+      ...(turn && random.below(2) === 0 ? [leader] : []),
+      ...(random.below(5) > 0 ? state : []),
+    ];
+  });
+  return { rows: facts, isReal };
 });

@@ -1,0 +1,74 @@
+/**
+ * Compares the end of a run with the table as the user typed it. A script checks only what its solver
+ * understood, so it cannot notice a fact that the solver has dropped.
+ */
+import { nameOfRow } from '../../core/situation/cells.ts';
+import { LEADS, listLeaders } from '../../core/situation/leaders.ts';
+import type { Row } from '../../core/situation/notation.ts';
+import { NOTHING, type Situation, type SituationForm } from '../../core/situation/situation.ts';
+import type { RunScript, RunView } from '../../core/situation/solver.ts';
+
+const OPEN = /^(?:\?*|unknown)$/i;
+const NONE = /^(?:[-–—−_/⊥∅]*|[-−]1|none|nothing|never|no|null|nil|empty|n\/a|0+(?:\.0)?)$/i;
+
+/** Names the first stated fact that does not hold, as in "whether A3 is down". */
+export function findBrokenFact(
+  situation: Situation,
+  form: SituationForm,
+  script: RunScript<unknown>,
+  run: RunView<unknown>,
+): string | null {
+  const commands = run.events.flatMap((event) => (event.kind === 'command' ? event.command : []));
+  for (const [row, cells] of situation.rows.entries()) {
+    const name = nameOfRow(situation, row);
+    const replica = script.names?.replicas?.indexOf(name) ?? row;
+    const given = commands.flatMap((one) => ('replica' in one && one.replica === replica ? one.do : []));
+    const isDown = given.lastIndexOf('crash') > given.lastIndexOf('recover');
+    if (isDown !== (situation.down ?? []).includes(row)) return `whether ${name} is down`;
+    const lies = form.hasLiars === true && cells[0]?.trim().toLowerCase() === 'lies';
+    if (lies !== given.includes('behave')) return `whether ${name} lies`;
+    const found = script.observe?.(run, row);
+    if (found === undefined) continue;
+    const title =
+      (lies ? undefined : findBrokenCell(cells, found, form)) ??
+      findBrokenDetail(situation, row, found, form);
+    if (title !== undefined) return `${name}, at “${title}”`;
+  }
+  return null;
+}
+
+/** Returns the title of its column. A list must end where the user's does, unless that end is unknown. */
+function findBrokenCell(stated: readonly string[], { cells }: Row, form: SituationForm): string | undefined {
+  const last = stated.findLastIndex((cell) => cell.trim() !== '');
+  const isClosed = form.isList && !stated.some((cell) => cell.includes('?'));
+  return form.columns.find((_, at) => !fits(isClosed && at > last ? NOTHING : stated[at], cells[at]))?.title;
+}
+
+function findBrokenDetail(
+  situation: Situation,
+  row: number,
+  { details = {} }: Row,
+  form: SituationForm,
+): string | undefined {
+  const led = details[LEADS]?.split(' ').filter(Boolean) ?? [];
+  const leads = listLeaders(situation).every(
+    (one) => one.row !== row || led.some((turn) => fits(one.turn, turn)),
+  );
+  return form.details?.find(({ id }) =>
+    id === LEADS ? !leads : !fits(situation.details?.[id]?.[row], details[id]),
+  )?.title;
+}
+
+function fits(typed = '', found = ''): boolean {
+  const stated = typed.trim();
+  if (OPEN.test(stated)) return true;
+  if (['', NOTHING, 'nothing'].includes(found)) return NONE.test(stated);
+  return Number(stated) === Number(found) || normalise(stated) === normalise(found);
+}
+
+/** A choice may be typed in any case, and the empty request has several names. */
+function normalise(cell: string): string {
+  return cell
+    .replace(/^\S+\s+/, (choice) => `${choice.trim().toLowerCase()} `)
+    .replace(/ (?:null|no-?op|⊥)$/i, ' null');
+}
