@@ -36,8 +36,9 @@ export function checkAside(aside: Phrase, name: RegExp, notation: Notation): voi
   // A single letter or digit is too common to count as the mention of a replica.
   const namesReplica = exactPattern`(?<![\p{L}\d])(?=\p{L}[\p{L}\d_])${name}`.test(text);
   const hasStatus = pattern`\b(?:${DOWN}|${LIAR})`.test(text);
+  const namesLetter = exactPattern`(?:that|is|and|but|[Tt]hen|[Nn]ow|,) (?=\p{Lu})${name}`.test(text);
   const hasState = notation.stateWord.test(text) && !text.endsWith(':');
-  if (namesReplica ? hasStatus || hasState : hasStatus && pattern`\b${LEADER}`.test(text))
+  if (namesReplica ? hasStatus || hasState : hasStatus && (namesLetter || pattern`\b${LEADER}`.test(text)))
     throw new TextMistake('a sentence that begins with its replica, such as "R0: down"', aside);
   if (/^\P{L}+$|\d\s+\d+\s+\d/u.test(text) || readsAsRow(aside, notation))
     throw new TextMistake(OTHER_KIND, aside);

@@ -3,8 +3,10 @@ import { NOW } from '../leaders.ts';
 import { Contradiction, type Notation, type Phrase, type Remarks, TextMistake } from '../notation.ts';
 import { isPronoun, type Mention, type Mentions, THE_LEADER } from './mention.ts';
 import { keyOfName } from './names.ts';
-import { isWhole, withHeading } from './scan.ts';
+import { exactPattern, isWhole, withHeading } from './scan.ts';
 import { LEADER, takeStatus } from './status.ts';
+
+const OUTLOOK = /\?$|\b(?:what|which|whether|why|if|can|could|must|will|would|next)\b/i;
 
 interface Context {
   readonly names: readonly string[];
@@ -34,6 +36,19 @@ export function resolveLeader(
     if (isSentence) throw new TextMistake('the name of the leader', phrase);
     return mention;
   });
+}
+
+/** Takes the leader out of a title such as "View 2 (primary: R1)". */
+export function takeLeader(title: Phrase, name: RegExp): Mentions {
+  const { line, text } = title;
+  const after = exactPattern`(?:[Pp]rimary|[Ll]eader|led by)(?: is| ?[:=])? ?(${name})`;
+  const before = exactPattern`\b(${name}) (?:is|as|be) (?:the )?${LEADER}(?: (?:of|in|for) \w+ \d+)?`;
+  const [words = '', leader] = after.exec(text) ?? before.exec(text) ?? [];
+  if (leader === undefined || OUTLOOK.test(text)) return { mentions: [], asides: [title] };
+  const turn = /\b(?:view|round|term|ballot) \d+/i.exec(text)?.[0];
+  const role = { line, text: turn ? `leads ${turn}` : 'leader' };
+  const rest = text.replace(words, '').replace(/\s*\(\)|[\s,.]+$/g, '');
+  return { mentions: [{ name: { line, text: leader }, phrases: [role] }], asides: [{ line, text: rest }] };
 }
 
 /** Returns the turns that each replica leads, given the words that call it a leader. */
@@ -83,7 +98,7 @@ function inferTurn(role: Phrase, row: number, { names, text, notation, remarks }
 export function listTurns({ mentions, asides }: Mentions, turn: string): readonly number[] {
   const finder = new RegExp(`(?:${turn}(?:_p)?\\s*[=:]?|\\b${turn[0]}\\s*=|@)\\s*(\\d+)`, 'gi');
   const texts = [
-    ...asides.map(({ text }) => text).filter((text) => !/\?$|\b(?:what|which|must|will|next)\b/i.test(text)),
+    ...asides.map(({ text }) => text).filter((text) => !OUTLOOK.test(text)),
     ...mentions.flatMap(({ phrases }) => phrases.map((phrase) => takeStatus(withHeading(phrase).text).rest)),
   ];
   const numbers = texts.flatMap((text) => [...text.matchAll(finder)].map(([, number]) => Number(number)));

@@ -3,7 +3,7 @@ import type { Notation, Phrase } from '../notation.ts';
 import { ANY_NAME, NOUN, NUMBERED, OTHER_WORD } from './names.ts';
 import { isWhole, pattern } from './scan.ts';
 import { findNameList, listSizes } from './size.ts';
-import { DOWN, LEADER, LIAR } from './status.ts';
+import { DOWN, isStatus, LEADER, LIAR } from './status.ts';
 import { TURN } from './subjects.ts';
 
 interface SplitSentence {
@@ -17,12 +17,12 @@ const LABEL = pattern`^\s*([^:]+?)(?::| [-–—=]|(?<=(?:marks|points)[)\]])|(?
 
 export function splitOpening(sentence: Phrase, notation: Notation): SplitSentence {
   const { line, text } = sentence;
+  const listed = splitList(sentence);
+  if (listed !== null) return listed;
   const cutAt = (end: number): SplitSentence => ({
     opening: { line, text: text.slice(0, end).trim() },
     ...(/\w/.test(text.slice(end)) && { rest: { line, text: text.slice(end).trim() } }),
   });
-  const list = findNameList(text);
-  if (list !== null) return cutAt(list.end);
   const [whole = '', label = '', name = ''] = LABEL.exec(text) ?? [];
   if (whole !== '' && !TURN.test(text.trim()) && isLabel(label, name, notation)) {
     const rest = text.slice(whole.length);
@@ -32,6 +32,23 @@ export function splitOpening(sentence: Phrase, notation: Notation): SplitSentenc
   }
   const isSize = listSizes(sentence).some((size) => size.text === text.trim() && !/^n:/i.test(size.text));
   return isSize ? cutAt(text.length) : { rest: sentence };
+}
+
+/** The roles in "A (primary), B and C" become sentences of their own. */
+function splitList({ line, text }: Phrase): SplitSentence | null {
+  const roles: string[] = [];
+  const bare = text.replace(/\b(\w+) ?\(([^()]+)\)/g, (all, name: string, role: string) => {
+    if (!role.split(',').every(isStatus)) return all;
+    roles.push(`${name}: ${role}`);
+    return name;
+  });
+  const list = findNameList(bare);
+  if (list === null) return null;
+  const rest = [...roles, bare.slice(list.end).trim()].filter((part) => /\w/.test(part)).join('; ');
+  return {
+    opening: { line, text: bare.slice(0, list.end).trim() },
+    ...(rest && { rest: { line, text: rest } }),
+  };
 }
 
 /** In "Alice: Lock: X", the first word is the name. */

@@ -65,7 +65,7 @@ function countNames(
     { length: count },
     (_, row) => sorted[numbers.indexOf(first + row)]?.text ?? `${prefix}${first + row}`,
   );
-  if (isOpen && sorted.length > 0) {
+  if (isOpen && sorted.length > 0 && !numbers.includes(first)) {
     const other = `${prefix}${first === 0 ? count : 0}`;
     remarks.explain(`We count from ${names[0]}. To count from ${1 - first}, add the line “${other}: ?”.`);
   }

@@ -1,6 +1,7 @@
 /** Sorts the lines outside a table into what they say about replicas, and asides such as titles. */
 import type { Notation, Phrase } from '../notation.ts';
 import { checkAside, isQuestion } from './asides.ts';
+import { takeLeader } from './leader.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { findNamePattern, NOUN, NUMBERED } from './names.ts';
 import { splitOpening } from './opening.ts';
@@ -30,7 +31,8 @@ export function readSentences(
   const split = lines.flatMap(splitSentences).map((sentence) => splitOpening(sentence, notation));
   const sentences = split.flatMap(({ rest }) => rest ?? []).map(spellOutPlural);
   const asides = split.flatMap(({ opening }) => opening ?? []);
-  const listed = asides.flatMap(({ text }) => findNameList(text)?.names ?? []);
+  const hasBareNumbers = sentences.some(({ text }) => /^\s*\d:/.test(text));
+  const listed = hasBareNumbers ? [] : asides.flatMap(({ text }) => findNameList(text)?.names ?? []);
   const starts = sentences.map(({ text }) => skipToSubject(text.trim(), notation));
   const kind = findNamePattern([...starts, ...[...known, ...listed].map((text) => `${text}:`)], notation);
   // "All replicas" and "the primary" need no names.
@@ -52,7 +54,9 @@ export function readSentences(
       mentions.push(...previous.map((mention) => ({ ...mention, phrases: [sentence] })));
     } else {
       checkAside(sentence, name, notation);
-      asides.push(sentence);
+      const title = takeLeader(sentence, name);
+      mentions.push(...title.mentions);
+      asides.push(...title.asides);
       previous = [];
     }
   }

@@ -14,7 +14,9 @@ export interface Size extends Phrase {
 const NUMBERS = 'zero one two three four five six seven eight nine ten'.split(' ');
 export const NUMBER = new RegExp(`\\d+|${NUMBERS.join('|')}`);
 const MEMBERS = pattern`(?:(?:raft|paxos|pbft|tendermint) )?(?!follower|backup)${NOUN}\b`;
-const COUNTED = pattern`\b(?:n ?= ?)?(?<![+.] ?|f ?= ?)(${NUMBER})[ -]${MEMBERS}`;
+const NO_LABEL = /(?<![+.] ?|f ?= ?|(?:figure|table|question|problem|view|round|term) )/;
+const COUNTED = pattern`\b(?:n ?= ?)?${NO_LABEL}(${NUMBER})[ -]${MEMBERS}(?! ?\d)`;
+const CLUSTER_OF = pattern`\bcluster of (?:size )?(${NUMBER})(?! ?\w)`;
 const SETTING = pattern`^(?:(?:number of )?(?=\w+s\b)${MEMBERS}|(?:cluster )?size) ?(?:[:=]|is) ?(${NUMBER})\.?$`;
 const N = /\bn ?[=:] ?(?:\df ?\+ ?1 ?= ?)?(\d+)\b/i;
 const F = /\bf ?[=:] ?(\d+)\b/i;
@@ -22,14 +24,15 @@ const WHOLE = /(?:there are|(?:cluster|system|group|we) (?:has|have|of|with|cons
 
 const NAME = pattern`(?:${NUMBERED}|(?!and\b|where\b|with\b|of\b|f ?=)[\p{L}\d]+)(?![\p{L}\d])`;
 const RANGE = /,? ?\.{2,3},? ?| ?[–-] ?| to | through /;
-const COMMA = /,? and |, ?/;
+const COMMA = /,? and |, ?|(?<=\b\p{L}\d?) (?=\p{L}\d?\b)/u;
 const LINK = /(?:,? (?:are|named|called|numbered|labell?ed))*(?: ?[:=,])? ?[({[]?/;
-const END = /[)}\]]?(?:[.:]?$|;|,? (?:where|of which|with)\b|,? (?:and )?(?=\(?f ?=|runs?\b))/;
+const END =
+  /[)}\]]?(?:[.:]?$|;|,? (?:where|of which|with)\b|,? (?:and )?(?=\(?f ?=|runs?\b)|, and (?=\w+ is ))/;
 const LIST = pattern`\b${MEMBERS}(?<=s)${LINK}(${NAME}(?:(?:${RANGE}|${COMMA})${NAME}){1,20})${END}`;
 const BEFORE_LIST = pattern`(?:^|\b(?:has|have|with|consider|consists of|${NUMBER}) )(?:the )?$`;
 const FILLER = anyOf(
   /there|are|is|our|an?|the|we|ha(?:s|ve)|of|with|and|in|consider|consists|suppose|assume|runs?|total/,
-  /cluster|system|group|raft|paxos|pbft|tendermint/,
+  /cluster|system|group|raft|paxos|pbft|tendermint|let|given|on/,
 );
 
 interface NameList {
@@ -45,7 +48,7 @@ export function findNameList(text: string): NameList | null {
   if (
     match === null ||
     !BEFORE_LIST.test(before) ||
-    /quorum|majority|\b(?:by|on|to|from) \w+ $/i.test(before)
+    /quorum|majority|\b(?:by|ed on|to|from) \w+ $/i.test(before)
   )
     return null;
   // "Servers S1 to S3:" begins a row.
@@ -77,7 +80,7 @@ export function listSizes({ line, text }: Phrase): readonly Size[] {
   const names = findNameList(text)?.names;
   if (names)
     sizes.push({ line, text: LIST.exec(text)?.[1] ?? '', count: names.length, isExact: true, names });
-  const setting = SETTING.exec(text);
+  const setting = SETTING.exec(text) ?? CLUSTER_OF.exec(text);
   if (setting) add(setting, true);
   for (const match of text.matchAll(new RegExp(COUNTED, 'giu')))
     add(match, names !== undefined || WHOLE.test(text.slice(0, match.index)));
@@ -90,7 +93,8 @@ export function listSizes({ line, text }: Phrase): readonly Size[] {
 
 /** A list of names says most, and a number of faults least. */
 export function findSize(asides: readonly Phrase[], form: SituationForm): Size | undefined {
-  const sizes = asides.flatMap(listSizes).sort((a, b) => b.count - a.count);
+  const facts = asides.filter(({ text }) => !/\b(?:would|if)\b.*\?$/i.test(text));
+  const sizes = facts.flatMap(listSizes).sort((a, b) => b.count - a.count);
   const exact = sizes.filter(({ isExact }) => isExact);
   const size = exact.find(({ names }) => names) ?? exact[0] ?? sizes[0] ?? findMinimum(asides, form);
   if (size === undefined) return undefined;
@@ -110,9 +114,12 @@ function findMinimum(asides: readonly Phrase[], { hasLiars }: SituationForm): Si
 /** Names what else a title with the size says, and refuses a count that the table does not reach. */
 export function checkSize(aside: Phrase, replicas: number, form: SituationForm, remarks: Remarks): void {
   const { line, text } = aside;
-  const part = pattern`\b(${NUMBER}) (?:\w+ )?${NOUN}\b`.exec(text)?.[1] ?? '';
-  if (toCount(part) > replicas)
+  const part = pattern`\b${NO_LABEL}(${NUMBER}) (?:\w+ )?${NOUN}\b`.exec(text)?.[1] ?? '';
+  if (!text.endsWith('?') && toCount(part) > replicas)
     throw new TextMistake('the size of the whole cluster, as in "There are 5 replicas"', aside);
+  const [n, number] = N.exec(text) ?? [];
+  if (Number(number) > replicas)
+    remarks.warn(`If “${n}” in line ${line} is the number of replicas, write “${number} replicas”.`);
   const faults = F.exec(text);
   const tolerated = Math.floor((replicas - 1) / (form.hasLiars ? 3 : 2));
   if (faults && Number(faults[1]) !== tolerated)

@@ -29,7 +29,8 @@ const UP = pattern`(?:up|alive|live|running|online)\b|not ${DOWN}`;
 const USUAL = anyOf(HONEST, UP, /ok\b/);
 const ROLE = /(?:follower|candidate|backup)s?\b/;
 const WORD = pattern`${DOWN}|${LIAR}|${LEADS}|${USUAL}|${ROLE}`;
-const VERB = /(?:(?:it|is|are|was|were|has|have|had|just|now|since|then|also|currently|still|the|an?)\s+)*?/;
+const VERB =
+  /(?:(?:it|is|are|was|were|has|have|had|just|now|since|then|also|currently|still|acts as|the|an?)\s+)*?/;
 const LABEL = /(?:(?:status|role|state)\s*[:=]\s*)?/;
 const CLAUSE = pattern`${LABEL}${VERB}${WORD}(?:[\s/]+${WORD})*`;
 

@@ -11,6 +11,8 @@ export const TURN = /^(?:in |during )?((?:view|round) \d+)\s*[,:]\s*(?=\S)/i;
 const LINK = /^\s*(?:['’]s\b)?\s*(?:->|[:=,;|)→.]|[-–—](?=\s+\S|\s*$)(?<= .))?/;
 const CONJUNCTION = /(?:and|while|but|whereas) /;
 
+/** This "A" is no replica. */
+const ARTICLE = /^A (?!is |has )(?:[\w-]+ ){0,2}(?:cluster|system|group|client|majority|quorum|dash)\b/;
 const LAST_NOUN = pattern` ${NOUN}$`;
 const COUNT = /(?:of the |the )?(?:(?:\d|two|three|four|five|six|seven) )?/;
 const GROUP = pattern`${COUNT}(?:(?:correct|honest) )?${NOUN}`;
@@ -45,6 +47,7 @@ export function skipToSubject(text: string, notation: Notation): string {
 /** Returns null if the sentence neither begins with a replica nor ends with a list of them. */
 export function readSubjects(sentence: Phrase, name: RegExp, notation: Notation): readonly Mention[] | null {
   const { line, text } = sentence;
+  if (ARTICLE.test(text)) return null;
   const list = exactPattern`${name}(?:(?:\s*[,&/–-]\s*|,? (?:and|to|through) )${name})*`;
   const mentionAll = (names: string, words: string): readonly Mention[] =>
     splitList(names, name).map((one) => mention(line, one, words));

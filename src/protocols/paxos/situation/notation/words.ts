@@ -51,7 +51,7 @@ export const BALLOT_PAIR =
   /(?<=(?:promised?|num|bal|ballot|id|n_?[pa]|[(<⟨])[\s:=]*)[(<⟨](\d+), ?[PS]?(\d)[)>⟩]/gi;
 
 export const NO_MESSAGES = pattern`${HAS}${anyOf(
-  /(?:received|seen|done) (?:nothing|no messages?)|no state/,
+  /(?:received|seen|done) (?:nothing|no messages?)|no state|neither promised nor accepted(?: anything)?/,
   /not (?:received|seen) any(?:thing| messages?)/,
 )}(?: yet)?`;
 export const NO_PROMISE = pattern`${HAS}${anyOf(
