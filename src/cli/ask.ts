@@ -1,7 +1,9 @@
 /** `ask FILE`: says whether a state of the replicas can happen, and what can follow from it. */
+
 import { askSituation, loadSolver, readSituation } from '../assembly/situation/ask.ts';
 import { accept, type Checked, refuse } from '../core/scenario/problem.ts';
 import { readSituationLink } from '../core/situation/link.ts';
+import { findProtocol } from '../core/situation/reader/lines.ts';
 import { SITUATION_LIMITS } from '../core/situation/situation.ts';
 import { formatCount } from '../core/text/names.ts';
 import type { Arguments } from './arguments.ts';
@@ -32,7 +34,13 @@ async function answerFile(cli: Cli, given: Arguments): Promise<number> {
   if (!text.ok) return badInput(cli, text.problem);
   const fail = (problem: string): number => badInput(cli, `${problem}, in ${isLink ? 'the link' : file}`);
   const reading = await readSituation(text.value);
-  if (!reading.ok) return fail(reading.problem);
+  if (!reading.ok) {
+    const code = fail(reading.problem);
+    const sandbox = `#/${findProtocol(text.value)}`;
+    if (reading.isHistory)
+      cli.err(`To play these events in the sandbox, add ${sandbox} to the page’s address.\n`);
+    return code;
+  }
   const { situation, warnings = [] } = reading.value;
   const solver = await loadSolver(situation.protocol);
   if (!solver.ok) return fail(solver.problem);

@@ -47,7 +47,11 @@ const NAMINGS = [
 
 export function testStatedFacts(
   protocol: string,
-  generate: (random: Random, seed: number) => StatedCase | Promise<StatedCase>,
+  generate: (
+    random: Random,
+    seed: number,
+    nameOf: (row: number) => string,
+  ) => StatedCase | Promise<StatedCase>,
   cases = 30,
 ): void {
   const count = Number(process.env.SITUATIONS ?? cases);
@@ -55,7 +59,7 @@ export function testStatedFacts(
     const tally = { yes: 0, no: 0, unknown: 0, refused: 0, real: 0, facts: 0, controls: 0 };
     for (let seed = 1; seed <= count; seed++) {
       const random = createRandom(seed);
-      const stated = await generate(random, seed);
+      const stated = await generate(random, seed, NAMINGS[seed % NAMINGS.length]);
       const names = stated.rows.map((_, row) => NAMINGS[seed % NAMINGS.length](row));
       const text = writeText(stated, names, random);
       const reading = await readSituation(text, protocol);

@@ -1,7 +1,7 @@
 /** Reads a situation and answers questions about it. The page, the quiz and `ask` all begin here. */
 import { invariant } from '../../core/kernel/assert.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../core/scenario/problem.ts';
-import { nameOfRow, openEmptyCells } from '../../core/situation/cells.ts';
+import { nameOfRow, numberColumns, openEmptyCells } from '../../core/situation/cells.ts';
 import { readSituationLink } from '../../core/situation/link.ts';
 import { findProtocol } from '../../core/situation/reader/lines.ts';
 import {
@@ -147,7 +147,9 @@ function formatMistake(
   { form }: Solver,
 ): string {
   const row = nameOfRow(situation, place.row);
-  const column = form.columns[place.column ?? -1] ?? form.details?.find(({ id }) => id === place.detail);
+  const column =
+    numberColumns(form, situation).columns[place.column ?? -1] ??
+    form.details?.find(({ id }) => id === place.detail);
   const where = column ? `${row}, ${column.title}` : row;
   return `expected ${expected}, found ${show(found || undefined)}, at ${where}`;
 }

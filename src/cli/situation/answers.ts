@@ -4,7 +4,7 @@
  */
 import type { AskedSituation } from '../../assembly/situation/ask.ts';
 import { encodeLink } from '../../core/scenario/links/encoding.ts';
-import { nameOfRow } from '../../core/situation/cells.ts';
+import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
 import type {
   Explanation,
   Fate,
@@ -73,7 +73,7 @@ export async function collectAnswers(
   return {
     protocol: situation.protocol,
     names: situation.names,
-    table: toTable(situation, form),
+    table: toTable(situation, numberColumns(form, situation)),
     remarks,
     assumptions: [...form.assumptions, ...dropped],
     reachable,

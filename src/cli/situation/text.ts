@@ -10,11 +10,10 @@ const FATES = {
 };
 
 export function formatAnswers(answers: Answers): string {
-  const { names, table, remarks, assumptions, asWritten, filledText, fates, link } = answers;
+  const { table, remarks, assumptions, asWritten, filledText, fates, link } = answers;
   const others = answers.questions.filter(({ kind }) => kind === undefined);
   const paragraphs = [
     [...formatBlock('We read this table:', formatColumns(table)), ...remarks],
-    names && [`In the run, ${names.map((name, id) => `${name} is R${id}`).join(', ')}.`],
     formatBlock('The answers rest on these assumptions:', assumptions),
     formatAnswer('Can this happen?', answers),
     asWritten && formatAnswer('Can it happen if the empty cells mean “nothing”?', asWritten),

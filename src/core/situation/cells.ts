@@ -5,6 +5,13 @@ export function nameOfRow({ names }: Pick<Situation, 'names'>, row: number): str
   return names?.[row] ?? `R${row}`;
 }
 
+/** The form with the user's numbers in the titles of its columns. */
+export function numberColumns(form: SituationForm, { firstIndex = 1 }: Situation): SituationForm {
+  if (!form.isList) return form;
+  const columns = form.columns.map((column, at) => ({ ...column, title: `entry ${firstIndex + at}` }));
+  return { ...form, columns };
+}
+
 /** The row of a replica about which nothing is known. */
 export function unknownRow({ columns, isList }: SituationForm): readonly string[] {
   return isList ? [UNKNOWN] : columns.map(({ unknown = '' }) => unknown);

@@ -9,6 +9,9 @@ export const LEADS = 'leads';
 /** In place of a number, where leaders are elected: the replica leads the term or ballot that it is in. */
 export const NOW = 'now';
 
+/** The id of the detail for the other roles, such as "follower". Its choices are the roles that bind. */
+export const ROLE = 'role';
+
 export interface StatedLeader {
   readonly row: number;
   /** A number or `NOW`, unless the user typed something else into the table. */

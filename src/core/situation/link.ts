@@ -16,7 +16,7 @@ type Parameters = ReadonlyMap<string, readonly string[]>;
 
 const MAX_LIST = 400;
 const ROWS = Array.from({ length: SITUATION_LIMITS.replicas }, (_, row) => `R${row}`);
-const KEYS = [...ROWS, 'names', 'bugs', 'down', 'ask'];
+const KEYS = [...ROWS, 'names', 'bugs', 'down', 'index', 'ask'];
 const DETAIL = /^detail\.([a-z][\w-]{0,30})$/i;
 const ADDRESS = /^#?\/situation(?:\/([^?]*?))?\/?(?:\?(.*))?$/s;
 
@@ -48,12 +48,15 @@ export function readSituationHash(hash: string, fallback: string): Checked<Inqui
   if (!down.ok) return down;
   const details = readDetails(lists, rows.length);
   if (!details.ok) return details;
+  const index = lists.get('index')?.join() ?? '1';
+  if (!/^\d{1,9}$/.test(index)) return refuse(`expected a whole number, found ${show(index)}, at "index"`);
   const names = lists.get('names');
   const situation: Situation = {
     protocol: match[1] || (lists.get('protocol')?.join() ?? fallback),
     rows,
     bugs: lists.get('bugs') ?? [],
     ...(names && { names }),
+    ...(index !== '1' && { firstIndex: Number(index) }),
     ...(down.value.length > 0 && { down: down.value }),
     ...(Object.keys(details.value).length > 0 && { details: details.value }),
   };
@@ -68,7 +71,7 @@ function readQuery(query: string): Checked<Parameters> {
     const key = decode(written);
     const text = decode(rest.join('='));
     if (!KEYS.includes(key) && key !== 'protocol' && !DETAIL.test(key)) {
-      const known = `"R0" to "${ROWS.at(-1)}", "names", "bugs", "down", "detail.…" and "ask"`;
+      const known = `"R0" to "${ROWS.at(-1)}", "names", "bugs", "down", "index", "detail.…" and "ask"`;
       return refuse(`expected only ${known}, found ${show(key)}`);
     }
     if (text.length > MAX_LIST)
@@ -98,9 +101,10 @@ function readDetails(lists: Parameters, rows: number): Checked<NonNullable<Situa
 }
 
 export function writeSituationHash(situation: Situation, asked: readonly string[] = []): string {
-  const { protocol, rows, bugs, names, down = [], details = {} } = situation;
+  const { protocol, rows, bugs, names, down = [], details = {}, firstIndex = 1 } = situation;
   const parts = rows.map((cells, row) => `R${row}=${encodeList(cells)}`);
   if (names !== undefined) parts.push(`names=${encodeList(names)}`);
+  if (firstIndex !== 1) parts.push(`index=${firstIndex}`);
   if (down.length > 0) parts.push(`down=${down.join()}`);
   for (const [id, texts] of Object.entries(details))
     if (texts.some(Boolean)) parts.push(`detail.${id}=${encodeList(texts)}`);

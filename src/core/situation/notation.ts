@@ -3,6 +3,7 @@
  * and a notation turns those words into cells. It must use every word, name it as skipped, or refuse it.
  */
 import { show } from '../scenario/problem.ts';
+import type { Situation } from './situation.ts';
 
 export interface Notation {
   /** Matches the heading of a table's column, such as "promised ballot" or "view 1". */
@@ -27,9 +28,12 @@ export interface Notation {
 export interface Row {
   readonly cells: readonly string[];
   readonly details?: Readonly<Record<string, string>>;
+  /** The same in all rows. */
+  readonly numbers?: Pick<Situation, 'firstIndex'>;
 }
 
 export interface SortedText {
+  readonly names?: readonly string[];
   /** For each replica, all that the text says about it. A liar has no statements. */
   readonly rows: readonly (readonly Statement[])[];
   /** The sentences that are about no replica, such as titles and legends. */

@@ -19,6 +19,8 @@ export interface Situation {
   readonly down?: readonly number[];
   /** By the id of one of the form's details: a text for each row. An empty or absent one is unknown. */
   readonly details?: Readonly<Record<string, readonly string[]>>;
+  /** The user's number for the first entry or slot. Absent: 1. */
+  readonly firstIndex?: number;
 }
 
 /** A situation as it was read from a text, with all that did not go into the table. */
@@ -63,12 +65,19 @@ export interface SituationForm {
   readonly columns: readonly SituationColumn[];
   /** Rows grow from the left, like logs. Otherwise every row has every column. */
   readonly isList?: true;
-  /** Numbers that the user may add to a row, such as a server's current term. */
-  readonly details?: readonly { readonly id: string; readonly title: string }[];
+  /** Facts that the user may add to a row, such as a server's current term. */
+  readonly details?: readonly SituationDetail[];
   /** The table has a column for liars, which is the first. */
   readonly hasLiars?: true;
   /** The first one opens by default. `text` has one line for each replica. */
   readonly examples: readonly { readonly id: string; readonly title: string; readonly text: string }[];
+}
+
+export interface SituationDetail {
+  readonly id: string;
+  readonly title: string;
+  /** `replicas` stands for their names and `NOTHING`. Absent: the detail is typed. */
+  readonly choices?: readonly string[] | 'replicas';
 }
 
 export interface SituationColumn {

@@ -5,10 +5,11 @@ import { type Situation, UNKNOWN } from './situation.ts';
 import type { Solver } from './solver.ts';
 
 export function printSituation(situation: Situation, solver: Solver): string {
-  const { protocol, rows, bugs } = situation;
+  const { protocol, rows, bugs, firstIndex = 1 } = situation;
   return [
     `protocol: ${protocol}`,
     ...(bugs.length > 0 ? [`bugs: ${bugs.join(', ')}`] : []),
+    ...(firstIndex !== 1 && solver.form.isList ? [`first index: ${firstIndex}`] : []),
     ...rows.map((_, row) => printRow(situation, row, solver)),
   ].join('\n');
 }

@@ -1,5 +1,5 @@
 /** The answers beside the table: whether the situation can happen, and what can follow from it. */
-import { Check, CircleQuestionMark, PencilLine, X } from 'lucide-react';
+import { Check, ChevronDown, CircleQuestionMark, PencilLine, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { FateAnswer, FollowUp, Situation, SituationReport } from '../../../core/situation/situation.ts';
 import type { Findings, LeaderFinding } from '../../../explore/situation/serve.ts';
@@ -100,32 +100,53 @@ interface SummaryProps extends Pick<AnswersProps, 'search'> {
 }
 
 /**
- * On a phone, the answers are out of sight below the table, so one of them is repeated above it. A screen
- * reader hears this one when the search has ended.
+ * On a phone, the cards are out of sight, so their headlines stay with the table and lead to them. A screen
+ * reader hears the one that was asked for when the search has ended.
  */
 export function Summary({ search, topic }: SummaryProps): ReactNode {
   const { status, reply, pending } = search;
   const { report, loss, leader } = reply?.ok ? reply.value : {};
-  let question = FIRST_QUESTION;
-  let headline = report?.reachable.headline ?? (reply ? 'The table has a mistake.' : '…');
-  if (topic === 'loss' && loss) {
-    question = askFate(loss.question);
-    headline = summariseFate(loss.fate);
-  } else if (topic === 'leader' && leader) {
-    question = leader.question.text;
-    headline = leader.answer.headline;
-  }
-  const isOutdated = pending.includes(topic ?? 'report');
+  const first: SummaryLine = {
+    part: 'report',
+    question: FIRST_QUESTION,
+    headline: report?.reachable.headline ?? (reply ? 'The table has a mistake.' : '…'),
+  };
+  const lines = [first];
+  if (loss)
+    lines.push({ part: 'loss', question: askFate(loss.question), headline: summariseFate(loss.fate) });
+  if (leader)
+    lines.push({ part: 'leader', question: leader.question.text, headline: leader.answer.headline });
+  const spoken = lines.find(({ part }) => part === topic) ?? first;
   return (
     <>
-      <p className="inset situation-summary" aria-hidden="true" data-outdated={isOutdated}>
-        {question} <strong>{headline}</strong>
-      </p>
+      <div className="inset situation-summary">
+        {lines.map(({ part, question, headline }, index) => (
+          <button
+            key={part}
+            type="button"
+            className="bare flex-line"
+            data-outdated={pending.includes(part)}
+            onClick={() => document.querySelector('.situation-answers')?.children[index]?.scrollIntoView()}
+          >
+            <span>
+              {question} <strong>{headline}</strong>
+            </span>
+            <ChevronDown size={16} />
+          </button>
+        ))}
+      </div>
       <p className="visually-hidden" role="status">
-        {status !== 'searching' && `${question} ${isOutdated ? NO_ANSWER : headline}`}
+        {status !== 'searching' &&
+          `${spoken.question} ${pending.includes(spoken.part) ? NO_ANSWER : spoken.headline}`}
       </p>
     </>
   );
+}
+
+interface SummaryLine {
+  readonly part: keyof Findings;
+  readonly question: string;
+  readonly headline: string;
 }
 
 function useIsLasting(isOn: boolean): boolean {
@@ -175,11 +196,12 @@ function FirstCard({ table, isOutdated, report, onOpen }: FirstCardProps): React
     >
       <p className="muted">{FIRST_QUESTION}</p>
       <h2>{reachable.headline}</h2>
+      {obstacle && <p>{obstacle}</p>}
       <Evidence
         table={table}
         isOutdated={isOutdated}
         question={FIRST_QUESTION}
-        answer={{ ...reachable, reason: obstacle ?? reachable.reason }}
+        answer={reachable}
         endsInSituation
       >
         {filled && (

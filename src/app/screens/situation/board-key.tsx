@@ -9,9 +9,8 @@ import {
   type SituationForm,
   UNKNOWN,
 } from '../../../core/situation/situation.ts';
-import { joinWithAnd } from '../../../core/text/names.ts';
 import { Button } from '../../widgets/button.tsx';
-import { hasDetails, setCell, setDetail, setNothing } from './edits.ts';
+import { setCell, setDetail, setNothing } from './edits.ts';
 
 interface BoardKeyProps {
   readonly form: SituationForm;
@@ -34,7 +33,8 @@ export function BoardKey(props: BoardKeyProps): ReactNode {
   const enterNothing = (): void => {
     if (column !== undefined) onChange(setNothing(form, situation, row, column));
   };
-  const details = joinWithAnd(form.details?.map(({ title }) => title) ?? []);
+  const unused = form.details?.filter(({ id }) => !situation.details?.[id]?.some(Boolean)) ?? [];
+  const [first, second] = unused.map(({ title }) => `“${title}”`);
   return (
     <div className="hint flex-row situation-key">
       {form.columns.some(({ unknown }) => unknown === UNKNOWN) && (
@@ -43,9 +43,10 @@ export function BoardKey(props: BoardKeyProps): ReactNode {
           <Sign sign={NOTHING} word="nothing" onPress={column === undefined ? null : enterNothing} />
         </>
       )}
-      {form.details && !hasDetails(situation) && (
+      {first && (
         <Button look="quiet" onClick={() => onShowDetails(!showsDetails)}>
-          {showsDetails ? <Minus size={16} /> : <Plus size={16} />} {showsDetails ? 'Hide' : 'Add'} {details}
+          {showsDetails ? <Minus size={16} /> : <Plus size={16} />} {showsDetails ? 'Hide' : 'Add'}{' '}
+          {second ? `${first} and more` : first}
         </Button>
       )}
       {Boolean(marked?.marks?.agrees?.length) && (

@@ -1,7 +1,9 @@
 /** The table of a situation: one row for each replica, with the marks of the answer that is in focus. */
+
 import { Check, Crown, VenetianMask, X } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
-import { nameOfRow } from '../../../core/situation/cells.ts';
+import { nameOfRow, numberColumns } from '../../../core/situation/cells.ts';
+import { LEADS } from '../../../core/situation/leaders.ts';
 import {
   type FateAnswer,
   type FollowUp,
@@ -16,16 +18,7 @@ import {
 import type { ValueColour } from '../../theme/tokens.ts';
 import { BoardKey } from './board-key.tsx';
 import { Cell, NEXT_ENTRY, Tick } from './cell.tsx';
-import {
-  colourOfName,
-  hasDetails,
-  listValues,
-  setCell,
-  setCells,
-  setDetail,
-  setDown,
-  valueInCell,
-} from './edits.ts';
+import { colourOfName, listValues, setCell, setCells, setDetail, setDown, valueInCell } from './edits.ts';
 import './board.css';
 
 interface BoardProps {
@@ -42,24 +35,35 @@ interface BoardProps {
 }
 
 export function Board(props: BoardProps): ReactNode {
-  const { form, situation, marked, onChange } = props;
+  const { situation, marked, onChange } = props;
+  const form = numberColumns(props.form, situation);
   const [selected, setSelected] = useState<Place | null>(null);
-  const [wantsDetails, setWantsDetails] = useState(false);
-  const select = (place: Place): void => {
-    setSelected(place);
-    // The columns must stay while the user deletes the last detail.
-    if (place.detail !== undefined) setWantsDetails(true);
-  };
-  const details = wantsDetails || hasDetails(situation) ? (form.details ?? []) : [];
+  const [showsAll, setShowsAll] = useState(false);
+  // A column must stay while the user deletes its last detail.
+  const details = (form.details ?? []).filter(
+    ({ id }) => showsAll || id === selected?.detail || situation.details?.[id]?.some(Boolean),
+  );
+  const letters = Math.max(...situation.rows.map((_, row) => nameOfRow(situation, row).length));
   const width = Math.max(...situation.rows.map((cells) => countCells(form, cells)));
   const columns = Array.from({ length: width }, (_, column) => column);
   return (
     <div
       className="table-scroll situation-board"
       data-list={form.isList}
-      style={{ '--columns': width + details.length, '--rows': situation.rows.length }}
+      style={{
+        '--columns': width,
+        '--details': details.length,
+        '--letters': letters,
+        '--rows': situation.rows.length,
+      }}
     >
-      <table aria-label={form.title} onKeyDown={moveByKey} onBlur={() => setSelected(null)}>
+      <table
+        aria-label={form.title}
+        onKeyDown={moveByKey}
+        onBlur={({ currentTarget, relatedTarget }) =>
+          currentTarget.contains(relatedTarget) || setSelected(null)
+        }
+      >
         <thead>
           <tr>
             <td />
@@ -70,8 +74,8 @@ export function Board(props: BoardProps): ReactNode {
               </th>
             ))}
             {columns.map((column) => (
-              <th key={column} scope="col">
-                {form.isList ? column + 1 : form.columns[column]?.title}
+              <th key={column} scope="col" className={classOfColumn(form, column)}>
+                {form.isList ? column + (situation.firstIndex ?? 1) : form.columns[column]?.title}
               </th>
             ))}
             <td />
@@ -79,7 +83,15 @@ export function Board(props: BoardProps): ReactNode {
         </thead>
         <tbody>
           {[...situation.rows.keys()].map((row) => (
-            <Row key={row} {...props} row={row} columns={columns} details={details} onSelect={select} />
+            <Row
+              key={row}
+              {...props}
+              form={form}
+              row={row}
+              columns={columns}
+              details={details}
+              onSelect={setSelected}
+            />
           ))}
         </tbody>
       </table>
@@ -88,12 +100,17 @@ export function Board(props: BoardProps): ReactNode {
         situation={situation}
         marked={marked}
         selected={selected}
-        showsDetails={details.length > 0}
-        onShowDetails={setWantsDetails}
+        showsDetails={showsAll}
+        onShowDetails={setShowsAll}
         onChange={onChange}
       />
     </div>
   );
+}
+
+/** A narrow screen keeps the values in their columns, and moves the check boxes below them. */
+function classOfColumn({ columns }: SituationForm, column: number): string | undefined {
+  return columns[column]?.choices?.length === 1 ? undefined : 'situation-value';
 }
 
 /** A list ends with an empty cell for the next entry, unless it is said to hold nothing. */
@@ -107,7 +124,7 @@ interface RowProps extends BoardProps {
   readonly row: number;
   readonly columns: readonly number[];
   readonly details: NonNullable<SituationForm['details']>;
-  readonly onSelect: (place: Place) => void;
+  readonly onSelect: (place: Place | null) => void;
 }
 
 function Row({ row, columns, details, onSelect, ...props }: RowProps): ReactNode {
@@ -142,16 +159,22 @@ function Row({ row, columns, details, onSelect, ...props }: RowProps): ReactNode
           />
         )}
       </td>
-      {details.map(({ id, title }) => (
+      {details.map(({ id, title, choices }) => (
         <td
           key={id}
           className="situation-detail"
           data-mark={markAt(undefined, id)}
           data-column={title}
+          data-detail={id}
           onFocus={() => onSelect({ row, detail: id })}
         >
           <Cell
-            column={{ title, input: 'number', unknown: UNKNOWN }}
+            column={{ title, input: id === LEADS ? 'name' : 'number', unknown: UNKNOWN }}
+            options={
+              choices === 'replicas'
+                ? [NOTHING, ...situation.rows.map((_, at) => nameOfRow(situation, at))]
+                : choices
+            }
             rowName={name}
             text={situation.details?.[id]?.[row] ?? ''}
             isInvalid={mistake !== undefined && isAt(undefined, id)(mistake)}
@@ -167,9 +190,9 @@ function Row({ row, columns, details, onSelect, ...props }: RowProps): ReactNode
         return (
           <td
             key={column}
+            className={classOfColumn(form, column)}
             data-mark={markAt(column)}
-            data-column={definition.title}
-            onFocus={() => definition.choices || onSelect({ row, column })}
+            onFocus={() => onSelect(definition.choices ? null : { row, column })}
           >
             {isShown(column) && (
               <Cell
@@ -262,7 +285,8 @@ function moveByKey(press: KeyboardEvent<HTMLTableElement>): void {
   const isAtStart = field.selectionStart === 0;
   const isAtEnd = field.selectionEnd === field.value.length;
   const down = key === 'ArrowDown' || key === 'Enter' ? 1 : key === 'ArrowUp' ? -1 : 0;
-  const goesRight = key === ' ' || key === ',' || (key === 'ArrowRight' && isAtEnd);
+  const endsCell = [' ', ','].includes(key) && field.closest('td')?.dataset.detail !== LEADS;
+  const goesRight = endsCell || (key === 'ArrowRight' && isAtEnd);
   const goesLeft = (key === 'ArrowLeft' && isAtStart) || (key === 'Backspace' && field.value === '');
   if (down === 0 && !goesRight && !goesLeft) return;
   press.preventDefault();

@@ -8,6 +8,8 @@ import { MAX_TYPED, splitCell, splitWords } from './edits.ts';
 
 interface CellProps {
   readonly column: SituationColumn;
+  /** The cell holds one of these, or is empty. */
+  readonly options?: readonly string[] | undefined;
   readonly rowName: string;
   readonly text: string;
   readonly colour?: ValueColour | undefined;
@@ -28,7 +30,7 @@ const MARK_MEANINGS: Readonly<Partial<Record<MarkRole, string>>> = {
 };
 
 export function Cell(props: CellProps): ReactNode {
-  const { column, rowName, text, colour, placeholder, usualValue = 'A', onChange } = props;
+  const { column, options, rowName, text, colour, placeholder, usualValue = 'A', onChange } = props;
   const { title, choices, plainChoices = [], input } = column;
   const label = `${rowName}, ${title}`;
   const meaning = props.mark && MARK_MEANINGS[props.mark];
@@ -51,6 +53,16 @@ export function Cell(props: CellProps): ReactNode {
       data-colour={colour}
       data-holds={classify(column, text || placeholder)}
     >
+      {options && (
+        <Select
+          aria-label={label}
+          title={meaning}
+          aria-invalid={props.isInvalid}
+          value={text}
+          options={[...new Set(['', ...options, text])].map((word) => [word, word || (placeholder ?? '')])}
+          onChange={onChange}
+        />
+      )}
       {choices && (
         <Select
           aria-label={label}
@@ -60,7 +72,7 @@ export function Cell(props: CellProps): ReactNode {
           onChange={(word) => onChange(takesInput(word) ? `${word} ${typed || usualValue}` : word)}
         />
       )}
-      {(!choices || takesInput(choice)) && (
+      {!options && (!choices || takesInput(choice)) && (
         <input
           type="text"
           aria-label={choices ? `${label}, value` : label}

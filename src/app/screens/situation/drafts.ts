@@ -11,11 +11,12 @@ import { isEmbedded } from '../../routes/embed.ts';
 import { readJson, tabStorage, tryWrite } from '../../store/state/web-storage.ts';
 
 const KEY = 'quorumscope.situation-texts';
+const OPEN_KEY = 'quorumscope.situation-draft';
 const MAX_KEPT = 10;
 
 export interface KeptText {
   readonly text: string;
-  /** The address of the situation that it replaces, or that it became. Null for a file: it replaces any. */
+  /** The address of the situation that it replaces, or that it became. One without rows stands for any. */
   readonly address: string | null;
   /** The row into which it was pasted. A text about a single replica replaces only that row. */
   readonly row?: number | undefined;
@@ -25,6 +26,10 @@ export interface Draft extends KeptText {
   /** True for the printed table, until the user changes it. That text is not worth keeping. */
   readonly isPrinted?: boolean;
   readonly problem?: string;
+  /** The protocol in whose sandbox the text can be played, if it was refused as a history. */
+  readonly sandbox?: string | undefined;
+  /** After a reload: the address of the table that was previewed, with the user's corrections. */
+  readonly previewed?: string | undefined;
   /** The table as it was read. It is shown in place of the text. */
   readonly preview?: FormReading;
 }
@@ -35,17 +40,30 @@ interface Drafts {
   readonly kept: readonly KeptText[];
 }
 
-const keptSchema = v.array(
-  v.object({ text: v.string(), address: v.nullable(v.string()), row: v.optional(v.number()) }),
-);
+const textEntries = { text: v.string(), address: v.nullable(v.string()), row: v.optional(v.number()) };
+const keptSchema = v.array(v.object(textEntries));
+const openSchema = v.object({
+  ...textEntries,
+  isPrinted: v.exactOptional(v.boolean()),
+  problem: v.exactOptional(v.string()),
+  sandbox: v.optional(v.string()),
+  previewed: v.optional(v.string()),
+});
 
 const useDrafts = create<Drafts>(() => ({
-  draft: null,
+  draft: v.parse(
+    v.fallback(v.nullable(openSchema), null),
+    isEmbedded() ? null : readJson(OPEN_KEY, tabStorage),
+  ),
   kept: v.parse(v.fallback(keptSchema, []), readJson(KEY, tabStorage)),
 }));
 
 useDrafts.subscribe((drafts) => {
-  if (!isEmbedded()) tryWrite(() => tabStorage.setItem(KEY, JSON.stringify(keepDraft(drafts))));
+  if (isEmbedded()) return;
+  const { preview, ...open } = drafts.draft ?? {};
+  const previewed = preview && writeSituationHash(preview.situation);
+  tryWrite(() => tabStorage.setItem(KEY, JSON.stringify(keepDraft(drafts))));
+  tryWrite(() => tabStorage.setItem(OPEN_KEY, JSON.stringify({ previewed, ...open })));
 });
 
 function keepDraft({ draft, kept }: Drafts): readonly KeptText[] {
@@ -66,8 +84,20 @@ export function editDraft(draft: Draft): void {
 
 /** The text in the editor; null while the table is shown. */
 export function useDraft(situation: Situation): Draft | null {
-  const draft = useDrafts((drafts) => drafts.draft);
-  return draft && [null, writeSituationHash(situation)].includes(draft.address) ? draft : null;
+  return useDrafts(() => findDraft(situation));
+}
+
+export function findDraft(situation: Situation): Draft | null {
+  const { draft } = useDrafts.getState();
+  const addresses = [writeSituationHash(situation), `#/situation/${situation.protocol}`];
+  return addresses.includes(draft?.address ?? '') ? draft : null;
+}
+
+/** Opens a text on the screen of a protocol, whichever table that screen then has. */
+export function moveDraft(draft: Omit<Draft, 'address'>, protocol: string): void {
+  const address = `#/situation/${protocol}`;
+  replaceDraft({ ...draft, address });
+  if (!location.hash.startsWith(`${address}?`)) location.assign(address);
 }
 
 export function useKeptTexts(): readonly KeptText[] {

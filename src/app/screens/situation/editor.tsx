@@ -49,7 +49,7 @@ export function Editor(props: EditorProps): ReactNode {
       onPaste={onPaste}
     >
       <h2>{form.title}</h2>
-      <p className="muted">{form.help}</p>
+      <p className="muted situation-help">{form.help}</p>
       {children}
       <p className="muted situation-assumptions">{form.assumptions.join(' ')}</p>
       <footer className="flex-row">

@@ -43,7 +43,7 @@ export function setDown(situation: Situation, row: number, isDown: boolean): Sit
 
 export function setDetail(situation: Situation, row: number, id: string, text: string): Situation {
   // An empty detail is unknown.
-  const typed = text === UNKNOWN ? '' : splitWords(text).join(' ');
+  const typed = text === UNKNOWN ? '' : text.replace(/[\s,]+/g, ' ').trimStart();
   const texts = situation.rows.map((_, at) => (at === row ? typed : (situation.details?.[id]?.[at] ?? '')));
   return { ...situation, details: { ...situation.details, [id]: texts } };
 }
@@ -70,7 +70,7 @@ export function isBlank(form: SituationForm, situation: Situation): boolean {
   );
 }
 
-export function hasDetails({ details = {} }: Situation): boolean {
+function hasDetails({ details = {} }: Situation): boolean {
   return Object.values(details).flat().some(Boolean);
 }
 

@@ -12,7 +12,7 @@ import { screenForHash } from '../../routes/screens.ts';
 import type { Notice } from '../../store/state/state.ts';
 import { download } from '../../widgets/download.ts';
 import { readAddress } from './address.ts';
-import { type Draft, replaceDraft } from './drafts.ts';
+import { type Draft, findDraft, moveDraft, replaceDraft } from './drafts.ts';
 import { setRow } from './edits.ts';
 
 /**
@@ -20,7 +20,10 @@ import { setRow } from './edits.ts';
  * @param current lends its protocol and its dropped rules to a text that names no protocol
  */
 export async function previewText(engine: EngineApi, draft: Draft, current?: Situation): Promise<void> {
-  replaceDraft(await readDraft(engine, draft, current));
+  const read = await readDraft(engine, draft, current);
+  const corrected = readAddress(draft.previewed ?? '');
+  if (!read.preview || !corrected?.ok) return replaceDraft(read);
+  replaceDraft({ ...read, preview: { ...read.preview, situation: corrected.value.situation } });
 }
 
 async function readDraft(
@@ -34,7 +37,9 @@ async function readDraft(
   const isWholeTable = read.ok && read.value.situation.rows.length !== 1;
   const draft = { text, address, row: isWholeTable ? undefined : row };
   const preview = read.ok ? checkPreview(current ? combine(read.value, draft, current) : read.value) : read;
-  return preview.ok ? { ...draft, preview: preview.value } : { ...draft, problem: preview.problem };
+  if (preview.ok) return { ...draft, preview: preview.value };
+  const sandbox = 'isHistory' in read ? (findProtocol(text) ?? current?.protocol) : undefined;
+  return { ...draft, problem: preview.problem, sandbox };
 }
 
 function combine(reading: FormReading, { text, row }: Draft, current: Situation): FormReading {
@@ -61,7 +66,7 @@ function findNamedProtocol(text: string): string | undefined {
   return link?.ok ? link.value.protocol : findProtocol(text);
 }
 
-/** Returns false if the file is no situation. A mistake goes to `tell`, and changes nothing else. */
+/** Returns false if the file is no situation. On another screen, a mistake only goes to `tell`. */
 export async function openSituationFile(
   engine: EngineApi,
   file: GivenFile,
@@ -69,26 +74,30 @@ export async function openSituationFile(
 ): Promise<boolean> {
   const read = await readUserText(file);
   if (read.kind === 'problem') return false;
-  const protocol = findNamedProtocol(read.text);
+  const protocol = findNamedProtocol(read.text) ?? '';
   if (!situationProtocols.some(({ id }) => id === protocol) || /^\s*\{/.test(read.text)) return false;
   const draft = await readDraft(engine, { text: read.text, address: null });
-  if (draft.problem !== undefined) {
+  const situation = draft.preview?.situation;
+  if (situation && (await engine.printSituation(situation)) === read.text.replaceAll('\r', '').trim()) {
+    // The page writes its own files in this way, so nothing can have been misread.
+    replaceDraft(null);
+    location.assign(writeSituationHash(situation));
+  } else if (situation || draft.sandbox || screenForHash(location.hash) === 'situation') {
+    moveDraft(draft, protocol);
+  } else {
     tell({ tone: 'problem', text: `${file.name}: ${draft.problem}.` });
-    return true;
   }
-  replaceDraft(draft);
-  if (screenForHash(location.hash) !== 'situation') location.assign(`#/situation/${protocol}`);
   return true;
 }
 
-/** Saves the situation of the current address. */
+/** Saves what the screen shows: the table, a preview, or the text as it was typed. */
 export async function saveSituationFile(engine: EngineApi): Promise<void> {
   const read = readAddress(location.hash);
   if (!read?.ok) return;
-  const { situation } = read.value;
-  download(
-    `${situation.protocol}-situation.txt`,
-    `${await engine.printSituation(situation)}\n`,
-    'text/plain',
-  );
+  const draft = findDraft(read.value.situation);
+  const situation = draft?.preview?.situation ?? read.value.situation;
+  const text = draft && !draft.preview ? draft.text : await engine.printSituation(situation);
+  const named = findNamedProtocol(text);
+  const heading = named === undefined ? `protocol: ${situation.protocol}\n` : '';
+  download(`${named ?? situation.protocol}-situation.txt`, `${heading}${text.trimEnd()}\n`, 'text/plain');
 }

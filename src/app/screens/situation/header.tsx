@@ -1,6 +1,8 @@
 /** The sandbox's top row while a situation is set up: the protocol, the number of replicas and the rules. */
+
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { findProtocol } from '../../../core/situation/reader/lines.ts';
 import { SITUATION_LIMITS, type Situation, type SituationForm } from '../../../core/situation/situation.ts';
 import { ShareButton } from '../../controls/header/header.tsx';
 import { ScenarioList } from '../../controls/header/scenario-list.tsx';
@@ -10,6 +12,7 @@ import { scenarioHash } from '../../routes/scenario-hash.ts';
 import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { type Draft, moveDraft } from './drafts.ts';
 import { resize } from './edits.ts';
 import { ListMenu } from './list-menu.tsx';
 
@@ -18,52 +21,72 @@ const AlgorithmMenu = lazyPart(() => import('./algorithm-menu.tsx'), 'AlgorithmM
 interface HeaderProps {
   readonly situation: Situation;
   readonly form: SituationForm;
-  /** True while the situation is edited as text. */
-  readonly inert: boolean;
+  /** While a text is open, only the protocol can be changed. */
+  readonly draft: Draft | null;
   /** Called for a change that the browser's Back should undo. */
   readonly onOpen: (situation: Situation) => void;
   readonly onChange: (situation: Situation) => void;
 }
 
-export function Header({ situation, form, inert, onOpen, onChange }: HeaderProps): ReactNode {
-  const { protocol, rows, bugs } = situation;
+export function Header({ situation, form, draft, onOpen, onChange }: HeaderProps): ReactNode {
+  const { protocol, rows, bugs } = draft?.preview?.situation ?? situation;
   const title = abouts.get(protocol)?.title;
   return (
-    <div className="hdr flex-row" inert={inert}>
+    <div className="hdr flex-row">
       <div className="hdr-place">
         <ListMenu
           label={`Protocol: ${title}`}
           look=""
           items={situationProtocols.map((other) => other.title)}
-          onChoose={(index) => location.assign(`#/situation/${situationProtocols[index]?.id}`)}
+          onChoose={(index) =>
+            changeProtocol(situation.protocol, situationProtocols[index]?.id ?? protocol, draft)
+          }
         >
           {title} <ChevronDown size={16} />
         </ListMenu>
         <ScenarioPicker />
-        <ReplicaStepper
-          count={rows.length}
-          min={form.minReplicas}
-          max={SITUATION_LIMITS.replicas}
-          onChange={(count) => (count < rows.length ? onOpen : onChange)(resize(form, situation, count))}
-        />
-        <DropDown
-          button={{
-            label: bugs.length > 0 ? 'Algorithm changed' : 'Algorithm',
-            face: <>Algorithm {bugs.length > 0 && <span>changed</span>}</>,
-          }}
-          look="hdr-algorithm"
-          label="Algorithm"
-          align="start"
-        >
-          <AlgorithmMenu
-            situation={situation}
-            onChange={(dropped) => onChange({ ...situation, bugs: dropped })}
-          />
-        </DropDown>
+        {draft === null && (
+          <>
+            <ReplicaStepper
+              count={rows.length}
+              min={form.minReplicas}
+              max={SITUATION_LIMITS.replicas}
+              onChange={(count) => (count < rows.length ? onOpen : onChange)(resize(form, situation, count))}
+            />
+            <DropDown
+              button={{
+                label: bugs.length > 0 ? 'Algorithm changed' : 'Algorithm',
+                face: <>Algorithm {bugs.length > 0 && <span>changed</span>}</>,
+              }}
+              look="hdr-algorithm"
+              label="Algorithm"
+              align="start"
+            >
+              <AlgorithmMenu
+                situation={situation}
+                onChange={(dropped) => onChange({ ...situation, bugs: dropped })}
+              />
+            </DropDown>
+          </>
+        )}
       </div>
-      <ShareButton />
+      {draft === null && <ShareButton />}
     </div>
   );
+}
+
+/** By protocol: the address that was open when the user chose another one. */
+const lastAddresses = new Map<string, string>();
+
+/** A typed text comes along, and a table is there again when the user returns to its protocol. */
+function changeProtocol(from: string, to: string, draft: Draft | null): void {
+  lastAddresses.set(from, location.hash);
+  if (draft === null || draft.isPrinted) {
+    location.assign(lastAddresses.get(to) ?? `#/situation/${to}`);
+    return;
+  }
+  const lines = draft.text.split('\n').map((line) => (findProtocol(line) ? `protocol: ${to}` : line));
+  moveDraft({ text: lines.join('\n') }, to);
 }
 
 /** Leads back to the ordinary sandbox. */

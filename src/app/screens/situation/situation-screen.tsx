@@ -96,7 +96,7 @@ function Workspace({ situation, asked, form, examples }: Inquiry & LoadedForm): 
   return (
     <main className="situation" aria-busy={draft === null && status === 'searching'}>
       <h1 className="visually-hidden">Your own situation</h1>
-      <Header form={form} situation={situation} inert={draft !== null} onOpen={onOpen} onChange={onChange} />
+      <Header form={form} situation={situation} draft={draft} onOpen={onOpen} onChange={onChange} />
       {draft === null ? (
         <>
           <Editor
@@ -107,7 +107,6 @@ function Workspace({ situation, asked, form, examples }: Inquiry & LoadedForm): 
             takesFocus={hasShownText}
             onOpen={onOpen}
           >
-            <Summary search={search} topic={askedTopic} />
             <Board
               form={form}
               situation={situation}
@@ -119,6 +118,7 @@ function Workspace({ situation, asked, form, examples }: Inquiry & LoadedForm): 
               onChange={onChange}
               onAsk={onAsk}
             />
+            <Summary search={search} topic={askedTopic} />
             <Alert text={trouble} />
           </Editor>
           <Answers

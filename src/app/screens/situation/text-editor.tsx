@@ -1,6 +1,6 @@
 /** A situation as text, and the preview of the table that was read from it. */
 import { ArrowLeft, History } from 'lucide-react';
-import type { MouseEvent, ReactNode } from 'react';
+import { type MouseEvent, type ReactNode, useEffect } from 'react';
 import { writeSituationHash } from '../../../core/situation/link.ts';
 import type { Situation } from '../../../core/situation/situation.ts';
 import type { FormReading } from '../../../session/situation/service.ts';
@@ -25,7 +25,14 @@ interface TextEditorProps {
 
 export function TextEditor({ draft, situation }: TextEditorProps): ReactNode {
   const engine = useEngine();
-  const { text, address, row, problem, preview } = draft;
+  const { text, row, problem, sandbox, preview, previewed } = draft;
+  const address = writeSituationHash(situation);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the address stands for the situation.
+  useEffect(() => {
+    // From now on, the text belongs to this entry of the browser's history.
+    if (draft.address !== address) editDraft({ ...draft, address });
+    else if (previewed !== undefined) void previewText(engine, draft, situation);
+  }, [engine, draft, address]);
   if (preview !== undefined) return <Preview draft={draft} preview={preview} />;
   return (
     <>
@@ -39,12 +46,19 @@ export function TextEditor({ draft, situation }: TextEditorProps): ReactNode {
           className="input mono flex-fill"
           aria-label="The situation as text"
           aria-invalid={problem !== undefined}
-          rows={9}
+          rows={6}
+          readOnly={previewed !== undefined}
           spellCheck={false}
           value={text}
           onChange={({ target }) => editDraft({ text: target.value, address, row })}
         />
         <Alert text={problem === undefined ? null : `${sentenceCase(problem)}.`} />
+        {sandbox && (
+          <p>
+            You can play these events yourself in the <a href={`#/${sandbox}?open=`}>sandbox</a>. Your text
+            stays here.
+          </p>
+        )}
         <footer className="flex-row">
           <Button onClick={() => replaceDraft(null)}>Cancel</Button>
           <OtherTexts draft={draft} situation={situation} />

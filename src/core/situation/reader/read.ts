@@ -2,7 +2,7 @@
 import { accept, refuse } from '../../scenario/problem.ts';
 import { joinWithAnd } from '../../text/names.ts';
 import { unknownRow } from '../cells.ts';
-import { LEADS } from '../leaders.ts';
+import { LEADS, ROLE } from '../leaders.ts';
 import {
   Contradiction,
   type Notation,
@@ -123,23 +123,28 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
         `The comment in line ${line} counts more replicas than the ${replicas.length} that we read.`,
       );
   const statements = replicas.map((replica) => replica.statements);
-  const rows = notation.read({ rows: statements, asides }, remarks);
+  const names = replicas.map(({ name }) => name.text);
+  const rows = notation.read({ names, rows: statements, asides }, remarks);
   const cells = replicas.map(({ lies, isDown, isOpen }, row) => {
     const written = rows[row]?.cells ?? [];
     if (lies) return unknownRow(form).map((_, column) => (column === 0 ? 'lies' : ''));
     if (!written.some(Boolean)) return isDown || isOpen ? unknownRow(form) : written;
     return isOpen && !form.isList ? unknownRow(form).map((unknown, at) => written[at] || unknown) : written;
   });
-  const names = replicas.map(({ name }) => name.text);
   const down = replicas.flatMap(({ isDown, lies }, row) => (isDown && !lies ? row : []));
   const situation = {
     protocol,
     rows: cells,
     bugs,
     ...collectNames(names),
+    ...rows[0]?.numbers,
     ...(down.length > 0 && { down }),
     ...collectDetails(
-      replicas.map(({ leads }, row) => ({ ...rows[row]?.details, ...(leads && { [LEADS]: leads }) })),
+      replicas.map(({ leads, role }, row) => ({
+        ...rows[row]?.details,
+        ...(leads && { [LEADS]: leads }),
+        ...(role && { [ROLE]: role }),
+      })),
     ),
   };
   const unused = [...asides.filter((aside) => !used.has(aside)), ...skipped];

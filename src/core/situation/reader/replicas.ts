@@ -1,6 +1,6 @@
 /** Gathers what a text says about each replica, and takes out who is down, who lies and who leads. */
 import { joinWithAnd } from '../../text/names.ts';
-import { takesLeaders } from '../leaders.ts';
+import { ROLE, takesLeaders } from '../leaders.ts';
 import { Contradiction, type Phrase, type Remarks, type Statement, TextMistake } from '../notation.ts';
 import type { Solver } from '../solver.ts';
 import { findTurns, listTurns, resolveLeader } from './leader.ts';
@@ -18,6 +18,7 @@ export interface Replica {
   readonly lies: boolean;
   /** The turns that it leads, as the detail `LEADS` holds them. */
   readonly leads: string;
+  readonly role: string;
   /** The text gives it no row of its own, so whatever its statements leave out is unknown. */
   readonly isOpen: boolean;
   readonly statements: readonly Statement[];
@@ -70,6 +71,7 @@ export function collectReplicas(
       name: { line: own[0]?.name.line ?? size?.line ?? 0, text: name },
       isDown: all.some(({ status }) => status.isDown),
       lies,
+      role: findRole(name, all, form, remarks),
       roles: all.flatMap(({ status, written }) => status.leads.map((role) => ({ ...written, text: role }))),
       isOpen: ownParts.flat().every(({ rest, written }) => rest === null && !/[:)]$/.test(written.text)),
       statements: lies ? [] : statements.filter((statement) => statement.length > 0),
@@ -96,7 +98,22 @@ function checkStatus(name: string, all: readonly SplitPhrase[], hasLiars: boolea
   refuseBoth('up or down', find('isUp'), down);
   if (liar && down)
     remarks.warn(`${name} is both faulty and down. We let it lie, so write only “down” if it just crashed.`);
-  for (const { status, written } of all) for (const text of status.roles) remarks.skip({ ...written, text });
+}
+
+/** A role other than the leader's. It is skipped if the table has no place for it. */
+function findRole(name: string, all: readonly SplitPhrase[], form: Solver['form'], remarks: Remarks): string {
+  const { choices = [] } = form.details?.find(({ id }) => id === ROLE) ?? {};
+  const toRole = ({ text }: Phrase): string => text.toLowerCase().replace(/s$/, '');
+  const list = (key: 'roles' | 'leads'): readonly Phrase[] =>
+    all.flatMap(({ status, written }) => status[key].map((text) => ({ ...written, text })));
+  const binds = (phrase: Phrase): boolean => choices.includes(toRole(phrase));
+  for (const phrase of list('roles')) if (!binds(phrase)) remarks.skip(phrase);
+  const [first, ...others] = list('roles').filter(binds);
+  if (first === undefined) return '';
+  const leading = list('leads').filter(({ text }) => isWhole(LEADER, text));
+  const second = [...others, ...leading].find((other) => toRole(other) !== toRole(first));
+  if (second) throw new Contradiction(`one role for ${name}`, first, second);
+  return toRole(first);
 }
 
 function isOnlyUsual(text: string): boolean {

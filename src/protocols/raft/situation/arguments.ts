@@ -4,8 +4,18 @@ import { joinWithAnd, plural } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import { rules } from '../rules.ts';
 import { type LostElection, refusers } from './history.ts';
-import { branchHolders, entryName, type Log, logOf } from './logs.ts';
-import { ANY, GAP, inWords, lastCells, otherReplicas, type Table, votingIn } from './table.ts';
+import { branchHolders, type Log, logOf } from './logs.ts';
+import {
+  ANY,
+  entryName,
+  GAP,
+  inWords,
+  lastCells,
+  leaderOf,
+  otherReplicas,
+  type Table,
+  votingIn,
+} from './table.ts';
 
 const TWO_LEADERS = ['small-majority', 'vote-forgotten', 'no-step-down'] as const;
 const EXTRA_DELETIONS = ['tail-dropped', 'always-truncate'] as const;
@@ -23,6 +33,7 @@ const DEFEATED_BY = {
   'stored-everywhere': EXTRA_DELETIONS,
   'leader-completeness': [...TWO_LEADERS, ...EXTRA_DELETIONS],
   'current-term': ['vote-forgotten'],
+  'one-vote': [...TWO_LEADERS, ...EXTRA_DELETIONS, 'vote-kept'],
   'commit-rule': [...LOST_COMMITS, ...EARLY_COMMITS],
   'never-elected': [...TWO_LEADERS, ...EXTRA_DELETIONS, 'commit-unchecked'],
   'election-restriction': [],
@@ -82,14 +93,14 @@ function cells(row: ReplicaId, ...columns: readonly number[]): readonly Place[] 
   return columns.map((column) => ({ row, column }));
 }
 
-function findGap({ logs, name }: Table, row: ReplicaId): Argument | null {
+function findGap({ logs, name, offset }: Table, row: ReplicaId): Argument | null {
   const column = logOf(logs, row).lastIndexOf(GAP);
   if (column < 0) return null;
   return {
     argument: 'no-gaps',
     headline: 'No, a log never has a gap.',
     reason:
-      `${name(row)} has entry ${column + 2} but not entry ${column + 1}. ` +
+      `${name(row)} has entry ${offset + column + 2} but not entry ${offset + column + 1}. ` +
       'A replica accepts an entry only if it has the one before it.',
     marks: { clash: cells(row, column, column + 1) },
   };
@@ -127,20 +138,21 @@ function findLowTerm({ logs, terms, name }: Table, row: ReplicaId): Argument | n
   };
 }
 
-function findHighCommit({ logs, open, commits, name }: Table, row: ReplicaId): Argument | null {
+function findHighCommit({ logs, open, commits, name, offset }: Table, row: ReplicaId): Argument | null {
   const commit = commits[row] ?? 0;
   if (open.includes(row) || commit <= logOf(logs, row).length) return null;
   return {
     argument: 'commit-rule',
     headline: `No, the commit index of ${name(row)} lies beyond its log.`,
     reason:
-      `${name(row)} has commit index ${commit}, but no entry ${commit}. A replica raises its commit index ` +
-      'only to an entry that it stores, and a committed entry is never deleted.',
+      `${name(row)} has commit index ${offset + commit}, but no entry ${offset + commit}. A replica ` +
+      'raises its commit index only to an entry that it stores, and a committed entry is never deleted.',
     marks: { clash: [{ row, detail: 'commit' }] },
   };
 }
 
-function findMismatch({ logs, name }: Table, one: ReplicaId, other: ReplicaId): Argument | null {
+function findMismatch(table: Table, one: ReplicaId, other: ReplicaId): Argument | null {
+  const { logs, name, offset } = table;
   const [first, second] = [logOf(logs, one), logOf(logs, other)];
   const differs = first.findIndex((term, at) => term !== second[at] && term !== ANY && second[at] !== ANY);
   const agrees = first.findIndex((term, at) => at > differs && term !== ANY && term === second[at]);
@@ -149,8 +161,8 @@ function findMismatch({ logs, name }: Table, one: ReplicaId, other: ReplicaId): 
     argument: 'log-matching',
     headline: 'No, it violates Log Matching.',
     reason:
-      `${name(one, other)} both store ${entryName(first.slice(0, agrees + 1))}, so their logs must be ` +
-      `identical up to there. But they differ at entry ${differs + 1}.`,
+      `${name(one, other)} both store ${entryName(table, first.slice(0, agrees + 1))}, so their logs ` +
+      `must be identical up to there. But they differ at entry ${offset + differs + 1}.`,
     marks: { clash: [...cells(one, differs, agrees), ...cells(other, differs, agrees)] },
   };
 }
@@ -160,7 +172,7 @@ function showsStart(log: Log, term: number): boolean {
   return term !== ANY && log.includes(term) && log[log.indexOf(term) - 1] !== ANY;
 }
 
-function findSecondLeader({ logs, name }: Table, one: ReplicaId, other: ReplicaId): Argument | null {
+function findSecondLeader({ logs, name, offset }: Table, one: ReplicaId, other: ReplicaId): Argument | null {
   const [first, second] = [logOf(logs, one), logOf(logs, other)];
   const term = first.find(
     (own) => showsStart(first, own) && showsStart(second, own) && second.indexOf(own) !== first.indexOf(own),
@@ -171,10 +183,17 @@ function findSecondLeader({ logs, name }: Table, one: ReplicaId, other: ReplicaI
     argument: 'election-safety',
     headline: `No, term ${term} would need two leaders.`,
     reason:
-      `Term ${term} begins at entry ${here + 1} for ${name(one)}, but at entry ${there + 1} for ` +
-      `${name(other)}. A term has only one leader (Election Safety), which never rewrites its own log.`,
+      `Term ${term} begins at entry ${offset + here + 1} for ${name(one)}, but at entry ` +
+      `${offset + there + 1} for ${name(other)}. A term has only one leader (Election Safety), which ` +
+      'never rewrites its own log.',
     marks: { clash: [...cells(one, here), ...cells(other, there)] },
   };
+}
+
+function describeDefeat(table: Table, { term, leader }: LostElection): string {
+  if (leaderOf(table, term) !== leader)
+    return `No, the leader of term ${term} could not have won a majority.`;
+  return `No, ${table.name(leader)} could not have won a majority in term ${term}.`;
 }
 
 export function explainLostElection(table: Table, election: LostElection): Explanation {
@@ -185,15 +204,15 @@ export function explainLostElection(table: Table, election: LostElection): Expla
   const branches = all.filter((id) => branchHolders(logs).includes(id));
   const needsCopies = logs.length - branches.length >= table.voting.needed;
   const against = needsCopies ? all : branches;
-  const entries = joinWithAnd([...new Set(against.map((id) => entryName(logOf(logs, id))))]);
+  const entries = joinWithAnd([...new Set(against.map((id) => entryName(table, logOf(logs, id))))]);
   const newer = plural(against.length, 'a newer log', 'newer logs');
   const why = needsCopies ? ', because later leaders could not have made all the copies' : '';
   return argue(table, {
     argument: 'no-majority',
-    headline: `No, the leader of term ${term} could not have won a majority.`,
+    headline: describeDefeat(table, election),
     reason:
-      `That leader’s log ${own.length === 0 ? 'was empty' : `ended with ${entryName(own)}`}. By then, ` +
-      `${inWords(against.length, 'replica')} must have had ${newer} ` +
+      `That leader’s log ${own.length === 0 ? 'was empty' : `ended with ${entryName(table, own)}`}. ` +
+      `By then, ${inWords(against.length, 'replica')} must have had ${newer} ` +
       `(with ${entries})${why}. That leaves ${inWords(logs.length - against.length, 'vote')} of ` +
       `${inWords(logs.length)}.`,
     marks: { clash: [...cells(leader, own.length), ...lastCells(logs, against)] },
@@ -210,13 +229,14 @@ function explainAbsentVoters(table: Table, election: LostElection): Explanation 
     newer.length === 0
       ? ''
       : ` Of the others, ${inWords(newer.length)} must have had a newer log than that leader.`;
+  const noCandidate = absent.some((id) => table.terms[id] === term) ? ' and is no candidate in it' : '';
   const lowTerms = absent.map((row) => ({ row, detail: 'term' }));
   return argue(table, {
     argument: 'no-majority',
-    headline: `No, the leader of term ${term} could not have won a majority.`,
+    headline: describeDefeat(table, election),
     reason:
-      `Whoever voted in term ${term} has at least that current term, so ${table.name(...absent)} did not ` +
-      `vote.${refusal} That leaves ${inWords(logs.length - against.length, 'vote')} of ` +
+      `Whoever voted for that leader has at least term ${term}${noCandidate}, which rules out ` +
+      `${table.name(...absent)}.${refusal} That leaves ${inWords(logs.length - against.length, 'vote')} of ` +
       `${inWords(logs.length)}.`,
     marks: { clash: [...cells(leader, logOf(logs, leader).length), ...lowTerms, ...lastCells(logs, newer)] },
     groups: besideMajority(table, `Cannot have voted in term ${term}`, against),

@@ -3,6 +3,7 @@
  * a term, and names the entries whose commit explains the commit indexes. Its logs can still be open: they
  * then say what each replica stores at least.
  */
+
 import type { Explanation } from '../../../core/situation/situation.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import {
@@ -15,8 +16,18 @@ import {
 } from './arguments.ts';
 import { findUncommitted } from './commit-rule.ts';
 import { findLostElection } from './history.ts';
-import { conflicts, entriesOf, type Log, lastTerm, logOf, startsWith } from './logs.ts';
-import { ANY, knownPart, mayHaveLeader, mayReach, possibleHolders, type Table } from './table.ts';
+import { conflicts, entriesOf, type Log, lastTerm, logOf, replicasWhere, startsWith } from './logs.ts';
+import { findRoleConflict } from './role-arguments.ts';
+import {
+  ANY,
+  knownPart,
+  listElections,
+  mayHaveLeader,
+  mayReach,
+  possibleHolders,
+  type Table,
+  voteOf,
+} from './table.ts';
 
 /** The number of tables that one search examines. */
 const MAX_TABLES = 800;
@@ -52,7 +63,7 @@ export class Search {
 
 /** An argument that no history ends in this table, whatever its unknown parts are. */
 export function findObstacle(table: Table): Explanation | undefined {
-  const contradiction = findContradiction(table);
+  const contradiction = findContradiction(table) ?? findRoleConflict(table);
   if (contradiction !== undefined) return contradiction;
   const uncommitted = findUncommitted(table);
   if (uncommitted !== undefined) return argue(table, uncommitted);
@@ -76,7 +87,7 @@ export function* listCases(table: Table, search: Search): Generator<Table> {
 function* chooseTerms(table: Table, search: Search): Generator<Table> {
   if (!search.admits(table)) return;
   const row = table.logs.findIndex((log) => log.includes(ANY));
-  if (row < 0) return yield table;
+  if (row < 0) return yield* chooseLeaderTerm(table, search);
   search.reliesOn(table, 'no-majority');
   const log = logOf(table.logs, row);
   const column = log.indexOf(ANY);
@@ -88,6 +99,18 @@ function* chooseTerms(table: Table, search: Search): Generator<Table> {
     if (term >= least && term <= most)
       yield* chooseTerms(withLog(table, row, log.with(column, term)), search);
   }
+}
+
+/** A leader whose term is unknown most likely leads the latest one, but it may also be outdated. */
+function* chooseLeaderTerm(table: Table, search: Search): Generator<Table> {
+  const row = table.roles.findIndex((role, id) => role === 'leader' && table.terms[id] === null);
+  if (row < 0) return yield table;
+  search.reliesOn(table, 'no-majority');
+  const latest = Math.max(...listNamedTerms(table));
+  const terms = listUsefulTerms(table, row).filter((term) => term >= lastTerm(logOf(table.logs, row)));
+  const outdated = terms.filter((term) => term < latest).reverse();
+  for (const term of [...terms.filter((later) => later >= latest), ...outdated])
+    yield* chooseTerms({ ...table, terms: table.terms.with(row, term) }, search);
 }
 
 function* explainCommits(table: Table, rows: readonly ReplicaId[], search: Search): Generator<Table> {
@@ -197,10 +220,15 @@ export function mayCatchUp(
   return false;
 }
 
-/** Ends the open logs as early as possible, such that a majority stores each committed entry. */
+/** Ends the open logs early, but gives a leader its own entries, and a majority each committed one. */
 export function closeLogs(table: Table): Table {
   if (table.open.length === 0) return table;
   let closed = table;
+  for (const { term, leader } of listElections(table)) {
+    const newest = entriesOf(table.logs).findLast((entry) => lastTerm(entry) === term) ?? [];
+    if (table.open.includes(leader) && startsWith(newest, logOf(closed.logs, leader)))
+      closed = withLog(closed, leader, newest);
+  }
   for (const entry of table.committed.toSorted((a, b) => b.length - a.length)) {
     const holders = possibleHolders(closed, entry);
     const lacking = holders.filter((id) => !startsWith(logOf(closed.logs, id), entry));
@@ -210,12 +238,34 @@ export function closeLogs(table: Table): Table {
   return { ...closed, open: [] };
 }
 
+/** A vote belongs to a term. These are a few guesses for the voters whose terms the table leaves unknown. */
+export function* guessVoterTerms(table: Table): Generator<Table> {
+  const voters = replicasWhere(table.logs, (_, id) => table.terms[id] === null && voteOf(table, id) !== null);
+  if (voters.length === 0) return yield table;
+  const latest = Math.max(...listNamedTerms(table));
+  for (const first of [latest, latest + 1, latest + 2, 0]) {
+    let guess = table;
+    for (const id of voters) {
+      const terms = [
+        guess.terms[voteOf(table, id) ?? id] ?? first,
+        first,
+        lastTerm(logOf(table.logs, id)),
+        latest + 1,
+        latest + 2,
+      ];
+      const options = terms.map((term) => ({ ...guess, terms: guess.terms.with(id, term) }));
+      guess = options.find((option) => findObstacle(option) === undefined) ?? guess;
+    }
+    if (voters.every((id) => guess.terms[id] !== null)) yield guess;
+  }
+}
+
 function withLog(table: Table, row: ReplicaId, log: Log): Table {
   return { ...table, logs: table.logs.with(row, log) };
 }
 
-function listNamedTerms({ logs, terms }: Table): readonly number[] {
-  return [...new Set([0, ...logs.flat(), ...terms])]
+export function listNamedTerms({ logs, terms, led }: Table): readonly number[] {
+  return [...new Set([0, ...logs.flat(), ...terms, ...led.map(({ term }) => term)])]
     .filter((term) => term !== null)
     .filter((term) => term >= 0);
 }

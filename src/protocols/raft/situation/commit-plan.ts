@@ -4,9 +4,11 @@
  */
 import type { ReplicaId } from '../../kit/index.ts';
 import { findContradiction } from './arguments.ts';
-import { planHistories } from './history.ts';
-import { canWin, type Logs, lastTerm, logOf, type PlannedTerm, replicasWhere, sharedLength } from './logs.ts';
-import { mayReach, type Table, votingIn } from './table.ts';
+import { addLeaders, planCampaigns } from './campaigns.ts';
+import { isElected, planHistories, winsEveryElection } from './history.ts';
+import { type Logs, lastTerm, logOf, type PlannedTerm, replicasWhere, sharedLength } from './logs.ts';
+import { findRoleConflict } from './role-arguments.ts';
+import { candidatesIn, hasRoles, mayReach, type Table, voteIn } from './table.ts';
 
 export interface HistoryTerm extends PlannedTerm {
   /** In this order, the leader commits up to each index, and tells these followers. */
@@ -32,10 +34,12 @@ export function findHistory(table: Table): History | null {
 }
 
 function searchHistory(table: Table): History | null {
-  if (findContradiction(table) !== undefined) return null;
+  if (findContradiction(table) ?? findRoleConflict(table)) return null;
   const plans = planHistories(table);
-  if (table.committed.length === 0) return plans[0] ?? null;
-  const choices = plans.flatMap((plan) => varyLeaders(plan, table));
+  if (table.committed.length === 0 && !hasRoles(table)) return plans[0] ?? null;
+  const choices = [...plans, ...plans.flatMap((plan) => addLeaders(plan, table))].flatMap((plan) =>
+    varyLeaders(plan, table),
+  );
   for (const plan of choices) {
     const history = scheduleCommits(plan, table);
     if (history !== null) return history;
@@ -67,7 +71,7 @@ function listLeaderSwaps(plan: Plan, at: number, table: Table): readonly Plan[] 
   const freedom = (id: ReplicaId): number => table.commits[id] || Number.MAX_SAFE_INTEGER;
   const leadsNext = (id: ReplicaId): number => Number(id === plan[at + 1]?.leader);
   const preferred = twins.toSorted((a, b) => freedom(b) - freedom(a) || leadsNext(a) - leadsNext(b));
-  return preferred.slice(0, 3).map((twin) => {
+  const swaps = preferred.map((twin) => {
     const swap = (id: ReplicaId): ReplicaId => (id === leader ? twin : id === twin ? leader : id);
     const past = plan.slice(0, at + 1).map((earlier) => ({
       term: earlier.term,
@@ -76,14 +80,15 @@ function listLeaderSwaps(plan: Plan, at: number, table: Table): readonly Plan[] 
     }));
     return [...past, ...plan.slice(at + 1)];
   });
+  return swaps.filter((swapped) => winsEveryElection(swapped, table)).slice(0, 3);
 }
 
 /** One more leader only passes on its commit index, to a former leader that has restarted. */
 function scheduleWithExtraTerm(plan: Plan, table: Table): History | null {
   const { logs, commits } = table;
   const term = 1 + (plan.at(-1)?.term ?? 0);
-  for (const [leader, log] of logs.entries()) {
-    if (!mayReach(table, leader, term) || !canWin(log, logs, votingIn(table, term))) continue;
+  for (const leader of logs.keys()) {
+    if (!isElected({ term, leader, logs }, logs, table)) continue;
     for (const commit of new Set(commits.filter(Boolean))) {
       if ((commits[leader] ?? commit) !== commit) continue;
       const supposed = { ...table, commits: commits.with(leader, commit) };
@@ -119,13 +124,15 @@ function scheduleCommits(plan: Plan, table: Table): History | null {
     for (const id of learners) if (needs.get(id)) waiting.delete(id);
 
     const reached = Math.max(inherited, ...indexes);
-    const keepsCommit = reached > 0 && reached === commits[leader];
+    const stillLeads = table.roles[leader] === 'leader' && table.terms[leader] === term;
+    if (stillLeads && reached !== (commits[leader] ?? reached)) return null;
+    const keepsCommit = stillLeads || (reached > 0 && reached === commits[leader]);
     if (!keepsCommit && commits[leader]) waiting.add(leader);
     const stepDown = keepsCommit ? planStepDown(step, plan[at + 1], table) : {};
     if (stepDown === null) return null;
     history.push({ ...step, announcements, keepsCommit, ...stepDown });
   }
-  return waiting.size === 0 ? history : null;
+  return waiting.size === 0 && winsEveryElection(plan, table) && planCampaigns(plan, table) ? history : null;
 }
 
 interface TermView extends PlannedTerm {
@@ -176,8 +183,22 @@ function planStepDown(
 ): Pick<HistoryTerm, 'deposer'> | null {
   const current = table.terms[leader] ?? term;
   const hearsNext = next !== undefined && mayReach(table, leader, next.term);
-  const leadsNext = next?.leader === leader;
-  if (!leadsNext && (hearsNext || current === term)) return {};
-  const [deposer] = replicasWhere(logs, (_, id) => id !== leader && mayReach(table, id, term + 1));
-  return deposer === undefined || next?.term === term + 1 ? null : { deposer };
+  const runsIn = (later: number): boolean =>
+    (next?.term === later && next.leader === leader) || candidatesIn(table, later).includes(leader);
+  const mayStay = current === term && table.roles[leader] !== 'follower';
+  const terms = [next?.term, ...table.terms].map((later) => later ?? 0);
+  const runsAgain = terms.some((later) => later > term && later <= (next?.term ?? later) && runsIn(later));
+  // It hears the candidate for which it votes, or which it follows into its current term.
+  const hearsCandidate =
+    current > term &&
+    (table.votes[leader] ?? table.roles[leader]) !== null &&
+    candidatesIn(table, current).length > 0;
+  if (!runsAgain && (hearsNext || mayStay || hearsCandidate)) return {};
+  const isFree = (id: ReplicaId): boolean =>
+    mayReach(table, id, term + 1) && voteIn(table, id, term + 1) === null && !runsIn(term + 1);
+  const [deposer] = replicasWhere(
+    logs,
+    (_, id) => id !== leader && isFree(id) && !candidatesIn(table, term + 1).includes(id),
+  );
+  return deposer === undefined || !isFree(leader) || next?.term === term + 1 ? null : { deposer };
 }

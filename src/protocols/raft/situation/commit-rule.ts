@@ -2,13 +2,17 @@
  * Rules out that an entry was committed. By Figure 2, a leader commits only an entry of its own term that a
  * majority stores, and with it all entries before it.
  */
+import { LEADS } from '../../../core/situation/leaders.ts';
 import type { Place } from '../../../core/situation/situation.ts';
 import { plural } from '../../../core/text/names.ts';
 import { type Argument, besideMajority } from './arguments.ts';
-import { conflicts, entriesOf, entryName, type Log, lastTerm, logOf, startsWith } from './logs.ts';
+import { conflicts, entriesOf, type Log, lastTerm, logOf, startsWith } from './logs.ts';
 import {
+  entryName,
   inWords,
   knownPart,
+  leaderOf,
+  listElections,
   mayHaveLeader,
   mayReach,
   otherReplicas,
@@ -36,10 +40,14 @@ function toArgument(table: Table, entry: Log, { clash, ...objection }: Objection
   const claimants = [...table.logs.keys()].filter(
     (row) => (table.commits[row] ?? 0) >= entry.length && startsWith(logOf(table.logs, row), entry),
   );
+  const claims = claimants
+    .slice(0, 1)
+    .map((row) => `${table.name(row)} has commit index ${(table.commits[row] ?? 0) + table.offset}.`);
   return {
     ...objection,
+    reason: [...claims, objection.reason].join(' '),
     argument: 'commit-rule',
-    headline: `No, ${entryName(entry)} cannot have been committed.`,
+    headline: `No, ${entryName(table, entry)} cannot have been committed.`,
     marks: { clash: [...claimants.map((row) => ({ row, detail: 'commit' })), ...clash] },
   };
 }
@@ -50,6 +58,7 @@ export function objectToCommit(table: Table, entry: Log): Objection | undefined 
     findMinority(table, entry) ??
     findCommittedRival(table, entry) ??
     findLaterRival(table, entry) ??
+    findLaterLeader(table, entry) ??
     findUnawareLeader(table, entry)
   );
 }
@@ -66,8 +75,8 @@ function findMinority(table: Table, entry: Log): Objection | undefined {
   const stores = isCertain ? plural(holders.length, 'stores', 'store') : 'can store';
   return {
     reason:
-      `Only ${table.name(...holders)} ${stores} ${entryName(entry)}. A committed entry was stored by ` +
-      `at least ${inWords(table.voting.needed, 'replica')}, and none of them ever deletes it.`,
+      `Only ${table.name(...holders)} ${stores} ${entryName(table, entry)}. A committed entry was ` +
+      `stored by at least ${inWords(table.voting.needed, 'replica')}, and none of them ever deletes it.`,
     groups: besideMajority(table, 'Lack the entry', otherReplicas(table, holders)),
     clash: copies(table, entry),
   };
@@ -77,8 +86,8 @@ function findCommittedRival(table: Table, entry: Log): Objection | undefined {
   const rival = table.committed.find((other) => conflicts(entry, other));
   if (rival === undefined) return undefined;
   return {
-    reason: `No log can hold both ${entryName(entry)} and ${entryName(rival)}, which is committed.`,
-    groups: besideMajority(table, `May store ${entryName(rival)}`, possibleHolders(table, rival)),
+    reason: `No log can hold both ${entryName(table, entry)} and the committed ${entryName(table, rival)}.`,
+    groups: besideMajority(table, `May store ${entryName(table, rival)}`, possibleHolders(table, rival)),
     clash: [...copies(table, entry), ...copies(table, rival)],
   };
 }
@@ -91,11 +100,26 @@ function findLaterRival(table: Table, entry: Log): Objection | undefined {
   const term = lastTerm(rival);
   return {
     reason:
-      `The leader of term ${term} was elected without ${entryName(entry)}, so no majority stored the entry ` +
-      'by then. A later leader commits it only together with an entry of its own term, and no such entry ' +
-      'can have been committed.',
+      `The leader of term ${term} was elected without ${entryName(table, entry)}, so no majority stored ` +
+      'the entry by then. A later leader commits it only together with an entry of its own term, and no ' +
+      'such entry can have been committed.',
     groups: besideMajority(table, 'May store it now', possibleHolders(table, entry), `Voted in term ${term}`),
     clash: [...copies(table, entry), ...copies(table, rival)],
+  };
+}
+
+function findLaterLeader(table: Table, entry: Log): Objection | undefined {
+  const holders = possibleHolders(table, entry);
+  const later = listElections(table).find(
+    ({ term, leader }) => term > lastTerm(entry) && !holders.includes(leader),
+  );
+  if (later === undefined) return undefined;
+  return {
+    reason:
+      `${table.name(later.leader)} won term ${later.term}, but lacks ${entryName(table, entry)}. A leader ` +
+      'has every entry that was committed in an earlier term (Leader Completeness).',
+    groups: besideMajority(table, 'May store it now', holders, `Voted in term ${later.term}`),
+    clash: [...copies(table, entry), { row: later.leader, detail: LEADS }],
   };
 }
 
@@ -110,15 +134,19 @@ function findUnawareLeader(table: Table, entry: Log): Objection | undefined {
   const isUnchanged = (id: number): boolean =>
     !mayHaveLeader(table, term + 1) || !mayReach(table, id, term + 1);
   const leaders = possibleHolders(table, entry).filter(
-    (id) => !isUnchanged(id) || possibleHolders(table, last).includes(id),
+    (id) =>
+      (leaderOf(table, term) ?? id) === id && (!isUnchanged(id) || possibleHolders(table, last).includes(id)),
   );
-  const isUnaware = (id: number): boolean => isUnchanged(id) && (commits[id] || entry.length) < entry.length;
+  const mayHaveRestarted = (id: number): boolean => commits[id] === 0 && table.roles[id] !== 'leader';
+  const isUnaware = (id: number): boolean =>
+    isUnchanged(id) && !mayHaveRestarted(id) && (commits[id] ?? entry.length) < entry.length;
   if (leaders.length === 0 || !leaders.every(isUnaware)) return undefined;
   return {
     reason:
-      `Only ${name(...leaders)} can have led term ${term}. A leader that had committed ${entryName(entry)} ` +
-      `would have a commit index of at least ${entry.length}, or of 0 after a restart. The current terms ` +
-      'show that it has heard from no later leader.',
+      `Only ${name(...leaders)} can have led term ${term}. A leader that had committed ` +
+      `${entryName(table, entry)} would have a commit index of at least ${entry.length + table.offset}, ` +
+      'unless a restart had cleared it and ended its leadership. The current terms show that it has heard ' +
+      'from no later leader.',
     groups: [
       { label: 'May store the entry', rows: possibleHolders(table, entry) },
       { label: `May have led term ${term}`, rows: leaders },

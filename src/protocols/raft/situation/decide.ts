@@ -5,7 +5,7 @@ import { joinWithAnd } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import type { RaftState } from '../state.ts';
 import { unknown } from './arguments.ts';
-import { closeLogs, extendLog, keepKnownParts, listCases, Search } from './cases.ts';
+import { closeLogs, extendLog, guessVoterTerms, keepKnownParts, listCases, Search } from './cases.ts';
 import type { History } from './commit-plan.ts';
 import { type Log, logOf, replicasWhere } from './logs.ts';
 import { ANY, hasUnknownCells, type Table, upReplicas } from './table.ts';
@@ -74,9 +74,10 @@ export function findWitness(
     for (const row of rows) yield* extendLog(table, row, isWanted, search);
   }
   for (const candidate of listCandidates()) {
-    const closed = closeLogs(candidate);
-    const claim = attempt(closed);
-    if (claim !== undefined) return { table: closed, claim };
+    for (const closed of guessVoterTerms(closeLogs(candidate))) {
+      const claim = attempt(closed);
+      if (claim !== undefined) return { table: closed, claim };
+    }
   }
   return undefined;
 }
@@ -86,30 +87,41 @@ export function nextTerm(table: Table, history: History | null): number {
   const last = history?.at(-1);
   const reached = last === undefined ? 0 : last.term + (last.deposer === undefined ? 0 : 1);
   const current = upReplicas(table).map((id) => table.terms[id] ?? 0);
-  return 1 + Math.max(reached, ...current, ...table.logs.flat());
+  // Somebody had to campaign in the term of a replica with a stated role or vote.
+  const contested = table.terms.map((term, id) =>
+    (table.roles[id] ?? table.votes[id]) === null ? 0 : (term ?? 0),
+  );
+  return 1 + Math.max(reached, ...current, ...contested, ...table.logs.flat());
 }
 
 /** "R2’s log is 1 1 3", for each log about which the case supposes more than the table says. */
-function describeChanges(table: Table, { logs }: Table): string {
+function describeChanges(table: Table, { logs, terms }: Table): string {
   const changed = replicasWhere(logs, (log, id) => `${log}` !== `${logOf(table.logs, id)}`);
   const print = (id: ReplicaId): string =>
     logOf(logs, id)
       .map((term) => (term === ANY ? '?' : term))
       .join(' ');
-  return joinWithAnd(changed.map((id) => `${table.name(id)} stores “${print(id)}”`));
+  const leaders = replicasWhere(
+    logs,
+    (_, id) => table.roles[id] === 'leader' && table.terms[id] !== terms[id],
+  );
+  return joinWithAnd([
+    ...changed.map((id) => `${table.name(id)} stores “${print(id)}”`),
+    ...leaders.map((id) => `${table.name(id)} leads term ${terms[id]}`),
+  ]);
 }
 
 /** The argument about one case stands for those about all others. */
 export function explainCase(table: Table, supposed: Table, no: Explanation): Explanation {
   const changes = describeChanges(table, supposed);
   if (changes === '') return no;
-  const reason = `Suppose that ${changes}. ${no.reason} Every other way to fill in the logs fails, too.`;
+  const reason = `Suppose that ${changes}. ${no.reason} Every other way to fill in the table fails, too.`;
   return { ...no, reason };
 }
 
 function explainWitness(table: Table, { table: closed, claim }: Witness): Claim<RaftState> {
   if (!hasUnknownCells(table)) return claim;
-  const changes = describeChanges(table, closed);
+  const changes = describeChanges(table, { ...closed, terms: table.terms });
   const isBlank = table.open.every((id) => logOf(table.logs, id).length === 0);
   const unchanged = `the unknown logs ${isBlank ? 'are empty' : 'have no further entries'}`;
   const filled: Filled = {

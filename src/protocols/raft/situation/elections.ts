@@ -5,7 +5,7 @@ import { plural } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import type { RaftState } from '../state.ts';
 import { argue, besideMajority, findDroppedRule } from './arguments.ts';
-import { mayCatchUp, type Search } from './cases.ts';
+import { guessVoterTerms, mayCatchUp, type Search } from './cases.ts';
 import { findHistory, type History } from './commit-plan.ts';
 import { decide, findWitness, nextTerm, type Problem } from './decide.ts';
 import { explainByCommit, explainNoMajorityUp } from './fate-arguments.ts';
@@ -50,14 +50,17 @@ export function electionQuestions(problem: Problem): readonly Question<RaftState
 function answerElection(problem: Problem, row: ReplicaId): Claim<RaftState> {
   const { table, cases } = problem;
   if (hasUnknownCells(table)) return decideElection(problem, row);
-  const history = cases.map(findHistory).find((found) => found !== null) ?? null;
-  return explainAbsence(table, row) ?? holdElection(table, history, row);
+  const reached = cases.flatMap((supposed) => [...guessVoterTerms(supposed)]).find(findHistory);
+  return (
+    explainAbsence(table, row) ??
+    holdElection(reached ?? table, reached ? findHistory(reached) : null, row, table)
+  );
 }
 
 function decideElection(problem: Problem, row: ReplicaId): Claim<RaftState> {
   function attempt(closed: Table): Claim<RaftState> | undefined {
     const history = canBeElected(closed, row) ? findHistory(closed) : null;
-    return history === null ? undefined : holdElection(closed, history, row);
+    return history === null ? undefined : holdElection(closed, history, row, problem.table);
   }
   return decide(problem, {
     refute: (table, search) => explainAbsence(table, row) ?? explainDefeat(table, row, search),
@@ -92,7 +95,13 @@ function explainDefeat(table: Table, row: ReplicaId, search: Search): Explanatio
   return { ...no, headline: 'No, it cannot get a majority.', reason };
 }
 
-function holdElection(table: Table, history: History | null, leader: ReplicaId): Claim<RaftState> {
+/** @param stated the table without the terms that we only suppose */
+function holdElection(
+  table: Table,
+  history: History | null,
+  leader: ReplicaId,
+  stated = table,
+): Claim<RaftState> {
   const { logs, voting, name } = table;
   const voters = votersFor(logOf(logs, leader), logs, voting);
   const refusing = otherReplicas(table, [...voters, ...voting.absent]);
@@ -109,7 +118,7 @@ function holdElection(table: Table, history: History | null, leader: ReplicaId):
     ...(history && { script: createScript(`Watch it ${wins ? 'win' : 'try'}`, table, history, goal) }),
   };
   if (wins) {
-    const reason = `${explainWin(table, leader)}${explainTerm(table, leader, voters)}`;
+    const reason = explainWin(table, leader) + explainTerm({ ...table, terms: stated.terms }, leader, voters);
     return { answer: 'yes', headline: `Yes, ${votes}.`, reason, ...shown };
   }
   const reason = plural(

@@ -4,9 +4,9 @@ import { plural } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import { argue, besideMajority } from './arguments.ts';
 import { mayCatchUp, type Search } from './cases.ts';
-import { compareLogs, conflicts, entriesOf, entryName, type Log, logOf, startsWith } from './logs.ts';
+import { compareLogs, conflicts, entriesOf, type Log, logOf, startsWith } from './logs.ts';
 import { findContenders } from './loss.ts';
-import { inWords, possibleHolders, type Table, upReplicas } from './table.ts';
+import { entryName, inWords, possibleHolders, type Table, upReplicas } from './table.ts';
 
 /** Every future leader's log is at least as up to date as `bound`, because it needs a vote of these rows. */
 interface Barrier {
@@ -86,17 +86,22 @@ export function explainByCommit(table: Table, committed: Log, headline: string, 
     argument: 'commit-rule',
     headline,
     reason:
-      `The commit indexes show that ${entryName(committed)} is committed, so every future leader has the ` +
-      `log up to there (Leader Completeness). ${result}`,
-    groups: besideMajority(table, `May store ${entryName(committed)}`, possibleHolders(table, committed)),
+      `The commit indexes show that ${entryName(table, committed)} is committed, so every future ` +
+      `leader has the log up to there (Leader Completeness). ${result}`,
+    groups: besideMajority(
+      table,
+      `May store ${entryName(table, committed)}`,
+      possibleHolders(table, committed),
+    ),
   });
 }
 
-function describeBarrier({ name, voting }: Table, { rows, bound }: Barrier, losers: string): string {
+function describeBarrier(table: Table, { rows, bound }: Barrier, losers: string): string {
+  const { name, voting } = table;
   const majority = voting.absent.length > 0 ? 'Every majority that is up' : 'Every majority';
   return (
     `${majority} includes ${rows.length > 1 ? 'one of ' : ''}${name(...rows)}, whose ` +
-    `${plural(rows.length, 'log')} will always end with ${entryName(bound)} or something newer. ` +
+    `${plural(rows.length, 'log')} will always end with ${entryName(table, bound)} or something newer. ` +
     `Any log ${losers} is older than that, so it cannot win.`
   );
 }

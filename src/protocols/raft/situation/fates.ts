@@ -14,7 +14,6 @@ import {
   compareLogs,
   conflicts,
   entriesOf,
-  entryName,
   type Log,
   type Logs,
   lastTerm,
@@ -25,18 +24,19 @@ import {
 } from './logs.ts';
 import { isSafe, planCommit, planLoss } from './loss.ts';
 import { createScript } from './script.ts';
-import { ANY, type Table, upReplicas } from './table.ts';
+import { ANY, entryName, type Table, upReplicas } from './table.ts';
 
 /** The first question is about the unsafe entry with the most copies, or else about the last entry. */
 export function lossQuestions(problem: Problem): readonly Question<RaftState>[] {
-  const { logs, voting } = problem.table;
+  const { table } = problem;
+  const { logs, voting } = table;
   const entries = entriesOf(logs).filter((entry) => lastTerm(entry) !== ANY);
   const [first = entries.at(-1)] = entries
     .filter((entry) => !isSafe(entry, logs, voting))
     .sort((a, b) => copiesOf(b, logs).length - copiesOf(a, logs).length);
   if (first === undefined) return [];
   return [...new Set([first, ...entries])].map((entry) => {
-    const name = entryName(entry);
+    const name = entryName(table, entry);
     const column = entry.length - 1;
     const rivals = replicasWhere(logs, (log) => ![entry[column], ANY].includes(log[column] ?? ANY));
     const marks = { subject: copiesOf(entry, logs), rival: rivals.map((row) => ({ row, column })) };
@@ -168,8 +168,8 @@ function showCommitIndex(problem: Problem, written: Log, headline: string): Clai
   const row = [...table.logs.keys()].find(isCertain);
   if (row === undefined) return undefined;
   const reason =
-    `${table.name(row)} has commit index ${table.commits[row]}, and a replica executes every entry up to ` +
-    'its commit index.';
+    `${table.name(row)} has commit index ${(table.commits[row] ?? 0) + table.offset}, and a replica ` +
+    'executes every entry up to its commit index.';
   function attempt(closed: Table): Claim<RaftState> | undefined {
     const history = findHistory(closed);
     if (history === null) return undefined;
@@ -216,7 +216,8 @@ function showExecution(table: Table, entry: Log): Claim<RaftState> | undefined {
   const history = findHistory(table);
   const carrier = table.committed.find((log) => startsWith(log, entry));
   if (history === null || carrier === undefined) return undefined;
-  const stored = carrier.length === entry.length ? 'the entry' : `${entryName(carrier)}, which follows it`;
+  const stored =
+    carrier.length === entry.length ? 'the entry' : `${entryName(table, carrier)}, which follows it`;
   return {
     answer: 'yes',
     headline: `Yes, it may have been committed in term ${lastTerm(carrier)}.`,

@@ -10,6 +10,8 @@ import {
   branchHolders,
   canWin,
   compareLogs,
+  conflicts,
+  entriesOf,
   highestTerm,
   type Log,
   type Logs,
@@ -20,8 +22,17 @@ import {
   replicasWhere,
   sharedLength,
   startsWith,
+  votersFor,
 } from './logs.ts';
-import { mayHaveLeader, mayReach, type Table, votingIn } from './table.ts';
+import {
+  leaderOf,
+  listElections,
+  mayHaveLeader,
+  mayReach,
+  type Table,
+  votingFor,
+  votingIn,
+} from './table.ts';
 
 /** An election that cannot be won. Its `logs` are what had to be stored at that time. */
 export type LostElection = PlannedTerm;
@@ -32,8 +43,8 @@ type Outcome = { readonly plan: readonly PlannedTerm[] } | { readonly lost: Lost
 type CampaignLog = (branch: Log, term: number, logs: Logs) => Log;
 
 /**
- * Histories in which no entry is overwritten, with as few elections as possible. Followers get their entries
- * early in the first, and late in the second. The list is empty if there is no such history.
+ * Histories with as few elections as possible, in which only a named leader's entries are overwritten.
+ * Followers get their entries early in the first, and late in the second. The list may be empty.
  */
 export function planHistories(table: Table): readonly (readonly PlannedTerm[])[] {
   const outcome = goBack(table, (branch) => branch);
@@ -56,7 +67,7 @@ export function findLostElection(table: Table): LostElection | null {
     .map((term) => ({ term, branches: branchesBefore(term, logs) }));
   // We do not know who held each branch, so it may have been a replica that was absent anyway.
   const voting = { ...table.voting, absent: [] };
-  const outcome = goBack({ ...table, committed: [] }, (own, term, stored) => {
+  const outcome = goBack(keepFixedFacts(table), (own, term, stored) => {
     // An absent replica may hold a longer copy of this branch.
     const branch = logOf(stored, newestWhere(stored, (log) => startsWith(log, own)) ?? 0);
     let log = branch;
@@ -69,18 +80,31 @@ export function findLostElection(table: Table): LostElection | null {
   return 'lost' in outcome ? outcome.lost : null;
 }
 
-/** After the last entry, one term may make a log newer, and each further one must complete a follower. */
-function lastUsefulTerm(logs: Logs): number {
-  return highestTerm(logs) + logs.length;
+/**
+ * The proof lets replicas swap their pasts. So it may rely on a named leader only if that replica's log is
+ * known and has not changed since, and it may rely on no vote.
+ */
+function keepFixedFacts(table: Table): Table {
+  const { open, terms, roles, votes } = table;
+  return {
+    ...table,
+    committed: [],
+    led: listElections(table).filter(({ term, leader }) => terms[leader] === term && !open.includes(leader)),
+    roles: roles.map((role) => (role === 'candidate' ? role : null)),
+    votes: votes.map(() => null),
+  };
 }
 
 function goBack(table: Table, campaignLog: CampaignLog): Outcome {
   const known = new Map<string, Outcome>();
+  const ledTerms = listElections(table).map(({ term }) => term);
 
   function reach(logs: Logs, latest: number): Outcome {
-    if (highestTerm(logs) === 0) return { plan: [] };
-    const term = Math.min(latest, lastUsefulTerm(logs));
-    const key = `${term}:${logs.map((log) => log.length)}`;
+    const highest = Math.max(highestTerm(logs), ...ledTerms.filter((led) => led <= latest));
+    if (highest === 0) return { plan: [] };
+    // After that, one term may make a log newer, and each further one must complete a follower.
+    const term = Math.min(latest, highest + logs.length);
+    const key = `${term}:${logs.join(';')}`;
     const outcome = known.get(key) ?? choices(logs, term).reduce(better);
     known.set(key, outcome);
     return outcome;
@@ -89,16 +113,24 @@ function goBack(table: Table, campaignLog: CampaignLog): Outcome {
   function choices(logs: Logs, term: number): readonly Outcome[] {
     const voting = votingIn(table, term);
     const author = newestWhere(logs, (log) => lastTerm(log) === term);
-    if (author !== undefined) {
-      const before = logsBefore({ term, leader: author, logs }, table);
-      if (canWin(logOf(before, author), before, voting)) return [through({ term, leader: author, logs })];
-      return [{ lost: { term, leader: author, logs: before } }];
+    const leader =
+      leaderOf(table, term) ??
+      (author === undefined ? undefined : pickTwin({ term, leader: author, logs }, table));
+    if (leader !== undefined) {
+      const step = { term, leader, logs };
+      const before = logsBefore(step, table);
+      const isPossible = highestTerm(before) < term && isElected(step, before, table);
+      return [isPossible ? through(step) : { lost: { ...step, logs: before } }];
     }
     const present = logs.map((log, id) => (voting.absent.includes(id) ? [] : log));
-    const leaders = branchHolders(present).filter(
-      (id) => hasFollower(present, id) && canWin(campaignLog(logOf(logs, id), term, logs), logs, voting),
-    );
-    return [reach(logs, term - 1), ...leaders.map((leader) => through({ term, leader, logs }))];
+    const leaders = branchHolders(present)
+      .map((id) => pickTwin({ term, leader: id, logs }, table))
+      .filter(
+        (id) =>
+          hasFollower(present, id) &&
+          canWin(campaignLog(logOf(logs, id), term, logs), logs, votingFor(table, { term, leader: id })),
+      );
+    return [reach(logs, term - 1), ...leaders.map((id) => through({ term, leader: id, logs }))];
   }
 
   function through(last: PlannedTerm): Outcome {
@@ -107,6 +139,26 @@ function goBack(table: Table, campaignLog: CampaignLog): Outcome {
   }
 
   return reach(table.logs, Number.POSITIVE_INFINITY);
+}
+
+/** Of the replicas with this leader's log, the one that the stated votes support best. */
+function pickTwin({ term, leader, logs }: PlannedTerm, table: Table): ReplicaId {
+  const twins = replicasWhere(logs, (log, id) => `${log}` === `${logs[leader]}` && mayReach(table, id, term));
+  const countOpposed = (id: ReplicaId): number => {
+    const { opposed = [] } = votingFor(table, { term, leader: id });
+    return opposed.includes(id) ? logs.length : opposed.length;
+  };
+  return [leader, ...twins].sort((a, b) => countOpposed(a) - countOpposed(b))[0] ?? leader;
+}
+
+export function isElected(step: PlannedTerm, before: Logs, table: Table): boolean {
+  const { term, leader } = step;
+  const voters = votersFor(logOf(before, leader), before, votingFor(table, step));
+  return (
+    (leaderOf(table, term) ?? leader) === leader &&
+    voters.includes(leader) &&
+    voters.length >= table.voting.needed
+  );
 }
 
 function hasFollower(logs: Logs, leader: ReplicaId): boolean {
@@ -120,9 +172,20 @@ function logsBefore({ term, leader, logs }: PlannedTerm, table: Table): Logs {
   const before = logs.map((log, id) => {
     if (!startsWith(sent, log) || !mayReach(table, id, term)) return log;
     // The copies of a committed entry were made in its own term.
-    return log.slice(0, Math.max(0, ...committed.map((entry) => sharedLength(log, entry))));
+    const kept = log.slice(0, Math.max(0, ...committed.map((entry) => sharedLength(log, entry))));
+    const own = findLogAsLeader(id, { term, leader, logs }, table);
+    return startsWith(own, kept) && (startsWith(log, own) || conflicts(log, own)) ? own : kept;
   });
   return before.with(leader, inherited);
+}
+
+/** What the replica held when it last led before this step. Empty if the table names no such term. */
+function findLogAsLeader(id: ReplicaId, step: PlannedTerm, { led }: Table): Log {
+  const terms = led.flatMap(({ term, leader }) => (leader === id && term < step.term ? term : []));
+  if (terms.length === 0) return [];
+  const last = Math.max(...terms);
+  const created = entriesOf(step.logs).findLast((entry) => lastTerm(entry) === last);
+  return created ?? logOf(step.logs, id).filter((term) => term < last);
 }
 
 /** The shorter plan. Of two failures, it is the one that got further back, or came closer to winning. */
@@ -142,7 +205,8 @@ function sendEarly(late: readonly PlannedTerm[], table: Table): readonly Planned
   let plan = late;
   for (const { term, leader, logs } of late) {
     for (const [id, log] of table.logs.entries()) {
-      if (!mayReach(table, id, term)) continue;
+      const isOverwritten = late.some((step) => step.term >= term && conflicts(logOf(step.logs, id), log));
+      if (isOverwritten || !mayReach(table, id, term)) continue;
       const sent = log.slice(0, sharedLength(log, logOf(logs, leader)));
       const earlier = plan.map((step) =>
         step.term >= term && logOf(step.logs, id).length < sent.length
@@ -155,9 +219,10 @@ function sendEarly(late: readonly PlannedTerm[], table: Table): readonly Planned
   return plan;
 }
 
-function winsEveryElection(plan: readonly PlannedTerm[], table: Table): boolean {
-  return plan.every(({ logs }, index) => {
-    const next = plan[index + 1];
-    return next === undefined || canWin(logOf(logs, next.leader), logs, votingIn(table, next.term));
-  });
+export function winsEveryElection(plan: readonly PlannedTerm[], table: Table): boolean {
+  return plan.every((step) => isElected(step, logsAtStart(plan, step.term, table), table));
+}
+
+export function logsAtStart(plan: readonly PlannedTerm[], term: number, { logs }: Table): Logs {
+  return plan.findLast((step) => step.term < term)?.logs ?? logs.map(() => []);
 }

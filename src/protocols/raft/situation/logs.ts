@@ -14,6 +14,8 @@ export interface Voting {
   readonly comparesLogs: boolean;
   /** These take no part, because they are down or have never reached the term. */
   readonly absent: readonly ReplicaId[];
+  /** These vote for another candidate or for nobody, but may then follow the winner. */
+  readonly opposed?: readonly ReplicaId[];
 }
 
 /** One term of a plan: the leader is elected, may append entries, and sends parts of its log to others. */
@@ -58,7 +60,7 @@ export function conflicts(one: Log, other: Log): boolean {
 /** Every entry of these logs once, as the log that ends with it. Earlier entries come first. */
 export function entriesOf(logs: Logs): Logs {
   const all = logs.flatMap((log) => log.map((_, at) => log.slice(0, at + 1)));
-  const distinct = new Map(all.map((entry) => [entryName(entry), entry]));
+  const distinct = new Map(all.map((entry) => [`${entry.length} ${lastTerm(entry)}`, entry]));
   return [...distinct.values()].sort((a, b) => a.length - b.length || compareLogs(a, b));
 }
 
@@ -73,7 +75,7 @@ export function newestWhere(logs: Logs, test: (log: Log) => boolean): ReplicaId 
 
 export function votersFor(candidate: Log, logs: Logs, voting: Voting): readonly ReplicaId[] {
   const willing = replicasWhere(logs, (log) => !voting.comparesLogs || compareLogs(candidate, log) >= 0);
-  return willing.filter((id) => !voting.absent.includes(id));
+  return willing.filter((id) => !voting.absent.includes(id) && !voting.opposed?.includes(id));
 }
 
 export function canWin(candidate: Log, logs: Logs, voting: Voting): boolean {
@@ -92,9 +94,4 @@ export function branchesBefore(term: number, logs: Logs): Logs {
   const earlier = logs.map((log) => log.filter((entry) => entry < term));
   const holders = branchHolders(earlier);
   return earlier.map((log, id) => (holders.includes(id) ? log : []));
-}
-
-/** "entry 3 of term 2", for the last entry of this log. */
-export function entryName(log: Log): string {
-  return `entry ${log.length} of term ${lastTerm(log)}`;
 }

@@ -3,6 +3,7 @@
  * entries, appends payments and restarts. Lost messages keep each follower to its planned log, and to its
  * current term and commit index if the table gives them.
  */
+
 import type { Envelope } from '../../../core/kernel/trace.ts';
 import { transfer } from '../../../core/scenario/builders.ts';
 import type { ScenarioCommandBody } from '../../../core/scenario/types.ts';
@@ -13,6 +14,7 @@ import { roleOf } from '../charts.ts';
 import { termAt } from '../log.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { RaftState } from '../state.ts';
+import type { Campaign } from './campaigns.ts';
 import { type Logs, logOf, replicasWhere } from './logs.ts';
 import { describeStep, type Step } from './steps.ts';
 import { type Table, upReplicas } from './table.ts';
@@ -70,14 +72,33 @@ export function playStep(driver: Driver, step: Step, restarts: boolean): void {
   driver.settle(({ to }) => (to === leader ? 'deliver' : 'drop'));
 }
 
-/** Sets what the elections have left open: commit indexes of 0, current terms, and who is down. */
-export function finishHistory(driver: Driver, { logs, terms, commits, voting }: Table): void {
+export function playCampaign(driver: Driver, { term, candidate, hearers }: Campaign, { logs }: Table): void {
+  skipTerms(driver, candidate, term - 1, logs);
+  const result =
+    hearers.length === 0
+      ? 'Nobody hears from it.'
+      : `Its request reaches ${endpointNames(hearers)}, but no answer comes back.`;
+  driver.say(`R${candidate} asks for votes in term ${term}. ${result}`);
+  timeOut(driver, candidate);
+  driver.settle(({ to }) => (hearers.some((id) => id === to) ? 'deliver' : 'drop'));
+}
+
+/** A leader or a candidate must do this before its election, because a restart would end its role. */
+export function resetCommit(driver: Driver, replica: ReplicaId, { commits }: Table): void {
+  if (commits[replica] !== 0 || driver.state(replica).commitIndex === 0) return;
+  driver.say(`R${replica} restarts, which resets its commit index.`);
+  giveEach(driver, restart(replica));
+}
+
+/** Sets what the elections have left open: commit indexes of 0, current terms, followers, and who is down. */
+export function finishHistory(driver: Driver, table: Table): void {
+  const { logs, terms, roles, voting } = table;
   for (const replica of logs.keys()) {
-    if (commits[replica] === 0 && driver.state(replica).commitIndex > 0) {
-      driver.say(`R${replica} restarts, which resets its commit index to 0.`);
-      giveEach(driver, restart(replica));
-    }
+    resetCommit(driver, replica, table);
     skipTerms(driver, replica, terms[replica] ?? 0, logs);
+    if (roles[replica] !== 'follower' || roleOf(driver.state(replica)) === 'follower') continue;
+    driver.say(`R${replica} restarts as a follower.`);
+    giveEach(driver, restart(replica));
   }
   for (const replica of voting.absent) {
     driver.say(`R${replica} crashes.`);
@@ -94,7 +115,7 @@ export function restartLeaders(driver: Driver, table: Table): void {
   }
 }
 
-function messageOf(envelope: Envelope): RaftMessage {
+export function messageOf(envelope: Envelope): RaftMessage {
   // Only Raft's replicas and clients send messages in this run.
   return envelope.message as RaftMessage;
 }
@@ -104,6 +125,7 @@ function fateInTerm(driver: Driver, step: Step, envelope: Envelope): ReturnType<
   const { from, to } = envelope;
   if (typeof to !== 'number') return 'deliver';
   if (step.voting.absent.includes(to)) return 'drop';
+  if (message.type === 'REQUEST-VOTE' && step.voting.opposed?.includes(to)) return 'drop';
   // A former leader forwards the requests whose entries it has lost.
   if (message.type === 'REQUEST') return typeof from === 'number' ? 'drop' : 'deliver';
   if (message.type === 'APPENDED') {

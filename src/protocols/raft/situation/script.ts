@@ -1,11 +1,13 @@
 /** Turns planned terms into a script: the options of its run, its commands, and the check at its end. */
+
 import { ROUND_MS, type RunDriver, type RunScript, type RunView } from '../../../core/situation/solver.ts';
-import { roleOf } from '../charts.ts';
 import type { RaftState } from '../state.ts';
+import { planCampaigns } from './campaigns.ts';
 import type { History } from './commit-plan.ts';
 import { type Log, logOf, type PlannedTerm } from './logs.ts';
-import { finishHistory, playStep, restartLeaders } from './play.ts';
-import { isWon, type Step, stopsAmongOldEntries, toSteps } from './steps.ts';
+import { hasExecuted, hasPlannedVotes, matchesStep, matchesTable, observe } from './outcome.ts';
+import { finishHistory, playCampaign, playStep, resetCommit, restartLeaders } from './play.ts';
+import { type Step, stopsAmongOldEntries, toSteps } from './steps.ts';
 import { hasDetails, type Table } from './table.ts';
 
 /** No term of a script takes this long. Election timeouts are longer, so only the script starts elections. */
@@ -42,6 +44,7 @@ export function createScript(
   let passedTable = false;
   return {
     label,
+    names: { slotOffset: table.offset },
     options: {
       // No snapshot replaces an entry, and no client asks again, before the script ends.
       checkpointInterval: 64,
@@ -55,19 +58,32 @@ export function createScript(
     },
     scenario: { workload: { source: 'inline', opening, commands: [], clients } },
     play(driver: RunDriver<RaftState>): void {
-      for (const step of past) playStep(driver, step, !step.keepsCommit);
-      finishHistory(driver, table);
+      playHistory(driver, past, table);
       passedTable = matchesTable(driver, table);
       if (last === undefined) return;
       driver.markStart();
       restartLeaders(driver, table);
       for (const step of later) playStep(driver, step, step !== last);
     },
+    observe: (run, row) => observe(run, row, table),
     confirm(run: RunView<RaftState>): boolean {
+      if (!past.every((step) => hasPlannedVotes(run, step))) return false;
       if (executes !== undefined && !hasExecuted(run, executes)) return false;
       return last === undefined ? matchesTable(run, table) : passedTable && matchesStep(run, last);
     },
   };
+}
+
+function playHistory(driver: RunDriver<RaftState>, steps: readonly Step[], table: Table): void {
+  // Within a term, the candidates that lose go first.
+  const all = [...(planCampaigns(steps, table) ?? []), ...steps].sort((a, b) => a.term - b.term);
+  for (const next of all) {
+    const replica = 'leader' in next ? next.leader : next.candidate;
+    if (table.roles[replica] !== null) resetCommit(driver, replica, table);
+    if ('leader' in next) playStep(driver, next, !next.keepsCommit);
+    else playCampaign(driver, next, table);
+  }
+  finishHistory(driver, table);
 }
 
 function durationOf(steps: readonly Step[]): number {
@@ -83,35 +99,6 @@ function chooseTimeouts(steps: readonly Step[], table: Table): { electionMs: num
   const skipped = table.terms.reduce((sum: number, term) => sum + (term ?? 0), 0);
   const heartbeatMs = Math.min(MAX_TIMEOUT_MS / 2, electionMs + durationOf(steps) + skipped * skipMs);
   return { electionMs: 2 * heartbeatMs, heartbeatMs };
-}
-
-function storesLog({ log }: RaftState, planned: Log): boolean {
-  return `${log.map(({ term }) => term)}` === `${planned}`;
-}
-
-function matchesTable(run: RunView<RaftState>, { logs, terms, commits }: Table): boolean {
-  return logs.every((log, id) => {
-    const state = run.state(id);
-    const hasTerm = (terms[id] ?? state.currentTerm) === state.currentTerm;
-    const hasCommit = (commits[id] ?? state.commitIndex) === state.commitIndex;
-    return storesLog(state, log) && hasTerm && hasCommit;
-  });
-}
-
-function matchesStep(run: RunView<RaftState>, step: Step): boolean {
-  const winner = isWon(step) ? step.leader : null;
-  return step.logs.every((log, id) => {
-    const state = run.state(id);
-    const leads = roleOf(state) === 'leader' && !step.voting.absent.includes(id);
-    return storesLog(state, log) && leads === (id === winner);
-  });
-}
-
-function hasExecuted({ events }: RunView<RaftState>, entry: Log): boolean {
-  const effects = events.flatMap((event) => (event.kind === 'replica' ? event.effects : []));
-  return effects.some(
-    (effect) => effect.kind === 'commit' && effect.slot === entry.length && effect.view === entry.at(-1),
-  );
 }
 
 function maxRounds({ logs, leader, announcements = [] }: Step): number {

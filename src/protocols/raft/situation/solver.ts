@@ -7,19 +7,12 @@ import { findHistory } from './commit-plan.ts';
 import { decide, explainCase, findWitness, type Problem, splitIntoCases } from './decide.ts';
 import { canBeElected, electionQuestions, noteOnElection } from './elections.ts';
 import { lossQuestions } from './fates.ts';
+import { form, MAX_ENTRIES, MAX_TERM, parseTable } from './form.ts';
 import { highestTerm } from './logs.ts';
 import { notation } from './notation/notation.ts';
 import { createScript } from './script.ts';
-import {
-  form,
-  hasDetails,
-  hasUnknownCells,
-  inWords,
-  MAX_ENTRIES,
-  MAX_TERM,
-  parseTable,
-  type Table,
-} from './table.ts';
+import { describeVotes, toSteps } from './steps.ts';
+import { hasDetails, hasRoles, hasUnknownCells, inWords, type Table } from './table.ts';
 
 export const solver: Solver<RaftState> = { form, notation, solve };
 
@@ -47,29 +40,36 @@ function answerReachable(problem: Problem): Claim<RaftState> {
   const answer = decide(problem, {
     refute: () => undefined,
     prove: (supposed, proof) => findWitness(supposed, supposed.open, proof, showHistory),
-    failure: table.commits.some(Boolean)
-      ? 'We could neither build a run that ends with exactly these commit indexes nor rule one out.'
-      : 'A run would need a leader that won with an entry that was later overwritten everywhere. ' +
-        'We could neither build such a run nor rule it out.',
+    failure:
+      table.commits.some(Boolean) || hasRoles(table)
+        ? 'We could neither build a run that ends in exactly this state nor rule one out.'
+        : 'A run would need a leader that won with an entry that was later overwritten everywhere. ' +
+          'We could neither build such a run nor rule it out.',
   });
   // If a dropped rule defeats the argument against the table, the user should hear that.
   return answer.answer === 'yes' ? answer : (findObstacle(table) ?? answer);
 }
 
 function showHistory(table: Table): Claim<RaftState> | undefined {
-  const { logs } = table;
+  const { logs, roles, terms, name } = table;
   const fitsForm = highestTerm(logs) <= MAX_TERM && logs.every((log) => log.length <= MAX_ENTRIES);
   const history = fitsForm ? findHistory(table) : null;
   if (history === null) return undefined;
   const start = table.terms.some(Boolean) ? 'before any leader is elected' : 'every run begins this way';
   const when = history.length === 0 ? start : `after ${inWords(history.length, 'election')}`;
-  const copying = history.filter(({ term }) => !logs.flat().includes(term)).length;
-  const remark = ` In it, ${inWords(copying, 'leader only copies', 'leaders only copy')} old entries.`;
+  const story = toSteps(history, [], table).map((step) => {
+    const win = `${name(step.leader)} wins term ${step.term} with ${describeVotes(step, name)}`;
+    return step.payments.length > 0 ? `${win}.` : `${win}, and adds no entry.`;
+  });
+  const outdated = history
+    .slice(0, -1)
+    .find(({ term, leader }) => roles[leader] === 'leader' && terms[leader] === term);
+  if (outdated) story.push(`${name(outdated.leader)} has not heard of any term after its own.`);
   const goal = hasDetails(table) ? 'in exactly this state' : 'with exactly these logs';
   return {
     answer: 'yes',
-    headline: `Yes, ${when}.`,
-    reason: `We built a run that ends ${goal}.${copying > 0 ? remark : ''}`,
+    headline: outdated ? `Yes, with ${name(outdated.leader)} as an outdated leader.` : `Yes, ${when}.`,
+    reason: [`We built a run that ends ${goal}.`, ...story].join(' '),
     script: createScript('Watch it happen', table, history),
   };
 }

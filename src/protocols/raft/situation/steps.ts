@@ -13,7 +13,7 @@ import {
   type Voting,
   votersFor,
 } from './logs.ts';
-import { inWords, type Table, votingIn } from './table.ts';
+import { inWords, type Table, votingFor } from './table.ts';
 
 /** A planned term, with what follows from the terms before it. */
 export interface Step extends HistoryTerm {
@@ -29,12 +29,15 @@ export interface Step extends HistoryTerm {
 
 export function toSteps(history: History, future: readonly PlannedTerm[], table: Table): readonly Step[] {
   const plan: History = [...history, ...future];
-  const hasCommits = table.commits.some(Boolean);
+  // Any replica but a leader can get a commit index of 0 from a restart at the end.
+  const hasCommits = table.commits.some(
+    (commit, id) => commit || (commit === 0 && table.roles[id] === 'leader'),
+  );
   let client = 0;
   return plan.map((planned, index) => {
     const { term, leader, logs } = planned;
     const isPast = index < history.length;
-    const voting = isPast ? votingIn(table, term) : table.voting;
+    const voting = isPast ? votingFor(table, planned) : table.voting;
     const commits = isPast && hasCommits ? table.commits : [];
     const own = logOf(logs, leader);
     const payments = [...own.keys()]
@@ -65,19 +68,25 @@ export function stopsAmongOldEntries(step: Step): boolean {
   return changedFollowers(step).some((id) => logOf(step.logs, id).length < inherited);
 }
 
+export function listVoters({ leader, before, voting }: Step): readonly ReplicaId[] {
+  return votersFor(logOf(before, leader), before, voting);
+}
+
+export function describeVotes(step: Step, name: Table['name']): string {
+  const others = listVoters(step).filter((id) => id !== step.leader);
+  if (others.length === 0) return 'its own vote';
+  if (others.length === step.logs.length - 1) return 'every vote';
+  return `the ${plural(others.length, 'vote')} of ${name(...others)}`;
+}
+
 export function describeStep(step: Step): string {
   const { term, leader, before, voting, lengths, payments } = step;
-  const voters = votersFor(logOf(before, leader), before, voting);
-  const others = voters.filter((id) => id !== leader);
+  const voters = listVoters(step);
   if (!isWon(step)) {
     const refusing = replicasWhere(before, (_, id) => !voters.includes(id) && !voting.absent.includes(id));
     const why = plural(refusing.length, 'refuses, because its log is', 'refuse, because their logs are');
     return `R${leader} asks for votes in term ${term}. ${endpointNames(refusing)} ${why} more up to date.`;
   }
-  const votes =
-    voters.length === before.length
-      ? 'every vote'
-      : `the ${plural(others.length, 'vote')} of ${endpointNames(others)}`;
   const followers = changedFollowers(step);
   const copies = [...new Set(followers.map((id) => lengths[id]))].map((length) => {
     const receivers = followers.filter((id) => lengths[id] === length);
@@ -87,7 +96,7 @@ export function describeStep(step: Step): string {
   const overwritten = followers.filter((id) => !startsWith(logOf(step.logs, id), logOf(before, id)));
   const unheard = followers.length === 0 && before.length > 1 ? ', which nobody receives' : '';
   return [
-    `R${leader} wins term ${term} with ${others.length > 0 ? votes : 'its own vote'}.`,
+    `R${leader} wins term ${term} with ${describeVotes(step, (...ids) => endpointNames(ids))}.`,
     payments.length > 0 && `It appends ${inWords(payments.length, 'entry', 'entries')}${unheard}.`,
     ...(copies.length > 2 ? [`${endpointNames(followers)} get different parts of its log.`] : copies),
     overwritten.length > 0 && `That overwrites entries of ${endpointNames(overwritten)}.`,

@@ -1,25 +1,20 @@
-/** The table in which the user sets up Raft's logs: its form, its examples, and the check of its cells. */
-import { nameOfRow } from '../../../core/situation/cells.ts';
-import {
-  NOTHING,
-  type Place,
-  type Situation,
-  type SituationForm,
-  UNKNOWN,
-} from '../../../core/situation/situation.ts';
-import type { CellMistake } from '../../../core/situation/solver.ts';
-import { joinWithAnd, numberWord } from '../../../core/text/names.ts';
-import { majority, type ReplicaId } from '../../kit/index.ts';
+/** What the user has stated about the replicas, and what follows directly from it. */
+import type { Place } from '../../../core/situation/situation.ts';
+import { numberWord } from '../../../core/text/names.ts';
+import type { ReplicaId } from '../../kit/index.ts';
 import { type Log, type Logs, lastTerm, logOf, replicasWhere, type Voting } from './logs.ts';
-
-export const MAX_ENTRIES = 12;
-/** A run needs one timeout for each term. */
-export const MAX_TERM = 999;
 
 /** Stands in a log for an empty cell that has entries after it. */
 export const GAP = 0;
 /** Stands in a log for an entry whose term is unknown. */
 export const ANY = -1;
+/** The vote of a replica that has not voted in its current term. */
+export const NOBODY = -1;
+
+export interface Election {
+  readonly term: number;
+  readonly leader: ReplicaId;
+}
 
 /** What is known about the replicas. The solver also uses a table for a case that it supposes. */
 export interface Table {
@@ -30,6 +25,13 @@ export interface Table {
   readonly terms: readonly (number | null)[];
   /** The commit index of each replica, or null if it is unknown. */
   readonly commits: readonly (number | null)[];
+  /** The role of each replica, and its vote in its current term. Null is unknown. */
+  readonly roles: readonly ('leader' | 'follower' | 'candidate' | null)[];
+  readonly votes: readonly (ReplicaId | null)[];
+  /** These replicas won these terms, and may have stepped down since. */
+  readonly led: readonly Election[];
+  /** The solver counts entries from 1. Adding this gives the user's index. */
+  readonly offset: number;
   /** Entries that we suppose to have been committed by the leaders of their own terms. */
   readonly committed: Logs;
   /** For the elections to come. The absent replicas are those that are down. */
@@ -39,144 +41,49 @@ export interface Table {
   name(...replicas: readonly ReplicaId[]): string;
 }
 
-function example(id: string, title: string, logs: string): SituationForm['examples'][number] {
-  const lines = logs.split(';').map((log, replica) => `R${replica}: ${log.trim()}`.trim());
-  return { id, title, text: lines.join('\n') };
-}
-
-export const form: SituationForm = {
-  title: 'Set up the logs',
-  help:
-    'Type the term of each entry, or paste the logs as text. A log that ends in ? may have further ' +
-    'entries. Click an entry to ask about it.',
-  assumptions: [
-    'We assume that no old leader still acts, nothing is in flight, and no disk is lost.',
-    'A new leader need not append an entry, as in Figure 2 of the paper.',
-    '“Can be elected” means in a new election, with the logs unchanged.',
-    'An entry is safe only if it survives any sequence of elections and partial appends.',
-    'A replica that is down stays down. A restart resets the commit index to 0.',
-  ],
-  minReplicas: 1,
-  columns: Array.from({ length: MAX_ENTRIES }, (_, at) => ({
-    title: `entry ${at + 1}`,
-    input: 'number',
-    unknown: UNKNOWN,
-  })),
-  isList: true,
-  details: [
-    { id: 'term', title: 'current term' },
-    { id: 'commit', title: 'commit index' },
-  ],
-  examples: [
-    example('five-logs', 'Five logs from Ongaro’s quiz', '1 1 2 2 2 2 4; 1 1 1 3; 1 1 2 2 2; 1; 1 1 2 2 2 2'),
-    example(
-      'figure-7',
-      'Figure 7: missing and extra entries',
-      '1 1 1 4 4 5 5 6 6 6; 1 1 1 4 4 5 5 6 6; 1 1 1 4; 1 1 1 4 4 5 5 6 6 6 6; ' +
-        '1 1 1 4 4 5 5 6 6 6 7 7; 1 1 1 4 4 4 4; 1 1 1 2 2 2 3 3 3 3 3',
-    ),
-    example('figure-8a', 'Figure 8 (a): an entry on two replicas', '1 2; 1 2; 1; 1; 1'),
-    example('figure-8b', 'Figure 8 (b): a conflicting entry', '1 2; 1 2; 1; 1; 1 3'),
-    example('figure-8c', 'Figure 8 (c): an old entry on a majority', '1 2 4; 1 2; 1 2; 1; 1 3'),
-    example('figure-8d', 'Figure 8 (d): the old entry is overwritten', '1 3; 1 3; 1 3; 1 3; 1 3'),
-    example('figure-8e', 'Figure 8 (e): a new entry protects the old one', '1 2 4; 1 2 4; 1 2 4; 1; 1 3'),
-    example('lost-later', 'An entry that every possible winner stores', '1 1 4; 1 1 4; 1 3; 2;'),
-    example('three-leaders', 'Three leaders, three different entries', '1 2; 1 3; 1 4'),
-    example('doomed', 'An entry that can never be committed', '5 6 7; 5 8; 5 8'),
-    example(
-      'crashed-leader',
-      'A crashed leader and an unknown log',
-      'down, 1 1 2 2, current term 2, commit index 3; 1 1 2, current term 2, commit index 2; ?',
-    ),
-  ],
-};
-
-export function withoutEmptyEnd(cells: readonly string[]): readonly string[] {
-  const trimmed = cells.map((cell) => cell.trim());
-  return trimmed.slice(0, trimmed.findLastIndex(Boolean) + 1);
-}
-
-export function parseTable(situation: Situation): Table | CellMistake {
-  const { bugs, details, down = [] } = situation;
-  const rows = situation.rows.map(withoutEmptyEnd);
-  const mistake =
-    findBadEntry(rows) ??
-    findBadDetail(situation, 'term', 'a current term', MAX_TERM) ??
-    findBadDetail(situation, 'commit', 'a commit index', MAX_ENTRIES);
-  if (mistake !== undefined) return mistake;
-  const terms = rows.map((_, row) => parseNumber(details?.term?.[row] ?? ''));
-  const commits = rows.map((_, row) => parseNumber(details?.commit?.[row] ?? ''));
-  const parsed = rows.map((cells, row) => parseLog(cells, commits[row] ?? 0));
-  return {
-    logs: parsed.map(({ log }) => log),
-    open: [...parsed.keys()].filter((row) => parsed[row]?.isOpen),
-    terms,
-    commits,
-    committed: [],
-    voting: {
-      needed: Math.max(1, majority(rows.length) - (bugs.includes('small-majority') ? 1 : 0)),
-      comparesLogs: !bugs.includes('any-candidate'),
-      absent: down,
-    },
-    bugs,
-    name: (...replicas) => joinWithAnd(replicas.map((id) => nameOfRow(situation, id))),
-  };
-}
-
-function parseNumber(text: string): number | null {
-  return /^\d+$/.test(text.trim()) ? Number(text) : null;
-}
-
-function isBetween(text: string, least: number, most: number): boolean {
-  const number = parseNumber(text);
-  return number !== null && number >= least && number <= most;
-}
-
-function findBadEntry(rows: Situation['rows']): CellMistake | undefined {
-  for (const [row, cells] of rows.entries()) {
-    const entries = cells.length - (cells.at(-1) === UNKNOWN ? 1 : 0);
-    if (entries > MAX_ENTRIES)
-      return { expected: `at most ${MAX_ENTRIES} entries`, found: `${entries}`, place: { row } };
-    for (const [column, found] of cells.entries()) {
-      if (!['', NOTHING, UNKNOWN].includes(found) && !isBetween(found, 1, MAX_TERM))
-        return { expected: `a term from 1 to ${MAX_TERM}`, found, place: { row, column } };
-    }
-  }
-  return undefined;
-}
-
-function findBadDetail(
-  { rows, details }: Situation,
-  detail: string,
-  noun: string,
-  most: number,
-): CellMistake | undefined {
-  for (const row of rows.keys()) {
-    const found = details?.[detail]?.[row]?.trim() ?? '';
-    if (!['', UNKNOWN].includes(found) && !isBetween(found, 0, most))
-      return { expected: `${noun} from 0 to ${most}`, found, place: { row, detail } };
-  }
-  return undefined;
-}
-
-function parseLog(cells: readonly string[], commit: number): { log: Log; isOpen: boolean } {
-  const endsUnknown = cells.at(-1) === UNKNOWN;
-  const written = endsUnknown ? cells.slice(0, -1) : cells;
-  const terms = written.map((cell) => (cell === UNKNOWN ? ANY : (parseNumber(cell) ?? GAP)));
-  const log = terms.slice(0, terms.findLastIndex((term) => term !== GAP) + 1);
-  // Nothing can follow an entry that is missing.
-  if (!endsUnknown || log.length < terms.length) return { log, isOpen: false };
-  // A log reaches at least as far as the commit index.
-  const length = Math.max(log.length, commit);
-  return { log: Array.from({ length }, (_, at) => log[at] ?? ANY), isOpen: true };
-}
-
 export function hasUnknownCells({ logs, open }: Table): boolean {
   return open.length > 0 || logs.flat().includes(ANY);
 }
 
-export function hasDetails({ terms, commits }: Table): boolean {
-  return [...terms, ...commits].some((number) => number !== null);
+export function hasDetails(table: Table): boolean {
+  return hasRoles(table) || [...table.terms, ...table.commits].some((number) => number !== null);
+}
+
+export function hasRoles({ roles, votes, led }: Table): boolean {
+  return [...roles, ...votes, ...led].some((fact) => fact !== null);
+}
+
+/** "entry 3 of term 2", for the last entry of this log. */
+export function entryName({ offset }: Table, log: Log): string {
+  return `entry ${log.length + offset} of term ${lastTerm(log)}`;
+}
+
+/** The elections whose winners the table names. */
+export function listElections({ led, roles, terms }: Table): readonly Election[] {
+  const current = terms.flatMap((term, leader) =>
+    term && roles[leader] === 'leader' ? { term, leader } : [],
+  );
+  return [...led, ...current];
+}
+
+export function leaderOf(table: Table, term: number): ReplicaId | undefined {
+  return listElections(table).find((election) => election.term === term)?.leader;
+}
+
+/** Null if the vote is unknown. Leaders and candidates have voted for themselves. */
+export function voteOf({ roles, votes }: Table, id: ReplicaId): ReplicaId | null {
+  return roles[id] === 'leader' || roles[id] === 'candidate' ? id : (votes[id] ?? null);
+}
+
+/** A replica remembers only the vote of its current term. */
+export function voteIn(table: Table, id: ReplicaId, term: number): ReplicaId | null {
+  return table.terms[id] === term ? voteOf(table, id) : null;
+}
+
+/** The replicas that must have asked for votes in this term. */
+export function candidatesIn(table: Table, term: number): readonly ReplicaId[] {
+  const votes = table.logs.map((_, id) => voteIn(table, id, term));
+  return replicasWhere(table.logs, (_, id) => votes.includes(id));
 }
 
 /** The part of a log before its first unknown term. */
@@ -184,9 +91,10 @@ export function knownPart(log: Log): Log {
   return log.includes(ANY) ? log.slice(0, log.indexOf(ANY)) : log;
 }
 
-/** Whether the replica can have seen this term. */
-export function mayReach({ terms }: Table, replica: ReplicaId, term: number): boolean {
-  return (terms[replica] ?? term) >= term;
+/** Whether the replica can have followed or been the leader of this term. A candidate has done neither. */
+export function mayReach({ terms, roles }: Table, replica: ReplicaId, term: number): boolean {
+  const current = terms[replica] ?? Number.POSITIVE_INFINITY;
+  return roles[replica] === 'candidate' ? current > term : current >= term;
 }
 
 /** The replicas that store this entry, or may store it where their logs are unknown. */
@@ -201,6 +109,16 @@ export function possibleHolders(table: Table, entry: Log): readonly ReplicaId[] 
 /** For a term of the past. The replicas that are down now were still up then. */
 export function votingIn(table: Table, term: number): Voting {
   return { ...table.voting, absent: replicasWhere(table.logs, (_, id) => !mayReach(table, id, term)) };
+}
+
+/** Also leaves out the replicas that are known not to have voted for this leader. */
+export function votingFor(table: Table, { term, leader }: Election): Voting {
+  const rivals = candidatesIn(table, term).filter((id) => id !== leader);
+  const opposed = replicasWhere(
+    table.logs,
+    (_, id) => rivals.includes(id) || (voteIn(table, id, term) ?? leader) !== leader,
+  );
+  return { ...votingIn(table, term), opposed };
 }
 
 /** Whether enough replicas can have seen this term to elect a leader. */

@@ -1,7 +1,12 @@
 /**
  * Turns the written entries of all logs into terms. What `(2, 3)` or `112` means depends on the whole text.
  */
-import { type Phrase, type Remarks, TextMistake } from '../../../../core/situation/notation.ts';
+import {
+  Contradiction,
+  type Phrase,
+  type Remarks,
+  TextMistake,
+} from '../../../../core/situation/notation.ts';
 import { NOTHING, UNKNOWN } from '../../../../core/situation/situation.ts';
 
 export interface Entry {
@@ -166,18 +171,20 @@ export function canBeLog(terms: readonly string[]): boolean {
 
 /** The table holds only terms. That loses nothing as long as index and term determine the command. */
 function checkCommands(logs: Written, remarks: Remarks): void {
-  const commands = new Map<string, string>();
+  const commands = new Map<string, Phrase>();
   for (const log of logs)
     for (const [at, { term, command, phrase }] of log.entries()) {
       if (!command) continue;
-      const key = `entry ${at + 1} of term ${term}`;
-      const earlier = commands.get(key) ?? command;
-      if (earlier.replaceAll(' ', '') !== command.replaceAll(' ', ''))
-        throw new TextMistake(
-          `"${earlier}" in ${key}, because a leader creates only one entry for an index`,
-          { ...phrase, text: command },
+      const key = `${at} ${term}`;
+      const given = { ...phrase, text: command };
+      const earlier = commands.get(key) ?? given;
+      if (earlier.text.replaceAll(' ', '') !== command.replaceAll(' ', ''))
+        throw new Contradiction(
+          `one command in entries with the same index and term ${term}`,
+          earlier,
+          given,
         );
-      commands.set(key, command);
+      commands.set(key, given);
     }
   if (commands.size > 0)
     remarks.explain('We skipped the commands of the entries, because only their terms matter.');

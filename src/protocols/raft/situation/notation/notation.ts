@@ -1,5 +1,6 @@
 /** Reads logs, current terms and commit indices as lecture notes print them, and writes them back. */
 import {
+  Contradiction,
   type Notation,
   type Phrase,
   type Remarks,
@@ -25,23 +26,30 @@ export const notation: Notation = {
   isPlausible: canBeLog,
 };
 
-function read({ rows, asides }: SortedText, remarks: Remarks): readonly Row[] {
-  const servers = nameTermColumn(rows).map((statements) => readServer(statements, remarks));
+function read({ names = [], rows, asides }: SortedText, remarks: Remarks): readonly Row[] {
+  const servers = nameTermColumn(rows).map((statements, row) =>
+    readServer(statements, { name: names[row] ?? '', names }, remarks),
+  );
   const firstIndex = findFirstIndex({ rows, asides }, remarks);
   const written = servers.map(({ entries }) => entries ?? []);
   const { logs, first = firstIndex } = readLogs(written, asides, remarks);
-  if (first !== 1) {
-    const assumption = first > 1 ? ' We assume that all servers agree on the entries before it.' : '';
-    remarks.explain(`The text begins at index ${first}, which is entry 1 here.${assumption}`);
-  }
+  if (first > 1) remarks.explain(`We assume that all servers agree on the entries before index ${first}.`);
   const shared = readSharedTerm(asides, remarks);
   return servers.map(({ entries, details }, row) => {
-    const term = details.get('term') ?? shared;
-    const commit = details.get('commit');
-    const shifted = commit && String(Math.max(0, Number(commit) - first + 1));
+    const values = Object.fromEntries([...details].map(([id, { value }]) => [id, value]));
+    if (first > 1 && Number(values.commit) < first) {
+      remarks.explain(
+        `A commit index below ${first} covers no entry of the table, so it is shown as a dash.`,
+      );
+      values.commit = NOTHING;
+    }
     const isMentioned = rows[row]?.flat().some(({ text }) => text !== '');
     const cells = entries === null ? (isMentioned ? [UNKNOWN] : []) : (logs[row] ?? []);
-    return { cells, details: { ...(term && { term }), ...(shifted && { commit: shifted }) } };
+    return {
+      cells,
+      details: { ...(shared && { term: shared }), ...values },
+      ...(first !== 1 && { numbers: { firstIndex: first } }),
+    };
   });
 }
 
@@ -56,7 +64,9 @@ function nameTermColumn(rows: SortedText['rows']): SortedText['rows'] {
 
 /** From the headings of a table, or from a line that numbers the entries. */
 function findFirstIndex({ rows, asides }: SortedText, remarks: Remarks): number {
-  const header = asides.find(({ text }) => isIndexLine(text));
+  const header = asides.find(
+    ({ text }) => isIndexLine(text) || isWhole(pattern`${words.FIRST_INDEX}\W*\d+`, text),
+  );
   if (header !== undefined) remarks.use(header);
   const cells = rows
     .flat()
@@ -73,9 +83,10 @@ function findFirstIndex({ rows, asides }: SortedText, remarks: Remarks): number 
 function readSharedTerm(asides: readonly Phrase[], remarks: Remarks): string | undefined {
   const [aside, second] = asides.filter(({ text }) => isWhole(pattern`${words.GIVEN_TERM}\.?`, text));
   if (aside === undefined) return undefined;
-  if (second !== undefined) throw new TextMistake('one current term, or each beside its server', second);
+  if (second !== undefined)
+    throw new Contradiction('one current term, or each beside its server', aside, second);
   remarks.use(aside);
-  remarks.explain(`We read line ${aside.line} as the current term of every server.`);
+  remarks.explain(`We read line ${aside.line} as the current term of every server that states no other.`);
   return /\d+/.exec(aside.text)?.[0];
 }
 
@@ -84,7 +95,9 @@ function print({ cells, details = {} }: Row): string {
   const [only = '', second] = entries;
   // Without brackets, "12" could also be the terms 1 and 2.
   const log = second === undefined && /^\d\d/.test(only) ? `[${only}]` : entries.join(' ');
-  const { term, commit } = details;
-  const parts = [term && `current term ${term}`, commit && `commit index ${commit}`].filter(Boolean);
+  const { term, commit, vote, role } = details;
+  const variables = Object.entries({ 'current term': term, 'commit index': commit, 'voted for': vote });
+  const stated = variables.map(([title, value]) => value && `${title} ${value === NOTHING ? 'none' : value}`);
+  const parts = [...stated, role].filter(Boolean);
   return [log || (parts.length > 0 ? NOTHING : ''), ...parts].join(', ');
 }

@@ -1,11 +1,15 @@
 /** Reads what a text says about one server: its entries as they are written, and its variables. */
+
 import {
+  Contradiction,
   type Phrase,
   type Remarks,
   type Statement,
   TextMistake,
 } from '../../../../core/situation/notation.ts';
-import { isWhole, pattern, type Rule, scan } from '../../../../core/situation/reader/scan.ts';
+import { keyOfName, NOUN } from '../../../../core/situation/reader/names.ts';
+import { isWhole, NOT_KNOWN, pattern, type Rule, scan } from '../../../../core/situation/reader/scan.ts';
+import { NOTHING } from '../../../../core/situation/situation.ts';
 import type { Entry } from './entries.ts';
 import * as words from './words.ts';
 
@@ -15,16 +19,29 @@ export interface Server {
   /** Null if the text says nothing about its log. */
   entries: readonly Entry[] | null;
   /** By the id of a detail of the form. */
-  readonly details: Map<string, string>;
+  readonly details: Map<string, Detail>;
+  readonly name: string;
+  /** The names of all servers. */
+  readonly names: readonly string[];
 }
 
-export function readServer(statements: readonly Statement[], remarks: Remarks): Server {
-  const server: Server = { entries: null, details: new Map() };
+/** A variable's value, and the words that gave it. */
+interface Detail extends Phrase {
+  readonly value: string;
+}
+
+export function readServer(
+  statements: readonly Statement[],
+  who: Pick<Server, 'name' | 'names'>,
+  remarks: Remarks,
+): Server {
+  const server: Server = { ...who, entries: null, details: new Map() };
   for (const statement of statements) {
     const entries = statement.flatMap((phrase) => readPhrase(phrase, server, remarks));
     const [first] = entries;
     if (first === undefined) continue;
-    if (server.entries !== null) throw new TextMistake('one log for each server', first.phrase);
+    const [earlier] = server.entries ?? [];
+    if (earlier) throw new Contradiction(`one log for ${server.name}`, earlier.phrase, first.phrase);
     server.entries = entries;
   }
   return server;
@@ -55,16 +72,30 @@ function takeCurrentTerm(phrase: Phrase, server: Server): Phrase {
   const isInEntry = /[[(<{][^\])>}]*\bterm\W*\d+\s*(?:,\s*(?!commit|voted|log)\w|[\]>}])/i.test(text);
   const hasOtherTerms = pattern`(?<!current[ _]?)\b(?:t|term\s*[:=]?\s*)\d`.test(rest);
   if (isInEntry || hasOtherTerms) return phrase;
-  setDetail(server, 'term', { ...phrase, text: term });
+  setDetail(server, 'term', { ...phrase, text: match, value: term });
   return { ...phrase, text: rest };
 }
 
-/** A dash or a question mark leaves the variable unknown. */
-function setDetail({ details }: Server, id: string, number: Phrase): void {
-  if (!/^\d+$/.test(number.text)) return;
-  const earlier = details.get(id) ?? number.text;
-  if (earlier !== number.text) throw new TextMistake(`the ${id} ${earlier} that was given before`, number);
-  details.set(id, number.text);
+function setDetail({ details, name }: Server, id: string, given: Detail): void {
+  if (isWhole(NOT_KNOWN, given.value)) return;
+  const value = isWhole(words.NO_ONE, given.value) ? NOTHING : given.value;
+  const earlier = details.get(id);
+  const noun = id === 'commit' ? 'commit index' : id;
+  if (earlier && earlier.value !== value) throw new Contradiction(`one ${noun} for ${name}`, earlier, given);
+  details.set(id, { ...given, value });
+}
+
+/** Returns the name as the table has it. "votedFor = 2" is a vote for S2. */
+function findCandidate(vote: Phrase, { name, names }: Server): string {
+  const text = vote.text.replace(/[()]/g, '');
+  if (isWhole(pattern`${words.NO_ONE}|${NOT_KNOWN}`, text) || names.length === 0) return text;
+  if (isWhole(/(?:it|him|her)?self/, text)) return name;
+  const bare = keyOfName(text.replace(pattern`^${NOUN} #?`, ''));
+  const found = names.find(
+    (one) => [keyOfName(text), bare].includes(keyOfName(one)) || /\d+$/.exec(one)?.[0] === bare,
+  );
+  if (found === undefined) throw new TextMistake(`a vote for one of ${names.join(', ')}`, vote);
+  return found;
 }
 
 function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly Entry[] {
@@ -72,9 +103,14 @@ function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly
   const add = (entry: Omit<Entry, 'phrase'>): void => void entries.push({ ...entry, phrase });
   const addTerm = (word: string, term: string, commands: readonly string[]): void =>
     add({ form: word === '' ? 'term' : 'named', term, command: commands.join('') });
+  const set = (id: string, text: string, value: string): void =>
+    setDetail(server, id, { ...phrase, text, value });
   const rules: readonly Rule[] = [
-    [words.GIVEN_TERM, (_, text) => setDetail(server, 'term', { ...phrase, text })],
-    [words.GIVEN_COMMIT, (_, text) => setDetail(server, 'commit', { ...phrase, text })],
+    [words.GIVEN_TERM, (text, term) => set('term', text, term)],
+    [words.GIVEN_COMMIT, (text, index) => set('commit', text, index)],
+    [words.NO_COMMIT, (text) => set('commit', text, NOTHING)],
+    [words.NO_VOTE, (text) => set('vote', text, NOTHING)],
+    [words.GIVEN_VOTE, (text, name) => set('vote', text, findCandidate({ ...phrase, text: name }, server))],
     [words.GIVEN_OTHER, (text) => remarks.skip({ ...phrase, text })],
     [words.EMPTY_LOG, () => add({ form: 'none' })],
     [words.UNKNOWN_ENTRIES, () => add({ form: 'unknown' })],

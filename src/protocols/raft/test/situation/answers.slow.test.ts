@@ -1,6 +1,6 @@
 /** Known questions about Raft logs. Every "yes" here is confirmed by a run of the real replicas. */
 import { expect, test } from 'vitest';
-import { form } from '../../situation/table.ts';
+import { form } from '../../situation/form.ts';
 import { ask, losses, solve } from './ask.ts';
 
 const example = (id) =>

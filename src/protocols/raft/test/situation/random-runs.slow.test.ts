@@ -3,40 +3,13 @@
  * late and reordered, so old leaders keep acting. `SITUATIONS=1000` takes that many different states.
  */
 import { expect, test } from 'vitest';
-import { roleOf } from '../../charts.ts';
 import { isUpToDate } from '../../request-vote.ts';
-import { Cluster, termsOf } from '../cluster.ts';
+import { termsOf } from '../cluster.ts';
 import { ask, confirm, losses, solve } from './ask.ts';
-import { createRandom, hideParts, printRows } from './masks.ts';
+import { hideParts, printRows } from './masks.ts';
+import { runToState } from './runs.ts';
 
 const STATES = Number(process.env.SITUATIONS ?? 30);
-const SIZES = [3, 5, 7, 4, 5, 6, 3, 7, 5, 2, 1];
-
-function randomRun(seed, bugs) {
-  const below = createRandom(seed);
-  const replicas = SIZES[seed % SIZES.length];
-  const own = { noOp: seed % 5 === 0, entriesPerMessage: seed % 3 === 0 ? 'many' : 'one' };
-  const cluster = new Cluster({ replicas, own, bugs });
-  let client = 0;
-  function step(lossPercent, down = []) {
-    const id = below(replicas);
-    if (below(6) === 0) cluster.restart(id);
-    else if (below(4) === 0 && roleOf(cluster.state(id)) !== 'leader') cluster.timeout(id);
-    for (const [leader, held] of cluster.states.entries()) {
-      if (roleOf(held) !== 'leader') continue;
-      if (below(3) === 0) cluster.ask(leader, client++);
-      if (below(4) === 0) cluster.beat(leader);
-    }
-    for (let round = 0; round < 2; round++) {
-      cluster.sent = cluster.sent.filter(
-        ({ message }) => below(100) >= (/ENTRIES|REQUEST$/.test(message.type) ? lossPercent : 10),
-      );
-      cluster.sent = cluster.sent.filter(({ from, to }) => !down.includes(from) && !down.includes(to));
-      cluster.deliver(() => below(4) > 0);
-    }
-  }
-  return { cluster, below, step, logs: () => cluster.states.map(termsOf) };
-}
 
 /** Continues without leaders or messages in flight, and returns the entries that a replica deleted. */
 function deletedLater({ cluster, step, logs }, entries, bugs, down = []) {
@@ -52,14 +25,6 @@ function deletedLater({ cluster, step, logs }, entries, bugs, down = []) {
         if (before[id][entry.column] === entry.term && log[entry.column] !== entry.term) deleted.add(entry);
   }
   return [...deleted];
-}
-
-function runToState(seed, bugs = []) {
-  const run = randomRun(seed, bugs);
-  const steps = 20 + run.below(120);
-  for (let count = 0; count < steps && run.logs().every((log) => log.length < 12); count++)
-    run.step([50, 70, 85, 93][seed % 4]);
-  return run;
 }
 
 test('every state of a real run can happen, and keeps its safe entries', async () => {
