@@ -1,8 +1,10 @@
 /** The board as text: its rows in a table, and below it its brackets, its key and its blocks. */
 import { isDigest } from '../../core/kernel/form.ts';
+import { renumberAfter } from '../../core/text/display-names.ts';
 import { endpointNames, shortDigest, wholeSentence } from '../../core/text/names.ts';
 import type { Board } from '../../session/frames/board.ts';
 import { CsvButton, type DataTable } from '../parts/export/csv-button.tsx';
+import { useNames } from '../widgets/jsx-runtime.ts';
 import { withKeys } from '../widgets/keyed.ts';
 import { TableHead } from '../widgets/table-head.tsx';
 import { graphWords, logWords } from './graph/words.ts';
@@ -11,6 +13,7 @@ import { treeWords } from './tree/notes.ts';
 
 export function BoardTable({ board }: { readonly board: Board }) {
   const { columns, rows } = boardTable(board);
+  const names = useNames();
   const said = [
     ...bracketWords(board),
     ...board.key.map((value) => `${value.letter}: ${describeValue(value)}.`),
@@ -30,7 +33,11 @@ export function BoardTable({ board }: { readonly board: Board }) {
           <tr key={String(replicas)}>
             <th scope="row">{String(replicas)}</th>
             {cells.map((cell, index) => (
-              <td key={columns[index + 1]}>{isDigest(cell) ? shortDigest(cell) : String(cell)}</td>
+              <td key={columns[index + 1]}>
+                {isDigest(cell)
+                  ? shortDigest(cell)
+                  : renumberAfter(columns[index + 1] ?? '', String(cell), names)}
+              </td>
             ))}
           </tr>
         ))}

@@ -1,6 +1,7 @@
 /** Draws the card of a message. It is plain text and lists, so a screen reader gets all of it. */
 import { Check, X } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
+import { renumberAfter } from '../../core/text/display-names.ts';
 import { markKey } from '../../session/frames/step-focus.ts';
 import type {
   Card,
@@ -17,6 +18,7 @@ import { ValueChip } from '../parts/value-chip.tsx';
 import { type AskState, useAsk, useRunKey } from '../store/hooks/use-ask.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useCursor, useUi } from '../store/hooks/use-store.ts';
+import { useNames } from '../widgets/jsx-runtime.ts';
 import { withKeys } from '../widgets/keyed.ts';
 import { markDifferences } from './differences.ts';
 import './card.css';
@@ -118,7 +120,7 @@ function Row({ label, row }: { readonly label: string; readonly row: CardRow }) 
           const Wrapper = row.differing?.includes(index) ? 'mark' : Fragment;
           return (
             <Wrapper key={key}>
-              <Part part={item} isBrief={signers.length > 0} />
+              <Part part={item} label={label} isBrief={signers.length > 0} />
             </Wrapper>
           );
         })}
@@ -128,8 +130,16 @@ function Row({ label, row }: { readonly label: string; readonly row: CardRow }) 
   );
 }
 
-function Part({ part, isBrief }: { readonly part: CardPart; readonly isBrief: boolean }) {
-  if (part.kind === 'text') return part.text;
+interface PartProps {
+  readonly part: CardPart;
+  /** The label of its line, which may be the noun of a bare number. */
+  readonly label: string;
+  readonly isBrief: boolean;
+}
+
+function Part({ part, label, isBrief }: PartProps) {
+  const names = useNames();
+  if (part.kind === 'text') return <>{renumberAfter(label, part.text, names)}</>;
   if (part.kind === 'break') return <br />;
   if (part.kind === 'replicas')
     return part.replicas.length > 0 ? <Replicas replicas={part.replicas} /> : 'nobody';

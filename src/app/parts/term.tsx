@@ -1,6 +1,8 @@
 /** Explains technical terms in a text, by pointer, focus or touch. */
 import { type ReactNode, useId, useRef, useState } from 'react';
+import { renumberAfter } from '../../core/text/display-names.ts';
 import { cutAtTerms, type Used } from '../format/terms.ts';
+import { useNames } from '../widgets/jsx-runtime.ts';
 import './term.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
 import { useDismiss } from '../widgets/use-dismiss.ts';
@@ -16,6 +18,7 @@ interface ToldProps {
 /** A text in which each explained term can be opened at its first use. */
 export function Told({ text, most = Number.POSITIVE_INFINITY, plain = (words) => words }: ToldProps) {
   const parts = cutAtTerms(text, useCluster());
+  const names = useNames();
   const opened = parts.filter((part) => typeof part !== 'string').slice(0, most);
   // A line may break after a button, so a term keeps the punctuation that follows it.
   const stopAfter = (at: number): string => {
@@ -28,7 +31,11 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain = (words) =>
     const start = end;
     end += (typeof part === 'string' ? part : part.word).length;
     const { length } = stopAfter(at - 1);
-    if (typeof part === 'string') return plain(part.slice(length), start + length);
+    if (typeof part === 'string') {
+      // A button separates a term such as "view" from its number.
+      const noun = opened.find((term) => term === parts[at - 1])?.word ?? '';
+      return plain(renumberAfter(noun, part, names).slice(length), start + length);
+    }
     return opened.includes(part) ? (
       <span key={part.word} className="term-and-stop">
         <Term word={part.word} meaning={part.meaning} />

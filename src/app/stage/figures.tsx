@@ -122,7 +122,7 @@ function stateWords({ id, root }: ReplicaFrame, glyph: ReplicaGlyph, telling: La
     ...votes,
     glyph.votedFor !== undefined && `voted for R${glyph.votedFor}`,
     lockLine(glyph, telling)?.forms[0],
-    `executed ${glyph.executedSlot}`,
+    `executed up to slot ${glyph.executedSlot}`,
     `state ${root?.slice(0, 4) ?? 'unknown'}`,
   ];
 }

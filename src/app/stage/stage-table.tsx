@@ -6,6 +6,7 @@
 import type { Slot } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { Cell } from '../../core/scenario/formats/csv.ts';
+import { renumberAfter } from '../../core/text/display-names.ts';
 import { joinWithAnd } from '../../core/text/names.ts';
 import { waitingWords } from '../../core/text/waiting.ts';
 import { viewWordOf, visibleRings } from '../../session/frames/focus.ts';
@@ -92,14 +93,14 @@ function ReplicaRow({ frame, replica, slot, mark }: ReplicaRowProps) {
         </Button>
       </th>
       <td>{[...status, ...listTroubles(replica, frame)].filter(Boolean).join(', ')}</td>
-      <td>{glyph?.view ?? heard?.view ?? none}</td>
+      <td>{renumberAfter('view', glyph?.view ?? heard?.view ?? none, frame.names)}</td>
       <td>{glyph === null ? none : phaseWord(glyph, slot)}</td>
       <td>
         {visibleRings(glyph, slot)
           .map((ring) => `${ring.label} ${countText(ring)}`)
           .join(', ')}
       </td>
-      <td>{glyph?.executedSlot ?? none}</td>
+      <td>{renumberAfter('slot', glyph?.executedSlot ?? none, frame.names)}</td>
       <td>
         {shortDigest(replica.root)}
         {mark?.kind === 'differs' && `, differs at slot ${mark.slot}`}
@@ -205,7 +206,7 @@ function MessageRow({ flight, frame, fate }: MessageRowProps) {
           {summary.type}
         </Button>
       </th>
-      {frame.task === undefined && <td>{summary.slot ?? 'none'}</td>}
+      {frame.task === undefined && <td>{renumberAfter('slot', summary.slot ?? 'none', frame.names)}</td>}
       <td>{flight.says ?? valueText(summary, frame)}</td>
       <td>{flight.unsure === true ? 'not known' : inMs(flight.dueAt)}</td>
       <td>{fate}</td>

@@ -5,10 +5,9 @@ import { type RefObject, useId } from 'react';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { FilterParts } from '../parts/filter-parts.tsx';
 import { endChoices, typeChoices } from '../parts/filter-words.ts';
+import { SlotEntry } from '../parts/slot-entry.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
-import { parseSlot, slots } from '../store/state/filter.ts';
 import { IconButton } from '../widgets/button.tsx';
-import { NumberEntry } from '../widgets/fields/number-entry.tsx';
 import { Select } from '../widgets/fields/select.tsx';
 import type { DiagramLayer } from './drawing/diagram-layer.ts';
 import type { AxisKind } from './scene/axis.ts';
@@ -69,19 +68,10 @@ export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
 
 function SlotFilter() {
   const id = useId();
-  const slot = useUi(({ filter }) => parseSlot(filter));
-  const { setFilter } = useActions();
   return (
     <label className="field" htmlFor={id}>
       Slot
-      <NumberEntry
-        id={id}
-        size={4}
-        placeholder="all"
-        range={slots}
-        value={slot}
-        onChange={(typed) => void setFilter({ slot: String(typed ?? '') })}
-      />
+      <SlotEntry id={id} size={4} placeholder="all" />
     </label>
   );
 }

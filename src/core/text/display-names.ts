@@ -1,7 +1,7 @@
 /**
- * The names that a scenario gives to accounts and replicas. Code keeps writing "R2" and "account 1", and the
- * page puts the names into all text that React renders. Only text that is measured, or drawn on a canvas,
- * needs {@link applyNames}.
+ * The names that a scenario gives to accounts and replicas, and its numbers for slots and views. Code keeps
+ * writing "R2", "account 1" and "slot 3", and the page replaces them in all text that React renders. Only
+ * text that is measured, or drawn on a canvas, needs {@link applyNames}.
  */
 import type { DisplayNames, Numbering, ReplicaId } from '../kernel/ids.ts';
 
@@ -10,10 +10,21 @@ export function replicaName(replica: ReplicaId, names: DisplayNames | undefined)
   return names?.replicas?.[replica] ?? `R${replica}`;
 }
 
-/** What fits on a seat: "3" for S3, and "P" for Paris. */
+/** What fits on a seat: "3" for S3, "P" for Paris, and "Pa" if there is also Prague. */
 export function replicaInitial(replica: ReplicaId, names: DisplayNames | undefined): string {
   const name = replicaName(replica, names);
-  return (name.match(/\d{1,3}$/) ?? name.match(/\p{L}/u))?.[0] ?? String(replica);
+  const number = name.match(/\d{1,3}$/)?.[0];
+  if (number !== undefined) return number;
+  const letters = lettersOf(name);
+  const others = Object.values(names?.replicas ?? {}).filter((other) => other !== name);
+  const rivals = others.map(lettersOf).filter(([first]) => first === letters[0]);
+  if (rivals.length === 0) return letters[0] ?? String(replica);
+  const distinct = letters.find((letter, at) => rivals.every((rival) => rival[at] !== letter));
+  return `${letters[0] ?? replica}${distinct ?? ''}`;
+}
+
+function lettersOf(name: string): readonly string[] {
+  return name.match(/\p{L}/gu) ?? [];
 }
 
 /** A client is called after the account that its request is about. Null if that account has no name. */
@@ -30,29 +41,32 @@ export function shortenName(name: string, length: number): string {
   return `${start.trim()}…${letters.slice(-kept).join('').trim()}`;
 }
 
-export function slotNumber(slot: number, { slotOffset = 0 }: Numbering = {}): string {
-  return String(slot + slotOffset);
-}
-
-export function viewNumber(view: number, { viewOffset = 0, viewDecimals = 0 }: Numbering = {}): string {
-  return ((view + viewOffset) / 10 ** viewDecimals).toFixed(viewDecimals);
-}
-
-const SLOT = '[Ss]lot|[Ee]ntry|[Ii]ndex|[Hh]eight|[Cc]heckpoint';
+const SLOT = '[Ss]lot|[Ee]ntr(?:y|ie)|[Ii]ndexe?|[Hh]eight|[Cc]heckpoint';
 const VIEW = '[Vv]iew|[Tt]erm|[Rr]ound|[Bb]allot';
-const NUMBERS = String.raw`(?:\s\d+|s\s\d+(?:(?:,\s\d+)*\s(?:and|or|to)\s\d+|–\d+)?)`;
+/**
+ * Only a plural takes a list, because the 2 in "slot 1, 2 votes" is a count. So is the one in "2 columns".
+ */
+const NUMBERS = String.raw`\s\d+|s\s\d+(?:–\d+|\s(?:and|or|to)\s\d+|,\s\d+\b(?!\s\w+s\b))*`;
 const NUMBERED = new RegExp(
-  String.raw`\b(?:R(\d+)|[Aa]ccount\s(\d+)|(?:(${SLOT})|${VIEW})${NUMBERS})\b`,
+  String.raw`\b(?:R(\d+)|[Aa]ccount\s(\d+)|(?:(${SLOT})|${VIEW})(?:${NUMBERS}))\b`,
   'g',
 );
+const NOUN_AT_END = new RegExp(String.raw`\b(?:[Aa]ccount|${SLOT}|${VIEW})$`);
 
 export function canTakeNames(text: string): boolean {
   return text.search(NUMBERED) >= 0;
 }
 
-/** The words of a text that is broken into lines. "account 1" stays whole, so that it can get its name. */
+/**
+ * Whether a line may break at this space. "account 1" and "slot 3" stay whole, so that they get their names.
+ */
+export function canBreakAt(text: string, at: number): boolean {
+  return !/\d/.test(text.charAt(at + 1)) || !NOUN_AT_END.test(text.slice(0, at));
+}
+
+/** The words of a text that is broken into lines. */
 export function splitWords(text: string): string[] {
-  return text.split(/(?<!ccount) | (?!\d)/);
+  return text.replace(/ /g, (space, at) => (canBreakAt(text, at) ? '\n' : space)).split('\n');
 }
 
 /** "R2 pays account 1" becomes "S3 pays Alice". Apply it only once, because R0 may be called "R1". */
@@ -63,4 +77,23 @@ export function applyNames(text: string, names: DisplayNames | undefined): strin
     if (account !== undefined) return names.accounts?.[account] ?? found;
     return found.replace(/\d+/g, (number) => (slotWord ? slotNumber : viewNumber)(Number(number), names));
   });
+}
+
+/** Renumbers the start of a text whose noun stands elsewhere, as "0" does below the heading "view". */
+export function renumberAfter(noun: string, text: string | number, names: DisplayNames | undefined): string {
+  const word = noun.split(' ').at(-1) ?? '';
+  return String(text).replace(/^(\s?)(\d+(?:(?:, | and | to |–)\d+)*)/, (found, space, numbers) => {
+    const shown = applyNames(`${word} ${numbers}`, names);
+    return shown.startsWith(`${word} `) ? space + shown.slice(word.length + 1) : found;
+  });
+}
+
+function slotNumber(slot: number, { slotOffset = 0 }: Numbering): string {
+  return String(slot + slotOffset);
+}
+
+/** If the user's first ballot is 0, the simulator's 0 comes before it, and means that there is none yet. */
+function viewNumber(view: number, { viewOffset = 0, viewDecimals = 0 }: Numbering): string {
+  const shifted = view + viewOffset;
+  return shifted < 0 ? '–' : (shifted / 10 ** viewDecimals).toFixed(viewDecimals);
 }

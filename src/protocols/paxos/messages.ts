@@ -58,7 +58,7 @@ const types = [
       hue: 'change',
       says: 'A proposer asks for a promise to accept nothing below this ballot, and for what was accepted.',
       text: 'PREPARE ballot {ballot}, from slot {first} on',
-      card: { lines: { 'It asks about': 'all slots from {first} on' } },
+      card: { lines: { 'It asks about': 'all slots from slot {first} on' } },
     },
   ),
   unsigned('PROMISE', promise, {
@@ -123,7 +123,8 @@ const types = [
       hue: 'neutral',
       hollow: true,
       says: 'The leader is alive, and says how many slots it has executed.',
-      text: 'HEARTBEAT ballot {ballot}, executed up to {executed}',
+      text: 'HEARTBEAT ballot {ballot}, executed up to slot {executed}',
+      card: { lines: { Executed: 'up to slot {executed}' } },
     },
   ),
   unsigned(
@@ -135,6 +136,7 @@ const types = [
       small: true,
       says: 'The sender is behind the leader, and asks what is chosen from this slot on.',
       text: 'FETCH from slot {first} on',
+      card: { lines: { 'It asks about': 'all slots from slot {first} on' } },
     },
   ),
   unsigned('SNAPSHOT', snapshot, {

@@ -136,7 +136,7 @@ export const newView = signed(
     hue: 'change',
     double: true,
     says: 'The new leader proposes again what may have been decided, with the proof.',
-    text: 'NEW-VIEW {view}: {changes} VIEW-CHANGEs, {proposals} proposed again',
+    text: 'NEW-VIEW for view {view}: {changes} VIEW-CHANGEs, {proposals} proposed again',
     card: cards.newView,
     pips: 'proposals',
     carries: ({ proposals }) => proposals.map((again) => again.digest),
@@ -250,7 +250,7 @@ const status = unsigned(
     hue: 'neutral',
     hollow: true,
     says: 'The sender reports its progress, so that others can send what it lacks.',
-    text: 'STATUS: view {view}, {active:active}, executed {executedSlot}',
+    text: 'STATUS: view {view}, {active:active}, executed slot {executedSlot}',
   },
 );
 

@@ -107,7 +107,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     shape: 'square',
     hue: 'proposal',
     says: 'The leader sends entries for the log, and how far the log is committed.',
-    text: 'APPEND-ENTRIES term {term}: {entries} after slot {prevSlot}, committed up to {commit}',
+    text: 'APPEND-ENTRIES term {term}: {entries} after slot {prevSlot}, committed up to slot {commit}',
     card: {
       lines: { ...previous, 'New entries': '{entries}', ...committed },
       rows: { entries: '{request ?? a no-op} · term {term}' },
@@ -135,7 +135,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'neutral',
     hollow: true,
     says: 'The leader is alive, and its log is committed up to this slot.',
-    text: 'HEARTBEAT term {term}, committed up to {commit}',
+    text: 'HEARTBEAT term {term}, committed up to slot {commit}',
     card: { lines: { ...previous, ...committed } },
   }),
   unsigned('HEARTBEAT-REPLY', appended, {

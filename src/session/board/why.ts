@@ -3,6 +3,7 @@
 import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
 import { inMs } from '../../core/kernel/time-text.ts';
+import { renumberAfter } from '../../core/text/display-names.ts';
 import { fill } from '../../core/text/fill.ts';
 import type { BoardColumn, BoardWhy } from '../frames/board.ts';
 import { NO_OP } from '../frames/letters.ts';
@@ -54,7 +55,8 @@ function stateWords(
 ): string {
   if (entry !== undefined) return `${valueName(source, entry)} is ${entry.phase}`;
   const letters = (variable?.values ?? []).map((digest) => letterOf(source, digest));
-  return [...letters, variable?.text].filter(Boolean).join(', ') || (isSaved ? 'executed' : 'empty');
+  const text = variable && renumberAfter(variable.name, variable.text, source.run.session.scenario.names);
+  return [...letters, text].filter(Boolean).join(', ') || (isSaved ? 'executed' : 'empty');
 }
 
 /** The index of the event that gave the cell its present content; null if it has had it from the start. */

@@ -3,6 +3,7 @@
 import type { Endpoint } from '../../core/kernel/ids.ts';
 import { listMessageStyles } from '../../core/kernel/present.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
+import { applyNames } from '../../core/text/display-names.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import { maxSlot } from '../history/arrows.ts';
 import { receivedMessage } from '../history/taken-in.ts';
@@ -29,7 +30,10 @@ export interface EventQuery {
 export function searchEvents(run: PageRun, query: EventQuery): readonly number[] {
   const words = query.words?.toLowerCase();
   const says = (event: TraceEvent): boolean =>
-    words === undefined || explainEvent(event, run.wording).sentence.toLowerCase().includes(words);
+    words === undefined ||
+    applyNames(explainEvent(event, run.wording).sentence, run.session.scenario.names)
+      .toLowerCase()
+      .includes(words);
   const candidates = findCandidates(run, query);
   if (candidates === null) return withWords(run, says);
   const isSure = words === undefined && isNamed(run, query);

@@ -4,6 +4,7 @@ import { formatCount } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
+import { asCellText } from '../../widgets/measured-names.ts';
 import type { LegendContent } from '../parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth, widestText } from '../parts/measure.ts';
 import { endHeads, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
@@ -140,7 +141,7 @@ export function fitGrid(
     usedSlots(look),
     Math.min(namedSlots.length, fitting(leastBox(look), look)),
   );
-  const count = Math.max(1, board.overview ? Math.min(slots.length, fitting(SLIM_BOX, look)) : boxes);
+  const count = Math.max(1, board.overview ? Math.min(slots.length, fitting(slimBox(board), look)) : boxes);
   // A lesson may name a slot whose entry has just been deleted.
   const lastSlot = Math.max(board.lastSlot, namedSlots.at(-1)?.slot ?? 0);
   const shown = [...kept, ...slotsAround({ ...board, lastSlot }, slots, count)];
@@ -215,17 +216,26 @@ function isBoxed(board: GridBoard, index: number): boolean {
   return columnCells(board, index).some(({ form }) => form !== 'plain');
 }
 
+/** A box of an overview is as wide as the number above it. */
+function slimBox({ lastSlot }: GridBoard): number {
+  return Math.max(SLIM_BOX, asCellText('slot', lastSlot).length / 2);
+}
+
 function leastBox({ isTall }: GridStyle): number {
   return isTall ? NARROW_BOX : LETTER_BOX;
 }
 
 function columnWidth(board: GridBoard, { index, name, slot, longest = '' }: Column, look: GridStyle): number {
   const { font } = look;
-  if (board.overview && slot !== undefined) return SLIM_BOX * font;
+  if (board.overview && slot !== undefined) return slimBox(board) * font;
   const texts = columnCells(board, index).flatMap(({ form, text }) => (form === 'plain' ? [text] : []));
   const plain = Math.max(
     textWidth(columnHeading(name), smallFont(font)) + 2,
-    widestText([longest, ...texts], font) + font / 4,
+    widestText(
+      [longest, ...texts].map((text) => asCellText(name, text)),
+      font,
+    ) +
+      font / 4,
   );
   return isBoxed(board, index) ? Math.max(plain, leastBox(look) * font) : plain;
 }

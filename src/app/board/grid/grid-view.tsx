@@ -9,6 +9,7 @@ import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { asCellText } from '../../widgets/measured-names.ts';
 import { CellBox, type CellRect, CellTarget } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
 import { RowOverlayContext } from '../parts/row-overlay.ts';
@@ -85,7 +86,7 @@ function Heads({ board, fit, y }: Pick<GridViewProps, 'board' | 'fit'> & { reado
       {fit.columns.map(({ name, slot, x, width }) =>
         board.overview && slot ? (
           <text key={name} {...head} x={x + width / 2} textAnchor="middle">
-            {slot}
+            {asCellText('slot', slot)}
           </text>
         ) : (
           <text key={name} {...head} x={x + 2}>
@@ -134,8 +135,9 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
         {hasEnd && <RowEndView {...ends} x={fit.endX} />}
       </g>
       {fit.columns.map(({ name, index, x, width }, place) => {
-        const cell = row.cells[index];
-        if (cell === undefined) return null;
+        const held = row.cells[index];
+        if (held === undefined) return null;
+        const cell = { ...held, text: asCellText(name, held.text) };
         const box = { x, y: y + gap, width, height: height - 2 * gap };
         const description = describeCell(cell, cellFit({ cell, box, font, isTall }).words);
         return (
@@ -152,7 +154,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
             <CellTarget {...box} />
             <CellBox {...box} form={cell.form} {...(cell.isBroken && { isBroken: true })} />
             <CellText {...{ cell, box, font, isTall }} />
-            {before && hasChanged(before, row.replicas[0] ?? 0, name, cell) && (
+            {before && hasChanged(before, row.replicas[0] ?? 0, name, held) && (
               <rect key={cellKey(cell)} {...changeMark(box, cell, font)} className="board-changed" />
             )}
           </g>

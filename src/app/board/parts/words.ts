@@ -1,6 +1,7 @@
 /** The board in words, for its drawing, its text twin and screen readers. */
 import { endpointNames, formatCount, sentenceCase, shortDigest } from '../../../core/text/names.ts';
 import type { BoardCell, BoardRow, BoardValue, RowEnd } from '../../../session/frames/board.ts';
+import { withShortNames } from '../../widgets/measured-names.ts';
 
 /** A word gets a capital, but a symbol such as "x" or "lockedValue" stays as it is written. */
 export function columnHeading(name: string): string {
@@ -9,7 +10,9 @@ export function columnHeading(name: string): string {
 
 /** "R2", "13 replicas" */
 export function rowName({ replicas }: BoardRow): string {
-  return replicas.length > 2 ? `${replicas.length} replicas` : replicas.map((id) => `R${id}`).join(', ');
+  return replicas.length > 2
+    ? `${replicas.length} replicas`
+    : withShortNames(replicas.map((id) => `R${id}`).join(', '));
 }
 
 /** "leader", "liar, down"; empty for an honest follower that runs. */

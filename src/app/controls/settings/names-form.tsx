@@ -25,7 +25,7 @@ export function NamesForm({ info, onRenamed }: NamesFormProps): ReactElement {
   const replicaNumbers = [...Array(info.replicas).keys()];
   const accountNumbers = names?.accounts?.[0] ? [...info.accounts, 0] : info.accounts;
   const onSubmit = useSubmit(async () => {
-    const typed = { replicas: withoutBlanks(replicas), accounts: withoutBlanks(accounts) };
+    const typed = { ...names, replicas: withoutBlanks(replicas), accounts: withoutBlanks(accounts) };
     if (await restart({ names: typed })) onRenamed();
   });
   return (

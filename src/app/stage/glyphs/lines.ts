@@ -1,7 +1,9 @@
 /**
  * Fits words into a box. Each thing to say comes in several forms, and the longest that has room is taken.
  */
-import { asDisplayed } from '../../widgets/measured-names.ts';
+
+import { canBreakAt } from '../../../core/text/display-names.ts';
+import { asDisplayed, withShortNames } from '../../widgets/measured-names.ts';
 import { addedWidth } from '../../widgets/text-spacing.ts';
 
 export interface LabelLine {
@@ -35,7 +37,8 @@ export function fitLines(lines: readonly LabelLine[], width: number, count: numb
   return rows;
 }
 
-function createRow(text: string, tone: LabelLine['tone'], sign: LabelLine['sign']): LabelRow {
+function createRow(written: string, tone: LabelLine['tone'], sign: LabelLine['sign']): LabelRow {
+  const text = withShortNames(written);
   const shown = asDisplayed(text);
   const width =
     estimateWidth(shown) * (tone === 'strong' || tone === 'broken' ? 1.05 : 1) + addedWidth(shown, 12);
@@ -64,7 +67,9 @@ const WIDTHS = [
 export function lineBreakOptions(text: string): string[] {
   const cuts = text
     .split('')
-    .flatMap((sign, at) => (sign === ' ' && !/\d/.test(text[at - 1] ?? '') ? at : []));
+    .flatMap((sign, at) =>
+      sign === ' ' && !/\d/.test(text[at - 1] ?? '') && canBreakAt(text, at) ? at : [],
+    );
   const [cut] = cuts.sort((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2));
   return cut === undefined ? [text] : [text, `${text.slice(0, cut)}\n${text.slice(cut + 1)}`];
 }

@@ -2,6 +2,7 @@
 
 import type { LucideIcon } from 'lucide-react';
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { canBreakAt } from '../../../core/text/display-names.ts';
 import { splitAtValues } from '../../../session/narration/text/values.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
 import { TEXT } from '../../widgets/geometry/geometry.ts';
@@ -54,8 +55,9 @@ export function word(text: string, tone: Tone, size = TEXT): Block {
 export function words(text: string, tone: Tone, style: BubbleStyle, align?: 'start'): Block {
   const lines: string[] = [];
   // The name of a value may contain spaces, and is never broken.
-  const tokens = text.match(/(?:\ue000[^\ue000]*\ue000|[^ ])+/g) ?? [];
-  for (const token of tokens) {
+  const glued = text.replace(/ /g, (space, at) => (canBreakAt(text, at) ? space : '\n'));
+  const tokens = glued.match(/(?:\ue000[^\ue000]*\ue000|[^ ])+/g) ?? [];
+  for (const token of tokens.map((found) => found.replaceAll('\n', ' '))) {
     const longer = `${lines.at(-1)} ${token}`;
     if (lines.length > 0 && markedLine(longer, tone, style).width <= style.width) lines.splice(-1, 1, longer);
     else lines.push(token);

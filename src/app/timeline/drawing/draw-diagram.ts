@@ -2,6 +2,8 @@
  * Draws the sequence diagram. The strip, the large view, the lessons and the export all call this code, and
  * the distance between their lanes decides how much detail they get.
  */
+
+import { shortenName } from '../../../core/text/display-names.ts';
 import { isNamed, laneMiddle } from '../scene/lanes.ts';
 import type { Scene } from '../scene/scene.ts';
 import { drawValues } from './arrow-values.ts';
@@ -48,7 +50,7 @@ function drawLaneNames(ink: Ink, { lanes, geometry, palette }: Scene): void {
     const middle = laneMiddle(geometry, lane);
     if (!isNamed(geometry, lane) || middle < top || middle > across - foot) continue;
     const share = (turned ? Math.max(pitch, 24) : head) / ink.measure(label);
-    const fitted = share >= 1 ? label : `${label.slice(0, Math.max(1, share * label.length - 2))}…`;
+    const fitted = share >= 1 ? label : shortenName(label, Math.max(3, Math.floor(share * label.length) - 1));
     ink.centred(fitted, head / 2, middle);
   }
   const hasMore = laneMiddle(geometry, lanes.all.length - 1) > across - foot;

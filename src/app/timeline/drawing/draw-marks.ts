@@ -2,6 +2,8 @@
  * Draws the marks on the lanes: states reached, executions, timers, faults, and the clients' requests and
  * answers. A violation crosses all lanes.
  */
+
+import { applyNames } from '../../../core/text/display-names.ts';
 import type { TimelineMark } from '../../../session/history/timeline-mark.ts';
 import { firstAtLeast } from '../scene/arrow-store.ts';
 import { fitsInLanes, laneMiddle } from '../scene/lanes.ts';
@@ -88,7 +90,7 @@ export function drawStateNames(ink: Ink, scene: Scene): void {
   const lowestFirst = reachedInSight(scene).toSorted((a, b) => Number(b.lane) - Number(a.lane));
   const firstAtPlace = new Set<string>();
   for (const mark of lowestFirst) {
-    const name = mark.name || `slot ${mark.number}`;
+    const name = applyNames(mark.name || `slot ${mark.number}`, scene.values.names);
     const place = `${mark.at} ${mark.lane}`;
     const isRepeat = firstAtPlace.has(place) || named.has(`${mark.at} ${name}`);
     firstAtPlace.add(place);

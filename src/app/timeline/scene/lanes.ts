@@ -2,8 +2,8 @@
  * The lanes and their positions: clients on top, then the replicas from R0. `along` is the direction of the
  * axis, `across` that of the lanes. On a phone the axis is vertical, and the two are swapped.
  */
-import type { Endpoint } from '../../../core/kernel/ids.ts';
-import { clientName, replicaName } from '../../../core/text/display-names.ts';
+import { type Endpoint, MAX_NAME_LENGTH } from '../../../core/kernel/ids.ts';
+import { clientName, replicaName, shortenName } from '../../../core/text/display-names.ts';
 import { plural } from '../../../core/text/names.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { FIRST_CLIENT } from './arrow-store.ts';
@@ -48,7 +48,7 @@ export function createLanes(clients: number, replicas: number, oneClientLane = f
 /** A client takes the name of an account as long as all its requests are for that account. */
 export function nameLanes(lanes: Lanes, { names, clients }: Pick<Frame, 'names' | 'clients'>): Lanes {
   const nameOf = ({ end, label }: Lane): string => {
-    if (typeof end === 'number') return replicaName(end, names);
+    if (typeof end === 'number') return shortenName(replicaName(end, names), MAX_NAME_LENGTH);
     const client = clients.find(({ id }) => id === end);
     const isOwnLane = label === end || clients.length === 1;
     return (isOwnLane && clientName(client?.onlyAccount, names)) || label;

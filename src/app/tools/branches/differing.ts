@@ -1,5 +1,6 @@
 /** Lists the replicas and clients that differ between two branches at one moment. Pure. */
 import type { Endpoint } from '../../../core/kernel/ids.ts';
+import { renumberAfter } from '../../../core/text/display-names.ts';
 import type { ClientFrame, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { shortDigest } from '../../format/names.ts';
 
@@ -18,7 +19,7 @@ export function differingSeats(here: Frame, there: Frame, same = true): readonly
     const other = there.replicas[replica.id];
     return other === undefined
       ? []
-      : firstDifference(`R${replica.id}`, replica.id, replicaFacts(replica), replicaFacts(other));
+      : firstDifference(`R${replica.id}`, replica.id, replicaFacts(replica), replicaFacts(other), here.names);
   });
   const clients = here.clients.flatMap((client) => {
     const other = there.clients.find(({ id }) => id === client.id);
@@ -38,7 +39,7 @@ function replicaFacts({ status, behaviour, glyph, root }: ReplicaFrame): Facts {
     ['behaviour', behaviour],
     [glyph?.viewWord ?? 'view', String(glyph?.view ?? 'none')],
     ['mode', glyph?.mode ?? 'none'],
-    ['executed', String(glyph?.executedSlot ?? 'none')],
+    ['executed slot', String(glyph?.executedSlot ?? 'none')],
     ['state', shortDigest(root)],
     ...(glyph?.slots ?? []).map(({ slot, phase }) => [`slot ${slot}`, phase] as const),
   ];
@@ -57,12 +58,19 @@ function clientFacts({ accepted, rejected, request }: ClientFrame, same: boolean
   ];
 }
 
-function firstDifference(name: string, seat: Endpoint, here: Facts, there: Facts): readonly SeatDifference[] {
+function firstDifference(
+  name: string,
+  seat: Endpoint,
+  here: Facts,
+  there: Facts,
+  names?: Frame['names'],
+): readonly SeatDifference[] {
   const others = new Map(there);
   const mine = new Map(here);
   for (const [fact, value] of here) {
     const other = others.get(fact) ?? 'not begun';
-    if (other !== value) return [{ seat, words: `${name}: ${fact} ${value} here, ${other} there` }];
+    if (other !== value)
+      return [{ seat, words: `${name}: ${fact} ${value} here, ${renumberAfter(fact, other, names)} there` }];
   }
   const only = there.find(([fact]) => !mine.has(fact));
   return only === undefined ? [] : [{ seat, words: `${name}: ${only[0]} not begun here, ${only[1]} there` }];

@@ -8,14 +8,14 @@ import type { RunInfo } from '../../../session/open/run-info.ts';
 import { formatCount } from '../../format/names.ts';
 import { FilterParts } from '../../parts/filter-parts.tsx';
 import { endChoices, typeChoices } from '../../parts/filter-words.ts';
+import { SlotEntry } from '../../parts/slot-entry.tsx';
 import { foundAt } from '../../store/actions/found.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
-import { type Filter, parseSlot, slots } from '../../store/state/filter.ts';
+import type { Filter } from '../../store/state/filter.ts';
 import { runKey } from '../../store/state/run-key.ts';
 import type { EventSearch } from '../../store/state/tools.ts';
 import { Button, IconButton, LinkButton } from '../../widgets/button.tsx';
-import { NumberEntry } from '../../widgets/fields/number-entry.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import './search.css';
@@ -55,12 +55,7 @@ export function SearchPanel() {
         <Choices info={info} filter={filter} />
         <label className="field" htmlFor={slotId}>
           slot
-          <NumberEntry
-            id={slotId}
-            range={slots}
-            value={parseSlot(filter)}
-            onChange={(slot) => void setFilter({ slot: String(slot ?? '') }, REST_MS)}
-          />
+          <SlotEntry id={slotId} restMs={REST_MS} />
         </label>
       </div>
       <div className="ctl-row">

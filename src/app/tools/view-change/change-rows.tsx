@@ -85,9 +85,12 @@ function Row({ row, slots, letters, onOpen, onInclude }: RowProps) {
     <tr className={included ? '' : 'is-left-out'}>
       <th scope="row">{endpointName(replica)}</th>
       <td>
-        {checkpoint}
+        slot {checkpoint}
         {needless.length > 0 && (
-          <span className="hint"> slot {needless.join(', ')}: below the checkpoint, not needed</span>
+          <span className="hint">
+            {' '}
+            {needless.map((slot) => `slot ${slot}`).join(', ')}: below the checkpoint, not needed
+          </span>
         )}
       </td>
       {slots.map((slot, at) => (

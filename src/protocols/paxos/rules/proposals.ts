@@ -15,7 +15,7 @@ export const proposalRules = {
         'I propose a [reported](reports-ignored) value there. Of several, I pick one [with the ' +
         'highest ballot](lowest-ballot).',
     },
-    sentence: 'R{self} must propose {value:value} for slot {slot}: no report has a ballot above {found}.',
+    sentence: 'R{self} must propose {value:value} for slot {slot}: no report is newer than ballot {found}.',
     caption: {
       kind: 'proposal',
       says: '{who} must propose {value} again for slot {slot}.',

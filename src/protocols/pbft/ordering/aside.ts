@@ -93,7 +93,7 @@ function setAside(turn: Turn, from: ReplicaId, message: SlotMessage): Done {
 function stillWords(turn: Turn, message: SlotMessage): string {
   const { state } = turn;
   if (isForThisView(state, message)) {
-    return intern(`can open no slot above ${highWatermark(turn)} before the next checkpoint is stable`);
+    return intern(`can open nothing above slot ${highWatermark(turn)} before the next checkpoint is stable`);
   }
   return intern(`is still ${isActive(state) ? 'in' : 'changing to'} view ${state.view}`);
 }

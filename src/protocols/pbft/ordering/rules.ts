@@ -58,8 +58,8 @@ export const orderingRules = {
     refusals: {
       'stale-view': 'it is for view {found}, which has been replaced by view {view}',
       'already-in-view': 'view {view} is installed here already',
-      'below-watermark': 'slot {slot} is covered by the stable checkpoint at {low}',
-      'above-watermark': 'slot {slot} is beyond the window, which ends at {high}',
+      'below-watermark': 'slot {slot} is covered by the stable checkpoint at slot {low}',
+      'above-watermark': 'slot {slot} is beyond the window, which ends at slot {high}',
       'too-many-aside': '{most} early messages of R{signer} wait here already',
       duplicate: 'this {type} of R{signer} is here already',
       'conflicting-vote': 'R{signer} has voted for something else at slot {slot}; both are kept as evidence',

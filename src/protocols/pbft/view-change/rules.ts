@@ -112,7 +112,7 @@ export const changeRules = {
     },
     sentence:
       'R{self} changes to view {view} and no longer votes in earlier ones. Its VIEW-CHANGE reports its ' +
-      'checkpoint at slot {low} and the slots prepared above it: {slots}.',
+      'checkpoint at slot {low} and what is prepared above it: {slots}.',
     bugs: {
       'commits-after-leaving': {
         title: 'PB19: a replica still votes in a view that it has left',
@@ -162,7 +162,7 @@ export const changeRules = {
       'prepared-forged': 'a vote in P for slot {slot} is not its signer’s',
       'prepared-wrong-primary': 'P for slot {slot}: R{primary} is the leader of view {view}, not R{found}',
       'prepared-too-late': 'P for slot {slot} is from view {found}, not before view {target}',
-      'prepared-outside-window': 'P names slot {slot}, outside its own window {low} to {high}',
+      'prepared-outside-window': 'P names slot {slot}, outside its own window, slots {low} to {high}',
       'prepared-slot-twice': 'P names slot {slot} twice',
     },
     bugs: {
@@ -232,7 +232,7 @@ export const changeRules = {
     },
     sentence:
       'R{self} is the leader of view {view} and holds VIEW-CHANGEs of {signers}. Its NEW-VIEW proposes ' +
-      'again what they report as prepared, for each slot the latest. Slots: {slots}.',
+      'again what they report as prepared, for each slot the latest: {slots}.',
     caption: {
       kind: 'takeover',
       says: takesOver,
@@ -305,7 +305,7 @@ export const changeRules = {
       waitsFor: ['NEW-VIEW'],
     },
     sentence:
-      'R{primary}’s NEW-VIEW follows from its VIEW-CHANGEs: R{self} is in view {view}. Slots proposed ' +
+      'R{primary}’s NEW-VIEW follows from its VIEW-CHANGEs: R{self} is in view {view}. It proposes ' +
       'again: {slots}.',
     caption: {
       cases: {
@@ -340,7 +340,7 @@ export const changeRules = {
       'new-view-not-primary': 'R{primary} is the leader of view {view}, not R{found}',
       'new-view-too-small': 'V needs {needed} VIEW-CHANGEs, has {found}',
       'new-view-repeats-signer': 'V counts a replica twice',
-      'new-view-mixed': 'V holds R{signer}’s VIEW-CHANGE for view {found}, not {view}',
+      'new-view-mixed': 'V holds R{signer}’s VIEW-CHANGE for view {found}, not view {view}',
       'new-view-bad-change': 'R{signer}’s VIEW-CHANGE in V proves nothing ({fault})',
       'new-view-wrong-proposals': 'its VIEW-CHANGEs demand {needed:slot}, not {found}',
       'new-view-wrong-proposal': 'its VIEW-CHANGEs demand {expected} in slot {slot}',

@@ -71,7 +71,9 @@ export function markSelf(signers: readonly ReplicaId[], self: ReplicaId): readon
   return signers.map((replica) => (replica === self ? `R${replica} (its own)` : replica));
 }
 
-/** Slots as strings, because sentences show numbers as replicas. */
+/** The parts of a list such as "slots 1, 2 and 3". */
 export function slotWords(slots: readonly number[]): readonly string[] {
-  return slots.length === 0 ? ['none'] : slots.map(String);
+  if (slots.length === 0) return ['nothing'];
+  const noun = slots.length === 1 ? 'slot' : 'slots';
+  return slots.map((slot, at) => (at === 0 ? `${noun} ${slot}` : String(slot)));
 }

@@ -16,7 +16,7 @@ export const decidingRules = {
         'I propose [my valid value, citing its PREVOTEs, or if I have ' +
         'none,](new-value-always) a new request.',
     },
-    sentence: 'R{self} proposes {digest} for slot {slot}, round {round}. Its valid round is {validRound}.',
+    sentence: 'R{self} proposes {digest} for slot {slot}, round {round}, with valid round {validRound}.',
     caption: {
       cases: {
         again: {

@@ -5,6 +5,7 @@
 
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { MachineNote } from '../../../inspector/inside/machine-note.tsx';
+import { NumberingKey } from '../../../parts/numbering-key.tsx';
 import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
 import { isTool, PANEL_TABS, type SideView, tabForView, VIEWS_OF_TAB } from '../../../store/state/side.ts';
 import { selectSubjectReplica } from '../../../store/state/subject.ts';
@@ -14,6 +15,8 @@ import { CloseButton } from '../../../widgets/close-button.tsx';
 import { EnlargeButton } from './card-buttons.tsx';
 import { VIEWS } from './panel-views.tsx';
 import './side-panel.css';
+
+const WITH_RAW_NUMBERS: readonly SideView[] = ['replica', 'evidence', 'metrics', 'compose'];
 
 export function SidePanel(): ReactNode {
   const { store } = usePage();
@@ -80,6 +83,7 @@ export function SidePanel(): ReactNode {
           tabIndex={0}
           className={`side-body flex-fill${isTool(view) ? ' is-tools' : ''}`}
         >
+          {WITH_RAW_NUMBERS.includes(view) && <NumberingKey />}
           <Body key={run} />
         </div>
       </div>
