@@ -1,8 +1,9 @@
 /** Display names reach all text, stay text, change no hash, and are kept by a session. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
 import { jsx, jsxs, NamesProvider } from '../../src/app/widgets/jsx-runtime.ts';
-import { replicaInitial, splitWords } from '../../src/core/text/display-names.ts';
+import { applyNames, renumberAfter, replicaInitial, splitWords } from '../../src/core/text/display-names.ts';
 import { nameClient } from '../../src/session/frames/text/clients.ts';
 import { sandbox } from '../support/app/sandbox.ts';
 
@@ -17,6 +18,27 @@ it('puts each name in once, as text', () => {
   expect(render(jsx('code', { children: 'R0' }))).toBe('<code>R0</code>');
   expect([0, 1, 2].map((id) => replicaInitial(id, names))).toEqual(['1', 'P', '2']);
   expect(splitWords('pay 5 to account 1')).toEqual(['pay', '5', 'to', 'account 1']);
+});
+
+it.each([
+  ['Slot 3, 2 votes in view 0', 'Slot 22, 2 votes in view 17'],
+  ['slots 1–2, 5, 3 columns', 'slots 20–21, 24, 3 columns'],
+  ['entries 1, 2 and 3 of terms 1 to 2', 'entries 20, 21 and 22 of terms 18 to 19'],
+  ['valid round -1, preview 2', 'valid round -1, preview 2'],
+])('renumbers %j', (text, shown) => {
+  expect(applyNames(text, { slotOffset: 19, viewOffset: 17 })).toBe(shown);
+});
+
+it('keeps a number with its noun', () => {
+  const numbering = { ...names, viewOffset: -1, viewDecimals: 1 };
+  expect(renumberAfter('Its ballot', ' 32 of R0', numbering)).toBe(' 3.1 of R0');
+  expect(renumberAfter('votes', 32, numbering)).toBe('32');
+  expect(lineBreakOptions('in view 1 already')[1]).toContain('view 1');
+});
+
+it('gives similar names different initials', () => {
+  const replicas = { 0: 'Alice', 1: 'Anna', 2: 'Bob' };
+  expect([0, 1, 2].map((id) => replicaInitial(id, { replicas }))).toEqual(['Al', 'An', 'B']);
 });
 
 it('renames a run where it stands, and keeps the names in its file', async () => {

@@ -12,7 +12,7 @@ import type {
 import { type Claim, ROUND_MS, type RunScript } from '../../core/situation/solver.ts';
 import { known } from '../on-demand/known.ts';
 import { Driver, ScriptFailure } from './driver.ts';
-import { nameRun } from './run-names.ts';
+import { distinguishValues, nameRun } from './run-names.ts';
 import { findBrokenFact } from './stated.ts';
 
 const ARRIVAL =
@@ -68,7 +68,8 @@ async function recordRun(
   if (!script.confirm(replay)) throw new ScriptFailure('the run ended in another state');
   const broken = form && findBrokenFact(situation, form, script, replay);
   if (broken) throw new ScriptFailure(`the run and your table differ about ${broken}`);
-  const session = { version: 1, session: { scenario, commands: [], edition: EDITION } } as const;
+  const shown = distinguishValues(scenario);
+  const session = { version: 1, session: { scenario: shown, commands: [], edition: EDITION } } as const;
   return { label: script.label, session, from: driver.start, to: replay.events.length };
 }
 

@@ -1,12 +1,14 @@
 /** A replica's name in its disc, and its initial on a seat. */
 import type { ReactElement } from 'react';
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { replicaInitial, replicaName, shortenName } from '../../../core/text/display-names.ts';
+import type { DisplayNames, ReplicaId } from '../../../core/kernel/ids.ts';
+import { replicaInitial, replicaName } from '../../../core/text/display-names.ts';
 import { useNames } from '../../widgets/jsx-runtime.ts';
+import { estimateWidth } from './lines.ts';
 
 const FONT = { min: 12, max: 16 };
 /** The width of a bold letter, in font sizes. */
 const LETTER = 0.66;
+const BOLD = 1.08;
 
 interface ReplicaNameProps {
   readonly id: ReplicaId;
@@ -18,8 +20,7 @@ interface ReplicaNameProps {
 /** A long display name gets smaller letters, and is then abbreviated. */
 export function ReplicaName({ id, size, isInitial }: ReplicaNameProps): ReactElement {
   const names = useNames();
-  const room = Math.max(3, Math.floor(size / (LETTER * FONT.min)));
-  const name = abbreviate(names?.replicas?.[id] ?? '', room);
+  const name = fitName(id, size, names);
   const font = Math.max(FONT.min, Math.min(FONT.max, size * 0.31, size / (LETTER * [...name].length)));
   return (
     <text className="replica-name" y={font * 0.36} fontSize={font}>
@@ -28,9 +29,21 @@ export function ReplicaName({ id, size, isInitial }: ReplicaNameProps): ReactEle
   );
 }
 
-/** "Server 2" becomes "S2" if it does not fit. */
-function abbreviate(name: string, room: number): string {
-  return name.length > room ? shortenName(name.replace(/^(\p{L})\D*(\d+)$/u, '$1$2'), room) : name;
+/** "Server 2" becomes "S2" if it does not fit, and "Frankfurt" becomes "Frank…". */
+function abbreviate(name: string, size: number): string {
+  const starts = [...name].map((_, end, letters) => `${letters.slice(0, end).join('').trim()}…`);
+  const forms = [name, name.replace(/^(\p{L})\D*(\d+)$/u, '$1$2'), ...starts.slice(2).reverse()];
+  return forms.find((form) => form.length <= 3 || BOLD * estimateWidth(form) <= size) ?? name;
+}
+
+/** Names whose abbreviations would be equal are shown as on their seats. */
+function fitName(id: ReplicaId, size: number, names: DisplayNames | undefined): string {
+  const whole = names?.replicas?.[id];
+  if (whole === undefined) return '';
+  const short = abbreviate(whole, size);
+  const others = short === whole ? [] : Object.values(names?.replicas ?? {});
+  const isShared = others.some((other) => other !== whole && abbreviate(other, size) === short);
+  return isShared ? replicaInitial(id, names) : short;
 }
 
 /** A bare string gets no display names, so the user's "R1" is not taken for ours. */

@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { applyNames } from '../../../core/text/display-names.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { laneMarkWords } from '../../../session/history/text/lane-marks.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
@@ -92,7 +93,7 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
     if (difference.current !== null && differsAt !== null) layer.placeAt(difference.current, differsAt, zoom);
     if (painting === null) return;
     // These are written directly, because another render would ask for another painting.
-    box.current?.setAttribute('aria-label', describe(painting));
+    box.current?.setAttribute('aria-label', applyNames(describe(painting), frame.names));
     box.current?.toggleAttribute(
       'data-sample',
       painting.content.level === 'sample' && painting.scene.geometry.pitch > 0,
@@ -107,7 +108,7 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
   const follow = ({ currentTarget, nativeEvent: { offsetX, offsetY } }: PointerEvent<HTMLElement>): void => {
     const time = layer.dragTime(offsetX / zoom);
     if (time !== null) scrubTo(time, 'time');
-    else currentTarget.title = tipAt(layer, offsetX / zoom, offsetY / zoom);
+    else currentTarget.title = applyNames(tipAt(layer, offsetX / zoom, offsetY / zoom), frame.names);
   };
   return (
     <div

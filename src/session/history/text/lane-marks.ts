@@ -2,6 +2,7 @@
 import type { SimCommand } from '../../../core/kernel/commands/types.ts';
 import type { Endpoint, TimeUs } from '../../../core/kernel/ids.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
+import { parseEnvelopeId } from '../../../core/kernel/trace.ts';
 import { describeCommand } from '../../../core/text/commands.ts';
 import { endpointName } from '../../../core/text/names.ts';
 
@@ -21,7 +22,8 @@ interface OnLane {
 export function laneMarkWords({ kind, lane, name, number, at, command }: OnLane): string {
   // The diagram does not know the titles of the lies. A click on the mark tells which one it is.
   if (command?.do === 'behave' && command.as !== 'honest') return `R${command.replica} lies, ${inMs(at)}`;
-  if (command !== undefined) return `${describeCommand(command, () => 'one more request')}, ${inMs(at)}`;
+  if (command !== undefined)
+    return `${describeCommand(command, () => 'one more request', describeMessage(command))}, ${inMs(at)}`;
   const what =
     kind === 'submitted'
       ? 'asks'
@@ -31,4 +33,10 @@ export function laneMarkWords({ kind, lane, name, number, at, command }: OnLane)
           ? `executed slot ${number}`
           : `${name}${number === null ? '' : `, slot ${number}`}`;
   return `${lane === null ? '' : `${endpointName(lane)} `}${what}, ${inMs(at)}`;
+}
+
+function describeMessage(command: SimCommand): string | null {
+  if (!('message' in command) || typeof command.message !== 'string') return null;
+  const { from, to } = parseEnvelopeId(command.message);
+  return `a message from ${endpointName(from)} to ${endpointName(to)}`;
 }

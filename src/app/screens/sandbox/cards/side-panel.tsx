@@ -5,7 +5,6 @@
 
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { MachineNote } from '../../../inspector/inside/machine-note.tsx';
-import { NumberingKey } from '../../../parts/numbering-key.tsx';
 import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
 import { isTool, PANEL_TABS, type SideView, tabForView, VIEWS_OF_TAB } from '../../../store/state/side.ts';
 import { selectSubjectReplica } from '../../../store/state/subject.ts';
@@ -13,6 +12,7 @@ import { onArrows } from '../../../widgets/arrows.ts';
 import { LinkButton } from '../../../widgets/button.tsx';
 import { CloseButton } from '../../../widgets/close-button.tsx';
 import { EnlargeButton } from './card-buttons.tsx';
+import { NumberingKey } from './numbering-key.tsx';
 import { VIEWS } from './panel-views.tsx';
 import './side-panel.css';
 

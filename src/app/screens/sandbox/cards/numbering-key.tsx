@@ -1,8 +1,8 @@
 /** The key for a view that shows or takes raw numbers, in a run whose slots or views are renumbered. */
 import type { ReactNode } from 'react';
-import { viewWordOf } from '../../session/frames/focus.ts';
-import { useUi } from '../store/hooks/use-store.ts';
-import { useNames } from '../widgets/jsx-runtime.ts';
+import { viewWordOf } from '../../../../session/frames/focus.ts';
+import { useUi } from '../../../store/hooks/use-store.ts';
+import { useNames } from '../../../widgets/jsx-runtime.ts';
 
 export function NumberingKey(): ReactNode {
   const { slotOffset, viewOffset, viewDecimals } = useNames() ?? {};
@@ -11,7 +11,7 @@ export function NumberingKey(): ReactNode {
   const meanings = [slotOffset && 'slot 1', (viewOffset || viewDecimals) && `${viewWord} 1`].filter(Boolean);
   if (meanings.length === 0) return null;
   return (
-    <p className="hint" role="note">
+    <p className="side-key hint" role="note">
       Variables, fields and files keep the simulator’s own numbers, in which 1 stands for{' '}
       {meanings.join(' or ')}.
     </p>
