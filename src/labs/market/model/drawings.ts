@@ -1,6 +1,6 @@
 /** The amounts behind the two drawings that the lab and the lessons share: the waterfall and the option. */
 import { type AccountSummary, booksOf } from './day.ts';
-import type { Default, MarketPicture, OptionPosition, Payer } from './picture.ts';
+import type { Default, MarketPicture, OptionPosition, Payer, PriceQuote } from './picture.ts';
 import { americanPrices, markOf, optionPrices } from './pricing/black-scholes.ts';
 import { larger } from './pricing/fixed-point.ts';
 
@@ -69,6 +69,22 @@ export interface SoldOptions extends ValuePoint, OptionPosition {
   readonly curve: readonly ValuePoint[];
 }
 
+export function valueAt({ option, quantity }: OptionPosition, quote: PriceQuote): ValuePoint {
+  const terms = {
+    spot: quote.spot * 10n ** 12n,
+    strike: option.strike * 10n ** 12n,
+    volatility: BigInt(quote.volatility) * 10n ** 16n,
+    rate: quote.rate,
+    seconds: BigInt(option.expiry - quote.time),
+  };
+  const payoff = americanPrices(terms, { call: 0n, put: 0n })[option.kind];
+  return {
+    spot: quote.spot,
+    value: -quantity * markOf(optionPrices(terms)[option.kind]),
+    intrinsic: -quantity * markOf(payoff),
+  };
+}
+
 /** Of the first trader whose debt is the value of one sold series; null if there is none. */
 export function soldOptionsOf(market: MarketPicture): SoldOptions | null {
   const { quote, series } = market;
@@ -77,21 +93,7 @@ export function soldOptionsOf(market: MarketPicture): SoldOptions | null {
   if (!quote || !books || !position) return null;
   const { option, quantity } = position;
   if (quantity * (series.find(({ code }) => code === option.code)?.price ?? 0n) !== books.worth) return null;
-  const pointAt = (spot: bigint): ValuePoint => {
-    const terms = {
-      spot: spot * 10n ** 12n,
-      strike: option.strike * 10n ** 12n,
-      volatility: BigInt(quote.volatility) * 10n ** 16n,
-      rate: quote.rate,
-      seconds: BigInt(option.expiry - quote.time),
-    };
-    const payoff = americanPrices(terms, { call: 0n, put: 0n })[option.kind];
-    return {
-      spot,
-      value: -quantity * markOf(optionPrices(terms)[option.kind]),
-      intrinsic: -quantity * markOf(payoff),
-    };
-  };
+  const pointAt = (spot: bigint): ValuePoint => valueAt(position, { ...quote, spot });
   const nearStrike = Array.from({ length: 17 }, (_, step) => (option.strike * BigInt(68 + 4 * step)) / 100n);
   const curve = [...nearStrike, quote.spot].sort((a, b) => Number(a - b)).map(pointAt);
   return {

@@ -13,9 +13,12 @@ test(
       await page.goto('./#/market?rise=30&fund=100000');
       const answer = page.getByRole('region', { name: 'Conclusion' });
       await expect(answer).toContainText('29,463');
+      await expect(page.locator('.day-trade')).toContainText(/20,000.*66,000/);
+      const amounts = (await page.locator('.lab-first').innerText()).match(/\d+,\d{3}/g);
+      expect(amounts.length).toBeLessThanOrEqual(10);
       const seen = await page.evaluateHandle(() => {
         const all: string[][] = [];
-        const parts = ['.lab-answer', '[data-row="shortfall"] div'];
+        const parts = ['.lab-answer', '[data-row="cost"] div'];
         const read = (part: string) => document.querySelector(part)?.textContent;
         const changes = { subtree: true, childList: true, characterData: true };
         const observer = new MutationObserver(() => all.push(parts.map(read)));
@@ -32,22 +35,28 @@ test(
       await expect(answer).toContainText('79,743');
       await slider.press('Home');
       await expect(page.locator('[data-row="cost"]')).toContainText('5,936');
+      expect(await slider.boundingBox()).toMatchObject({ x, y, width });
       await slider.press('ArrowUp');
       await expect(page).toHaveURL(/rise=-19/);
       await slider.press('ArrowDown');
       await expect(page).toHaveURL(/rise=-20/);
       const pairs = await seen.jsonValue();
       expect(pairs.length).toBeGreaterThan(1);
-      for (const [headline, shortfall] of pairs) expect(headline).toContain(shortfall);
+      for (const [headline, value] of pairs) expect(headline).toContain(value);
     },
     'a fault is announced, and can be read on a phone, when zoomed and in forced colours': async (page) => {
       await page.goto('./#/market?rise=40&fund=20000');
-      const faults = page.getByRole('combobox', { name: 'What goes wrong' });
-      const headline = page.getByRole('region', { name: 'Conclusion' }).getByRole('status');
+      const faults = page.getByRole('combobox', { name: 'Add a fault' });
+      const headline = page.locator('.day-fault').getByRole('status');
       await faults.selectOption('price');
       await expect(headline).toContainText('R3');
       await faults.selectOption('liars');
       await expect(headline).toContainText('82,000');
+
+      await page.getByText('What moves the value').click();
+      await expect(page.locator('.value-chart')).toContainText('196,743');
+      await page.getByText('who gains and loses').click();
+      await expect(page.getByRole('table')).toContainText('161,743');
 
       const usual = page.viewportSize();
       for (const [width, height] of [
@@ -56,17 +65,14 @@ test(
         [390, 664],
       ]) {
         await page.setViewportSize({ width, height });
-        for (const name of ['Option value', 'Gains and losses', 'Waterfall']) {
-          await page.getByRole('radio', { name }).check();
-          await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
-          await expectReadable(page, `${name} at ${width} x ${height}`);
-        }
-        const price = await page.locator('.day-price').boundingBox();
+        await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
+        await expectReadable(page, `${width} x ${height}`);
+        const price = await page.locator('.day-loss .day-price').boundingBox();
         const firstBar = await page.locator('.waterfall li').first().boundingBox();
         expect(firstBar.y).toBeGreaterThanOrEqual(price.y + price.height);
       }
-      for (const part of ['.day-books', '.day-price', '[data-row="members"]'])
-        await expect(page.locator(part)).toBeInViewport();
+      for (const part of ['h1', '.day-trade', '.day-loss', '.day-fault select'])
+        await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
       await faults.selectOption('shared');
       await expect(page.locator('[data-verdict="wrong"] .day-vote')).toBeVisible();
       await faults.selectOption('liars');
@@ -95,15 +101,14 @@ test(
       await page.getByLabel('False balance').fill('400000');
       await expect(page.locator('[data-check="custody"]')).toHaveAttribute('data-failed', 'true');
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: 'Replay' }).click();
-      await expect(page.locator('.value-chart')).toContainText('20,339');
+      await page.getByText('The day step by step').click();
       await page.getByRole('link', { name: 'Try it in the sandbox' }).click();
       await expect(page.getByRole('button', { name: /^R1, .*(lies|liar|two copies)/ })).toBeVisible();
     },
     'from the lab to a promise, its margin, and an order that is refused': async (page) => {
       await openPage(page);
       await page.goto('./#/market');
-      await page.getByText('a whole trading day').click();
+      await page.getByText('The day step by step').click();
       await page.getByRole('link', { name: 'Open a day' }).click();
       const market = page.getByRole('region', { name: 'The market' });
       await market.getByRole('button', { name: 'Next turning point' }).click();

@@ -1,11 +1,14 @@
-/** The lab's headline says what the replicas changed, and then what that means in the current phase. */
+/** The sentences that the lab computes from a day: its answer, what the replicas changed, and each step. */
 import { endpointNames } from '../../../core/text/names.ts';
-import { type Day, house } from '../model/day.ts';
-import type { SoldOptions } from '../model/drawings.ts';
+import { lowerFee, makeOffer } from '../model/bidding.ts';
+import { booksOf, type Day, house, jumpAt, seller } from '../model/day.ts';
+import { valueAt } from '../model/drawings.ts';
 import type { Moment, PlayedDay } from '../model/outcome.ts';
+import type { OptionPosition } from '../model/picture.ts';
+import { calmVolatility, stressedVolatility } from '../model/pricing/inputs.ts';
 import { roleNames, usd } from './day.ts';
 
-export function describeReplicas({ verdict, books: [first, second], liars, loss }: Moment, day: Day): string {
+export function describeReplicas({ verdict, books: [first, second], liars, loss }: Moment): string {
   if (verdict === 'forked')
     return (
       `${endpointNames(liars)} lie and fork the books, so the seller both pledges and withdraws the same ` +
@@ -17,9 +20,7 @@ export function describeReplicas({ verdict, books: [first, second], liars, loss 
       `${usd(loss.withdrawn)} of collateral.`
     );
   if (first === undefined || second === undefined)
-    return day.fault === 'none'
-      ? 'All four replicas keep the same correct books, so they cause no loss.'
-      : 'The bug has had no effect yet, so all four replicas agree.';
+    return 'Four replicas keep the clearing house’s books, and all of them get this result.';
   const outvoted = (mistake: string): string =>
     `${endpointNames(second.keepers)} ${mistake}, but it is outvoted, so nothing changes.`;
   if (second.withdrawn > 0n)
@@ -28,33 +29,55 @@ export function describeReplicas({ verdict, books: [first, second], liars, loss 
   return outvoted(`credits the seller with ${usd(second.held - first.held)} too much`);
 }
 
-export function describePhase(moment: Moment, sold: SoldOptions, { day, withoutFault }: PlayedDay): string {
-  const { value, intrinsic, margin, collateral, option, quantity } = sold;
-  const { rise } = day;
-  const move =
-    rise === 0 ? 'Bitcoin stays level' : `Bitcoin ${rise > 0 ? 'rises' : 'falls'} by ${Math.abs(rise)} %`;
-  const seller =
-    moment.verdict === 'forked' ? `In R${moment.market.replica}’s books, the seller` : 'The seller';
-  const needs = `${seller} has ${usd(collateral)}, and needs ${usd(value + margin)} for the calls`;
+export function describeJump({ loss }: Moment, { rise }: Day): string {
+  const move = rise === 0 ? 'stays level' : `${rise > 0 ? 'rises' : 'falls'} by ${Math.abs(rise)}\u00a0%`;
+  return (
+    `Bitcoin ${move}${rise > 0 ? ' and' : ', but'} its volatility grows from ${calmVolatility} to ` +
+    `${stressedVolatility}\u00a0%, so the calls are now worth ${usd(loss.value)}.`
+  );
+}
+
+/** Changes one input of the price at a time. */
+export function describeValue({ moments }: PlayedDay, position: OptionPosition): string {
+  const before = moments[0]?.market.quote;
+  const after = moments[jumpAt]?.market.quote;
+  if (!before || !after) return '';
+  const quotes = [before, { ...before, spot: after.spot }, { ...after, time: before.time }, after];
+  const [atTrade, withPrice, withVolatility, now] = quotes.map((quote) =>
+    usd(valueAt(position, quote).value),
+  );
+  return (
+    `The calls were worth ${atTrade} when they were sold. At the next day’s price alone, they would be ` +
+    `worth ${withPrice}. The higher volatility raises that to ${withVolatility}, and the day that has ` +
+    `passed lowers it to ${now}.`
+  );
+}
+
+export function listSteps(played: PlayedDay): readonly string[] {
+  return played.moments.map((moment) => describePhase(moment, played));
+}
+
+function describePhase(moment: Moment, { day, moments, withoutFault }: PlayedDay): string {
+  const { market, loss, verdict } = moment;
+  // The margin check may turn the account into an estate, so we read what the check found.
+  const checked = (moment.phase === 'call' && moments[jumpAt]) || moment;
+  const { cash = 0n, margin = 0n } = booksOf(checked.market).find(({ account }) => account === seller) ?? {};
+  const needed = loss.value + margin;
+  const subject = verdict === 'forked' ? `In R${market.replica}’s books, the seller` : 'The seller';
+  const needs = `${subject} has ${usd(cash)}, and needs ${usd(needed)} for the calls`;
   switch (moment.phase) {
     case 'trade':
-      return (
-        `${seller} writes ${-quantity} calls. Each is the right to buy one bitcoin for ` +
-        `${usd(option.strike)} in 30 days.`
-      );
+      return `${subject} writes the calls, and their premium is added to its collateral.`;
     case 'margin':
       return `${needs} and a margin for one bad day.`;
     case 'jump':
-      return (
-        `${move}, and volatility grows. The calls would pay ${usd(intrinsic)} now, but with time value ` +
-        `they are worth ${usd(value)}.`
-      );
+      return describeJump(moment, day);
     case 'call':
-      return `${needs} and their margin. ${describeCheck(moment, value + margin > collateral)}`;
+      return `${needs} and their margin. ${describeCheck(moment, needed > cash)}`;
     case 'auction':
       return describeAuction(moment);
     case 'waterfall':
-      return `${move}${describeEnd(moment, withoutFault)}`;
+      return describeEnd(moment, withoutFault);
   }
 }
 
@@ -64,29 +87,38 @@ function isCalled({ market }: Moment): boolean {
 
 function describeCheck(moment: Moment, hasGap: boolean): string {
   if (moment.market.defaults.length > 0) return 'The gap is so large that its position is auctioned.';
-  if (isCalled(moment)) return 'It is asked to add money.';
+  if (isCalled(moment)) return 'It is asked to add money, but the day ends before it can answer.';
   return hasGap ? 'A gap this small is tolerated.' : 'There is no margin call.';
 }
 
-function describeAuction({ market, loss }: Moment): string {
+export function describeAuction({ market, loss }: Moment): string {
   const [sale] = market.defaults;
   if (sale === undefined) return 'The seller keeps its position, so there is no auction.';
   if (sale.buyer === house)
     return 'The waterfall holds too little to pay any bid, so the clearing house takes over the calls.';
-  return `${roleNames[sale.buyer]} takes over the calls, for their value and a fee of ${usd(loss.fee)}.`;
+  const bidder = roleNames[sale.buyer];
+  const takeover = `${bidder} takes over the calls for their value and a fee of ${usd(loss.fee)}`;
+  const { limit } = makeOffer(sale, lowerFee);
+  if (limit === 'none') return `${takeover}.`;
+  if (loss.spentTwice > 0n) return `${takeover}, which is all that R${market.replica}’s books allow.`;
+  if (limit === 'waterfall') return `${takeover}, which is all that the waterfall can pay.`;
+  const cap = loss.shortfall > 0n ? 'the shortfall' : 'what the seller has left';
+  return `${takeover}, which is capped at ${cap}.`;
 }
 
-/** Continues the sentence about the price. */
-function describeEnd(moment: Moment, withoutFault: Moment | null): string {
-  const { shortfall, fee, isPaid } = moment.loss;
+export function describeEnd(moment: Moment, withoutFault: Moment | null): string {
+  const { shortfall, isPaid } = moment.loss;
   if (shortfall > 0n) {
-    const instead = withoutFault ? ` instead of ${usd(withoutFault.loss.shortfall)}` : '';
-    const auction = fee > 0n ? `, plus an auction fee of ${usd(fee)}` : '';
-    return ` and the seller defaults. The others cover a shortfall of ${usd(shortfall)}${instead}${auction}.`;
+    const others = `others must cover a shortfall of ${usd(shortfall)}`;
+    if (withoutFault === null) return `The seller defaults, and ${others}.`;
+    const usual = withoutFault.loss.shortfall;
+    return usual > 0n
+      ? `Because of the replicas’ fault, ${others} instead of ${usd(usual)}.`
+      : `The seller defaults only because of the replicas’ fault, and ${others}.`;
   }
-  if (isPaid) return '. The seller lacks margin but is solvent, so it is closed out with its own money.';
-  if (withoutFault) return '. At this price, the seller’s remaining money happens to cover the calls.';
+  if (isPaid) return 'The seller has too little to spare, so it is closed out with its own money.';
+  if (withoutFault) return 'At this price, the seller’s remaining money happens to cover the calls.';
   return isCalled(moment)
-    ? '. The seller is still solvent, but it gets a margin call.'
-    : '. The seller’s collateral covers the calls, so nobody else pays.';
+    ? 'The seller can still pay, but it is asked for more collateral.'
+    : 'The seller’s collateral covers the calls, so nobody else pays.';
 }

@@ -91,7 +91,7 @@ async function play(source: ScenarioSource): Promise<Played> {
   return { verdicts, certified, states, isAnswered: clients.accepted === rows.value.length };
 }
 
-/** Columns of the second table, each with the checks that it stands for. */
+/** The names in the second table, each with the checks that it stands for. */
 const checks: readonly (readonly [name: string, isOne: (check: string) => boolean])[] = [
   ['votes on roots', (check) => check === 'state-root'],
   ['results of clients', (check) => check === 'client-sound'],
@@ -133,20 +133,28 @@ export async function runAll(): Promise<readonly Row[]> {
   return rows;
 }
 
+/** The text above the first table describes these. */
+const USUAL_OUTCOMES = 'outvoted, halted, certified wrong, certified wrong';
+
 export function tablesOf(rows: readonly Row[]): readonly string[] {
   const nameOf = ({ bug }: Row) => `\`${bug}\``;
-  const outcomes = rows.map((row) => [row.title, nameOf(row), ...row.cells.map(({ outcome }) => outcome)]);
-  const noticed = rows.map((row) => [
-    `${row.title.split(':')[0]} ${nameOf(row)}`,
-    ...checks.map(([, isOne]) => {
-      const some = row.cells.filter((cell) => cell.noticed.some(isOne));
-      return some.map(({ size }) => size).join(' ') || '·';
-    }),
-  ]);
+  const outcomes = rows.map((row) => {
+    const found = row.cells.map(({ outcome }) => outcome).join(', ');
+    return [row.title, nameOf(row), found === USUAL_OUTCOMES ? 'as usual' : found];
+  });
+  const noticed = rows.map((row) => [nameOf(row), listChecks(row).join(', ')]);
   return [
-    table(['mistake', 'name', ...sizes.map((size) => `on ${size}`)], outcomes),
-    table(['mistake', ...checks.map(([name]) => name)], noticed),
+    table(['mistake', 'name', 'on one to four replicas'], outcomes),
+    table(['mistake', 'noticed by'], noticed),
   ];
+}
+
+function listChecks({ cells }: Row): readonly string[] {
+  return checks.flatMap(([name, isOne]) => {
+    const noticing = cells.filter((cell) => cell.noticed.some(isOne)).map(({ size }) => size);
+    if (noticing.length === 0) return [];
+    return noticing.length === replicas ? name : `${name} (${noticing.join('/')})`;
+  });
 }
 
 function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -13,10 +13,16 @@ import { faults, funds, jumpAt, maxRise, minRise, other, seller } from '../../mo
 import { soldOptionsOf } from '../../model/drawings.ts';
 import { playDay } from '../../service/day/play.ts';
 import { wholeMarket } from '../../service/whole-market.ts';
-import { describeFee } from '../../text/day.ts';
-import { describePhase, describeReplicas } from '../../text/day-headline.ts';
+import {
+  describeAuction,
+  describeEnd,
+  describeJump,
+  describeReplicas,
+  describeValue,
+  listSteps,
+} from '../../text/day-headline.ts';
 import { LossWaterfall } from '../../ui/lab/loss-waterfall.tsx';
-import { Gains, Payers } from '../../ui/lab/results.tsx';
+import { Gains } from '../../ui/lab/results.tsx';
 import { SetsOfBooks } from '../../ui/lab/sets-of-books.tsx';
 import { ValueChart } from '../../ui/parts/value-chart.tsx';
 
@@ -38,6 +44,7 @@ const amountsIn = (html) =>
   [...html.matchAll(/>([−+]?[\d,]+)<\/(?:b|td)>/g)].map(([, text]) =>
     Number(text.replace('−', '-').replaceAll(',', '')),
   );
+const numbersIn = (text) => text.match(/\b\d[\d,]*/g).map((digits) => Number(digits.replaceAll(',', '')));
 const accountOf = (market, id) => market.accounts.find(({ account }) => account === id);
 const moneyOf = (market, id) => (accountOf(market, id)?.cash ?? 0n) + (new Map(market.fund).get(id) ?? 0n);
 
@@ -66,18 +73,18 @@ function expectWithinDollar(shown, exact) {
 function expectShownSums(moment) {
   const add = (amounts) => amounts.reduce((total, amount) => total + amount, 0);
   const rows = markup(LossWaterfall, { moment }).split('<li').slice(1);
-  const [value, fee, cash, share, shortfall, ...layers] = rows.map((row) => add(amountsIn(row)));
-  const payers = amountsIn(markup(Payers, { moment }));
-  const total = payers.pop();
-  expect([add(payers), add(layers), payers[0]]).toEqual([total, total, layers[0]]);
-  if (moment.loss.isPaid) expect(cash + share + total).toBe(value + fee);
-  if (shortfall > 0) expect(total).toBe(shortfall + fee);
+  const [value, cash, share, ...layers] = rows.map((row) => add(amountsIn(row)));
+  const { shortfall, fee } = moment.loss;
+  expect(cash + share + add(layers)).toBe(value);
+  expect(add(layers)).toBe(dollars(shortfall));
   const gains = amountsIn(markup(Gains, { moment }));
+  expect(gains[2]).toBe(shortfall > 0n ? dollars(shortfall) + dollars(fee) : 0);
   for (const column of [0, 1, 2, 3]) expect(add(gains.filter((_, at) => at % 4 === column))).toBe(0);
 }
 
 it.each(days)('draws the ledgers after $rise percent, with $fund USD and the fault $fault', async (day) => {
-  const { moments, session } = good(await playDay(day));
+  const played = good(await playDay(day));
+  const { moments, session } = played;
   const jump = moments[jumpAt];
   const moment = moments.at(-1);
   const run = await PageRun.begin(good(readSession({ kind: 'json', value: session })), null, null);
@@ -92,6 +99,10 @@ it.each(days)('draws the ledgers after $rise percent, with $fund USD and the fau
   expect(amountsIn(markup(ValueChart, { sold: soldOptionsOf(jump.market) }))).toEqual(
     [intrinsic, value - intrinsic, initial, cash, value].map(dollars),
   );
+
+  const steps = listSteps(played);
+  expect(steps.join()).not.toMatch(/undefined|NaN|\b100\d\b/);
+  expect(numbersIn(steps[3])).toEqual([cash, value + initial].map(dollars));
 
   const roots = new Set([after.root, wholeMarket(run, moment.cursor, 3, null).root]);
   const books = markup(SetsOfBooks, { moment });
@@ -109,18 +120,15 @@ it.each(days)('draws the ledgers after $rise percent, with $fund USD and the fau
   const paid = fillLayers(sale || shortfall > 0n ? cost : 0n, realCash, day.fund);
   expectWithinDollar(
     amountsIn(markup(LossWaterfall, { moment })),
-    [value, cost - value, ...paid.toSpliced(2, 0, shortfall)].filter(Boolean),
+    [value, ...fillLayers(value, realCash, day.fund)].filter(Boolean),
   );
 
   const [, , capital, fund, again, uncovered] = paid;
   const tenths = (count) => ((fund + again) * count) / 10n;
-  expectWithinDollar(amountsIn(markup(Payers, { moment })), [
-    capital,
-    tenths(3n) + uncovered,
-    tenths(2n),
-    tenths(5n),
-    sum(paid.slice(2)),
-  ]);
+  expectWithinDollar(
+    amountsIn(markup(Gains, { moment })).filter((_, at) => at % 4 === 2),
+    [sum(paid.slice(2)), -capital, -tenths(3n) - uncovered, -tenths(2n), -tenths(5n)],
+  );
   expectWithinDollar(
     amountsIn(markup(Gains, { moment })),
     moment.traders.flatMap(({ onCalls, fees, waterfall, gain }) => [onCalls, fees, waterfall, gain]),
@@ -149,9 +157,8 @@ it.each(isComplete ? faults : ['none'])(
         expect(end.loss.shortfall).toBeGreaterThanOrEqual(lower.loss.shortfall);
         expect(costOf(end)).toBeGreaterThanOrEqual(costOf(lower));
         expect(end.loss.shortfall).toBe(withLargerFund.loss.shortfall);
-        // A total falls only with the fee, and the fee's row then gives another reason.
-        if (costOf(end) < costOf(withLargerFund))
-          expect(describeFee(end)).not.toBe(describeFee(withLargerFund));
+        // A total falls only with the fee, and the auction's sentence then gives the reason.
+        if (costOf(end) < costOf(withLargerFund)) expect(describeAuction(end)).toMatch(/waterfall|books/);
         expect(end.market.recent.filter(({ row, refused }) => row.kind === 'bid' && refused)).toEqual([]);
         const [sale] = end.market.defaults;
         if (sale) expect(sale.buyer === 0).toBe(sale.bill.payers.at(-1).pays > 0n);
@@ -172,11 +179,17 @@ it.each([
     const played = good(await playDay({ rise, fund: 100_000, fault: 'none' }));
     const end = played.moments.at(-1);
     expect(end.market.defaults).toHaveLength(1);
-    expect(describePhase(end, soldOptionsOf(played.moments[jumpAt].market), played).includes('default')).toBe(
-      is,
-    );
+    expect(describeEnd(end, null).includes('default')).toBe(is);
   },
 );
+
+it('names the volatility that raises the value at a level price', async () => {
+  const played = good(await playDay({ rise: 0, fund: 100_000, fault: 'liars' }));
+  const jump = played.moments[jumpAt];
+  expect(numbersIn(describeJump(jump, played.day))).toEqual([60, 85, 35_537]);
+  const values = numbersIn(describeValue(played, soldOptionsOf(jump.market)));
+  expect(values).toEqual([20_339, 20_339, 36_514, 35_537]);
+});
 
 it.each([
   ['price', /R3.*30,000/, [0, 0, 0, 0, 0]],
@@ -189,7 +202,7 @@ it.each([
   const { moments, withoutFault } = good(await playDay(day));
   const end = moments.at(-1);
   const honest = [-97_000, -10_000, 114_624, 12_107, -19_732];
-  expect(describeReplicas(end, day)).toMatch(named);
+  expect(describeReplicas(end)).toMatch(named);
   expect((withoutFault ?? end).traders.map(({ gain }) => dollars(gain))).toEqual(honest);
   expect(end.traders.map(({ gain }, at) => dollars(gain) - honest[at])).toEqual(changes);
 });

@@ -2,17 +2,14 @@
 import { type ReactNode, useId } from 'react';
 import { maxRise, minRise } from '../../model/day.ts';
 import { dayWords as words } from '../../text/day.ts';
+import type { ChosenDay } from './use-day.ts';
 
-interface PriceSliderProps {
-  readonly rise: number;
-  readonly onMove: (rise: number) => void;
-  readonly onRelease: () => void;
-}
-
-export function PriceSlider({ rise, onMove, onRelease }: PriceSliderProps): ReactNode {
+export function PriceSlider({ chosen }: { readonly chosen: ChosenDay }): ReactNode {
+  const { drag, release } = chosen;
+  const { rise } = chosen.wanted;
   const id = useId();
   return (
-    <div className="day-price flex-line">
+    <div className="day-price">
       <label htmlFor={id}>{words.slider}</label>
       <input
         id={id}
@@ -21,11 +18,11 @@ export function PriceSlider({ rise, onMove, onRelease }: PriceSliderProps): Reac
         max={maxRise}
         value={rise}
         aria-valuetext={words.price(rise)}
-        onChange={({ target }) => onMove(Number(target.value))}
-        onPointerUp={onRelease}
-        onTouchEnd={onRelease}
-        onKeyUp={onRelease}
-        onBlur={onRelease}
+        onChange={({ target }) => drag(Number(target.value))}
+        onPointerUp={release}
+        onTouchEnd={release}
+        onKeyUp={release}
+        onBlur={release}
       />
       <b aria-hidden="true">{words.price(rise)}</b>
     </div>

@@ -1,7 +1,6 @@
-/** What the day means for each party: its part of the waterfall, and all its gains and losses. */
+/** What each party gains or loses during the day, including the auction's fee. */
 import type { ReactNode } from 'react';
 import { TableHead } from '../../../../app/widgets/table-head.tsx';
-import { house, seller } from '../../model/day.ts';
 import type { Moment } from '../../model/outcome.ts';
 import { roundResults } from '../../model/rounding.ts';
 import { roleNames, resultWords as words } from '../../text/day.ts';
@@ -12,43 +11,13 @@ interface ResultsProps {
   readonly withoutFault: Moment | null;
 }
 
-export function Payers({ moment, withoutFault }: ResultsProps): ReactNode {
-  const listPayers = (shown: Moment): Moment['traders'] =>
-    roundResults(shown).filter(({ account }) => account !== seller);
-  const drawRow = (name: string, payers: Moment['traders']): ReactNode => (
-    <tr>
-      <th scope="row">{name}</th>
-      {payers.map(({ account, waterfall }) => (
-        <td key={account} data-colour={account === house ? 'valueA' : 'valueB'}>
-          {roundUsd(-waterfall)}
-        </td>
-      ))}
-      <td>{roundUsd(payers.reduce((total, { waterfall }) => total - waterfall, 0n))}</td>
-    </tr>
-  );
-  const payers = listPayers(moment);
-  const names = payers.map(({ account }) => (account === house ? words.house : (roleNames[account] ?? '')));
-  return (
-    <div className="flex-column">
-      <table className="day-table day-payers" aria-label={words.payers}>
-        <TableHead names={[words.unit, ...names, words.total]} />
-        <tbody>
-          {drawRow(words.pays, payers)}
-          {withoutFault && drawRow(words.withoutFault, listPayers(withoutFault))}
-        </tbody>
-      </table>
-      <p className="small-text muted">{words.members}</p>
-    </div>
-  );
-}
-
 export function Gains({ moment, withoutFault }: ResultsProps): ReactNode {
   const formatGain = (amount: bigint): string => `${amount > 0n ? '+' : ''}${roundUsd(amount)}`;
   const correctResults = withoutFault && roundResults(withoutFault);
   const columns = withoutFault ? [...words.columns, words.withoutFault] : words.columns;
   return (
     <>
-      <table className="day-table day-gains" aria-label={words.gains}>
+      <table className="day-gains" aria-label={words.gains}>
         <TableHead names={[words.unit, ...columns]} />
         <tbody>
           {roundResults(moment).map(({ account, onCalls, fees, waterfall, gain }, at) => {

@@ -24,7 +24,7 @@ export function Waterfall({ market, depth = 4 }: WaterfallProps): ReactNode {
 
 /** A layer, or an amount that the layers have to cover. */
 export interface WaterfallRow extends Omit<Layer, 'who'> {
-  readonly who: Layer['who'] | 'cost' | 'fee' | 'shortfall';
+  readonly who: Layer['who'] | 'cost';
   readonly name: string;
   readonly note: string;
   /** Says what is wrong with this layer. */
