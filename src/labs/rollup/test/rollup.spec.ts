@@ -35,6 +35,14 @@ test('a lie is challenged, and the replicas order the story inside the lab', asy
   await button('Play').click();
   await expect(conclusion).toContainText('10,000 USD');
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  const usual = page.viewportSize();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.reload();
+  await expect(page.locator('.rlp-replicas li')).toHaveCount(4);
+  await expect(page.locator('.lab-first .lab-card:visible')).toHaveCount(1);
+  for (const part of ['h1', '.rlp-settings select', '.rlp-batch', '.player-controls'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  await page.setViewportSize(usual);
   await page.getByRole('radio', { name: 'Challenger' }).click();
   await button('Challenge it').press('Enter');
   await button('Play the rest for me').click();

@@ -34,19 +34,15 @@ export function Compare({ asked }: { readonly asked: string }) {
       }
       details={<Details played={played} />}
     >
-      <LabCard
-        title="Settings"
-        note={withdrawalWords.clock}
-        controls={
-          <Choice
-            label={words.what}
-            value={what}
-            options={cases}
-            textOf={(name) => words.cases[name]}
-            onChange={(choice) => location.assign(route.hash({ part: 'compare', choice }))}
-          />
-        }
-      />
+      <div className="rlp-setting">
+        <Choice
+          label={words.what}
+          value={what}
+          options={cases}
+          textOf={(name) => words.cases[name]}
+          onChange={(choice) => location.assign(route.hash({ part: 'compare', choice }))}
+        />
+      </div>
       {loading && <Loading />}
       {played.map((result) => (
         <Kind key={result.kind} played={result} longest={longest} />
@@ -90,6 +86,7 @@ function Details({ played }: { readonly played: readonly CaseResult[] }) {
           <p>
             {events.map((rollupEvent) => deedWords(rollupEvent, null)).join(' ')} {lossWords(end.gains, null)}
           </p>
+          <p>{withdrawalWords.clock}</p>
           {kind === 'simulated-validity' && <p>{simulatedProof}</p>}
         </Fold>
       ))}

@@ -31,23 +31,6 @@ export function Costs({ asked }: { readonly asked: string }) {
       <b>{words.saves(direct.messages / batched.messages)}</b>, {words.sends(batched.bytes / direct.bytes)}
     </>
   );
-  const controls = (
-    <>
-      <Choice
-        label={words.batch}
-        value={size}
-        options={sizes}
-        textOf={groupDigits}
-        onChange={(choice) => location.assign(route.hash({ part: 'costs', choice }))}
-      />
-      <Choice
-        label={words.replicas}
-        value={replicas}
-        options={costs.map((cost) => cost.replicas)}
-        onChange={setReplicas}
-      />
-    </>
-  );
   return (
     <LabPage
       entry={{ ...entry, title: words.title }}
@@ -59,8 +42,24 @@ export function Costs({ asked }: { readonly asked: string }) {
       }
       details={<Details costs={costs} />}
     >
-      <LabCard title="Settings" note={words.says} controls={controls} />
+      <div className="rlp-setting">
+        <Choice
+          label={words.batch}
+          value={size}
+          options={sizes}
+          textOf={groupDigits}
+          onChange={(choice) => location.assign(route.hash({ part: 'costs', choice }))}
+        />
+      </div>
       <Bars costs={loading ? [] : shown} />
+      <div className="rlp-setting">
+        <Choice
+          label={words.replicas}
+          value={replicas}
+          options={costs.map((cost) => cost.replicas)}
+          onChange={setReplicas}
+        />
+      </div>
     </LabPage>
   );
 }
@@ -96,7 +95,9 @@ function Details({ costs }: { readonly costs: readonly PaymentCost[] }) {
       <section className="table-scroll" aria-label={words.table} tabIndex={0}>
         <Table costs={costs} />
       </section>
-      <p>{words.lesson}</p>
+      <p>
+        {words.says} {words.lesson}
+      </p>
       {costs[0] && <p>{words.method(costs[0].protocol)}</p>}
       <p>{simulatedProof}</p>
     </Fold>

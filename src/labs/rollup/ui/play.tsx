@@ -46,8 +46,9 @@ export function Play({ side, lie }: PlayProps): ReactNode {
   });
   const story = value?.id === id ? value : null;
   const scenes = story?.scenes ?? NO_SCENES;
-  const playback = usePlayback(scenes, story?.seen ?? 0);
+  const playback = usePlayback(scenes, story?.seen ?? 0, side !== null);
   const scene = scenes[playback.position];
+  const isOpening = playback.position <= 0;
   const end = scene?.isResult && story?.end;
   const says = end ? (
     <>
@@ -74,8 +75,8 @@ export function Play({ side, lie }: PlayProps): ReactNode {
         <Ordered decisions={decisions} onBack={() => keep({ ...current, isOrdered: false })} />
       ) : (
         <>
-          <RollupPicture scene={scene ?? { ...emptyScene, replicas: [] }}>
-            <Controls side={side} lie={lie} />
+          <RollupPicture scene={scene ?? { ...emptyScene, replicas: [] }} isOpening={isOpening}>
+            <Controls side={side} lie={lie} isOpening={isOpening} />
           </RollupPicture>
           <Bar
             playback={playback}
@@ -107,10 +108,10 @@ function narrate(scene: StoryScene, { side, lie }: PlayProps): string {
   return event.did === 'tick' ? waitingWords[waitingFor(scene)] : deedWords(event, side);
 }
 
-function Controls({ side, lie }: PlayProps): ReactNode {
+function Controls({ side, lie, isOpening }: PlayProps & { readonly isOpening: boolean }): ReactNode {
   const role = side ?? 'spectator';
   return (
-    <div className="surface box">
+    <div className="rlp-settings surface box">
       <Choice
         label={rollupHeadings.lie}
         value={lie}
@@ -125,6 +126,7 @@ function Controls({ side, lie }: PlayProps): ReactNode {
         textOf={(id) => (id === 'spectator' ? rollupHeadings.spectator : rollupSides[id])}
         onChange={(part) => location.assign(route.hash({ part, choice: lie }))}
       />
+      {isOpening && <p className="muted">{rollupPurpose}</p>}
     </div>
   );
 }

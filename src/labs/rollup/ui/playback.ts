@@ -1,15 +1,18 @@
-/** Plays the scenes of a story one after another. With reduced motion, it starts at the last one. */
+/** Plays the scenes of a story one after another. */
 import { type StoryPlayback, useStory } from '../../../app/lab/use-story.ts';
 import { useMedia } from '../../../app/widgets/use-media.ts';
 import type { StoryScene } from '../game/story-scenes.ts';
 import { phaseNames, type waitingWords } from '../text/picture.ts';
 
-/** @param first the scene at which a new list of scenes starts to play */
-export function usePlayback(scenes: readonly StoryScene[], first: number): StoryPlayback {
+/**
+ * With reduced motion, a spectator waits at the first scene, and a player goes straight to the next decision.
+ * @param first the scene at which a new list of scenes starts to play
+ */
+export function usePlayback(scenes: readonly StoryScene[], first: number, isPlayer: boolean): StoryPlayback {
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   return useStory(scenes, {
-    first: isStill ? scenes.length - 1 : first,
-    autoplay: true,
+    first: isStill && isPlayer ? scenes.length - 1 : first,
+    autoplay: !isStill,
     durationMs: (at) => durationMs(scenes, at),
   });
 }

@@ -12,11 +12,13 @@ import './picture.css';
 
 interface PictureProps {
   readonly scene: Scene & { readonly replicas: readonly ReplicaRoots[]; readonly isChallengeLate?: boolean };
+  /** The lab's first scene shows only the batch, because the other cards would still be empty. */
+  readonly isOpening?: boolean;
   /** The lab's settings. */
   readonly children?: ReactNode;
 }
 
-export function RollupPicture({ scene, children }: PictureProps): ReactNode {
+export function RollupPicture({ scene, isOpening = false, children }: PictureProps): ReactNode {
   const { batch, window, dial, searches, end, bonds, replicas, isChallengeLate } = scene;
   const part = useLabPart();
   const hasFocus = (name: string): boolean => part(name)['aria-current'] === true;
@@ -25,7 +27,8 @@ export function RollupPicture({ scene, children }: PictureProps): ReactNode {
   return (
     <div
       className="rlp-picture"
-      data-front={isDisputed && !hasFocus('the main ledger') ? 'dispute' : 'batch'}
+      data-opening={isOpening}
+      data-front={isDisputed && !isOpening && !hasFocus('the main ledger') ? 'dispute' : 'batch'}
     >
       <Batch scene={scene} replicas={replicas} />
       <LabCard
