@@ -70,7 +70,7 @@ export const booksWords = {
     `${formatCount(count, 'vote')}: ${isOutvoted ? 'outvoted' : 'final'}`,
   held: 'held as collateral',
   withdrawn: 'paid to the seller',
-  trade: (earned: bigint): string => (earned > 0n ? 'Calls sold' : 'No calls sold'),
+  trade: (earned: bigint): string => (earned > 0n ? `+ ${roundUsd(earned)} for the calls` : 'No calls sold'),
   hash: 'State hash',
 } as const;
 
@@ -90,14 +90,15 @@ export function describeVote({ verdict, liars }: Moment): string {
 
 export const lossWords = {
   value: 'The seller owes',
-  valueNote: 'at market value, in USD',
+  valueNote: 'at market value',
   withdrawn: (amount: bigint): string => `${roundUsd(amount)} was withdrawn`,
 } as const;
 
 export function describeLayer({ who, has, paid }: Layer): string {
   if (who === 'nobody') return 'no money is left';
   if (paid === 0n) return 'not needed';
-  return paid === has ? 'used up' : 'covers the rest';
+  if (paid === has) return 'used up';
+  return who === 'collateral' ? 'covers it all' : 'covers the rest';
 }
 
 export const resultWords = {

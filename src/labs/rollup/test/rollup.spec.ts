@@ -32,8 +32,11 @@ test('a lie is challenged, and the replicas order the story inside the lab', asy
   await expect(page.locator('.rlp-track > i').first()).toHaveCSS('forced-color-adjust', 'none');
   await page.emulateMedia({ forcedColors: 'none' });
   await timers.evaluate(({ restore }) => void restore());
+  const { width } = await page.getByRole('slider').boundingBox();
   await button('Play').click();
   await expect(conclusion).toContainText('10,000 USD');
+  await expect(button('Replay')).toBeVisible();
+  expect(await page.getByRole('slider').boundingBox()).toMatchObject({ width });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const usual = page.viewportSize();
   await page.setViewportSize({ width: 390, height: 664 });

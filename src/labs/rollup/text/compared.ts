@@ -106,7 +106,7 @@ export const compareWords = {
   },
   answer: compareEndings,
   steps: (kind: string) => `${kind}: step by step`,
-  what: 'What happens',
+  what: 'Story',
   cases: {
     honest: 'Alice withdraws',
     hidden: 'A theft with hidden payments',

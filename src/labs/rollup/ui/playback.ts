@@ -5,14 +5,14 @@ import type { StoryScene } from '../game/story-scenes.ts';
 import { phaseNames, type waitingWords } from '../text/picture.ts';
 
 /**
- * With reduced motion, a spectator waits at the first scene, and a player goes straight to the next decision.
+ * A spectator starts the story with Play. With reduced motion, a player goes straight to the next decision.
  * @param first the scene at which a new list of scenes starts to play
  */
 export function usePlayback(scenes: readonly StoryScene[], first: number, isPlayer: boolean): StoryPlayback {
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   return useStory(scenes, {
     first: isStill && isPlayer ? scenes.length - 1 : first,
-    autoplay: !isStill,
+    autoplay: isPlayer,
     durationMs: (at) => durationMs(scenes, at),
   });
 }
