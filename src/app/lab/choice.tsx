@@ -5,7 +5,7 @@ import { Select } from '../widgets/fields/select.tsx';
 interface ChoiceProps<Value> {
   readonly label: string;
   /** A value from the address that the options lack is added to them. */
-  readonly value: Value;
+  readonly value: Value | undefined;
   readonly options: readonly Value[];
   readonly textOf?: (option: Value) => string;
   /** Whether the options stand side by side or in a list. By default, their length decides. */
@@ -19,9 +19,9 @@ const ROW = 38;
 export function Choice<Value extends string | number>(props: ChoiceProps<Value>) {
   const { label, value, options, textOf = String, onChange } = props;
   const id = useId();
-  const all = [...new Set([...options, value])];
+  const all = value === undefined ? options : [...new Set([...options, value])];
   const fits = all.reduce((letters, option) => letters + textOf(option).length + 3, 0) <= ROW;
-  if (!(props.isSegmented ?? fits)) {
+  if (value !== undefined && !(props.isSegmented ?? fits)) {
     const entries = all.map((option) => [option, textOf(option)] as const);
     return (
       <div className="lab-choice flex-column">

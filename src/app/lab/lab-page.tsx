@@ -1,19 +1,25 @@
 /**
- * The template of a lab. Its question, the answer and the cards that show why fill the first screen.
- * Everything else is folded below.
+ * The template of a lab. Its question, one control, the answer and one picture fill the first screen. The
+ * other settings open beside the picture, and the details are folded below it.
  */
+import { SlidersHorizontal } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { LabEntry } from '../routes/lab-entries.ts';
+import { Button } from '../widgets/button.tsx';
 import { EmptyState } from '../widgets/empty-state.tsx';
 import { Loading } from '../widgets/loading.tsx';
 import { useTitle } from '../widgets/use-title.ts';
 import './lab.css';
 
 interface LabPageProps {
-  /** The name is for the browser's tab, the title is the heading, and the sentence introduces `controls`. */
+  /** The name is for the browser's tab, the title is the heading, and the sentence sets the scene. */
   readonly entry: Pick<LabEntry, 'name' | 'title' | 'says'>;
   /** Links to other pages of the lab, shown beside the heading. */
   readonly link?: ReactNode;
+  /** The one `Choice` that stands with the question. With it, `controls` and `aside` are a click away. */
+  readonly control?: ReactNode;
+  /** Its parameter in the address. A link that sets any other one opens with all settings in view. */
+  readonly controlParam?: string;
   /** Settings for a card beside the figure. Leave them out if the lab's own cards hold its controls. */
   readonly controls?: ReactNode;
   /** More cards, below the settings. */
@@ -27,14 +33,26 @@ interface LabPageProps {
 }
 
 export function LabPage(props: LabPageProps): ReactNode {
-  const { entry, link, controls, aside, conclusion, details, children } = props;
+  const { entry, link, control, controlParam, controls, aside, conclusion, details, children } = props;
+  const [isExpanded, setExpanded] = useState(() => hasOtherParams(controlParam));
   useTitle(entry.name);
   return (
     <main className="lab flex-column">
-      <div className="lab-first">
+      <div className="lab-first" data-expanded={control ? isExpanded : undefined}>
         <header className="lab-title">
           <h1 data-in-view>{entry.title}</h1>
           {link && <div className="lab-links flex-row">{link}</div>}
+          {control && (
+            <>
+              <p className="lab-scene muted">{entry.says}</p>
+              <div className="lab-control" data-in-view>
+                {control}
+                <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+                  <SlidersHorizontal size="1.1em" /> Settings and details
+                </Button>
+              </div>
+            </>
+          )}
           {conclusion}
         </header>
         <div className="lab-figure flex-column" data-in-view={controls ? true : undefined}>
@@ -43,7 +61,7 @@ export function LabPage(props: LabPageProps): ReactNode {
         {controls && (
           <div className="lab-controls flex-column">
             <LabCard title="Settings">
-              <p className="muted">{entry.says}</p>
+              {!control && <p className="muted">{entry.says}</p>}
               {controls}
             </LabCard>
             {aside}
@@ -53,6 +71,11 @@ export function LabPage(props: LabPageProps): ReactNode {
       {details && <div className="lab-details surface">{details}</div>}
     </main>
   );
+}
+
+function hasOtherParams(param: string | undefined): boolean {
+  const params = new URLSearchParams(location.hash.split('?')[1]);
+  return [...params.keys()].some((key) => key !== param);
 }
 
 interface LabCardProps {

@@ -267,7 +267,6 @@ const JOURNEY: Readonly<Record<string, Step>> = {
 
   async 'attack-table'(visitor) {
     await go(visitor, '#/attack', '.attack-table');
-    await visitor.press('button', 'Show the table');
     await visitor.press('.attack-table [data-kind=decision]');
     await visitor.see('.attack-table [aria-current=step]');
     await visitor.hear();

@@ -26,6 +26,18 @@ async function expectWhole(page: Page, hash: string, figure: string, control?: s
   }
 }
 
+/** On an upright phone, the open lab's question, its first control and its picture share the screen. */
+async function expectFirstScreenOnPhone(page: Page, id: string): Promise<void> {
+  await resize(page, 390, 664);
+  const lab = page.locator('.lab-first');
+  const picture = '.player > [class*=picture], .lab-figure > :not(.player)';
+  for (const part of ['h1', '.lab-answer', 'input, select, button', picture]) {
+    const first = lab.locator(part).filter({ visible: true }).first();
+    await expect.soft(first, `${id}: ${part}`).toBeInViewport({ ratio: 0.99 });
+  }
+  await expect.soft(lab, id).not.toContainText(/undefined|NaN|\[object/);
+}
+
 test(
   'a low window',
   journeyOnNewPage({
@@ -41,7 +53,10 @@ test(
       for (const hash of ['#/', '#/raft']) await expectWhole(page, hash, '.picture');
     },
     labs: async (page) => {
-      for (const { id } of labs) await expectWhole(page, `#/${id}`, '.lab-figure');
+      for (const { id } of labs) {
+        await expectWhole(page, `#/${id}`, '.lab-figure');
+        await expectFirstScreenOnPhone(page, id);
+      }
     },
   }),
 );

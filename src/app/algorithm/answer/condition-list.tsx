@@ -61,11 +61,12 @@ function Row({
       aria-pressed={isChosen}
       onClick={onClick}
     >
-      <Mark size={16} role="img" aria-label={holds ? 'Holds:' : 'Fails:'} />
       <span className="flex-fill">
         {sentence} <span className="small-text muted">{basis && `(${basis})`}</span>
       </span>{' '}
       <span className="is-number muted">{inequality}</span>
+      {/* The mark judges the inequality. Whether that proves the sentence depends on the basis. */}
+      <Mark size={16} role="img" aria-label={holds ? 'holds' : 'fails'} />
     </button>
   );
 }

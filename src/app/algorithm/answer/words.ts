@@ -89,7 +89,7 @@ function describeSize({ protocol, prepared }: RuleAnswer, run: RuleRun): string 
 
 /** The conditions for safety rest on each other, so none is called proved unless all of them hold. */
 export function labelBasis({ safeBy }: RuleAnswer, { basis }: Condition): string {
-  if (basis === 'unproved') return 'not proved';
+  if (basis === 'unproved') return 'an informal argument';
   if (basis === 'paper') return 'the paper’s argument';
   return safeBy === 'proved' ? 'proved' : 'the proof needs this';
 }

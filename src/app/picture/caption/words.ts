@@ -56,6 +56,9 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
     return [...narrated, frame.corruption?.outlook ?? ''];
   switch (said.kind) {
     case 'broken': {
+      // Miners do not decide slots, so the scenario's own caption says best what they took back.
+      const isUndone = info.cluster.byWork && said.broken.property === 'decide-stable';
+      if (isUndone && said.own === frame.caption?.text) return split(said.own);
       const alarm = frame.narration?.alarm ?? split(spokenBroken(said.broken, frame));
       const told = tellsViolation(frame, said.broken) ? narrated : alarm;
       return said.own === null ? told : [...told.slice(0, 1), said.own];

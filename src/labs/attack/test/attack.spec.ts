@@ -12,6 +12,7 @@ test('an attack is found without a click and plays in the lab, and a search can 
   // A step can be shown only in a run that is open.
   await expect(page.getByRole('region', { name: 'Run' })).toHaveAttribute('aria-busy', 'false');
   const decisions = page.locator('.attack-table [data-kind=decision]');
+  await page.getByRole('button', { name: 'Settings and details' }).click();
   await page.getByRole('button', { name: 'Show the table' }).click();
   await expect(decisions.first()).toBeInViewport();
   const events = await decisions.evaluateAll((all) => all.map(({ dataset }) => Number(dataset.event)));

@@ -40,7 +40,12 @@ function Unread({ form, problem }: { readonly form: AttackForm; readonly problem
     </Conclusion>
   );
   return (
-    <LabPage entry={entry} controls={<MainFields form={form} />} conclusion={conclusion}>
+    <LabPage
+      entry={entry}
+      control={<Liars form={form} />}
+      controls={<MainFields form={form} />}
+      conclusion={conclusion}
+    >
       <NoFigure problem={attackWords.unread(problem)} />
     </LabPage>
   );
@@ -69,6 +74,8 @@ function Search({ form }: { readonly form: AttackForm }) {
   return (
     <LabPage
       entry={{ ...entry, title }}
+      control={<Liars form={form} />}
+      controlParam="liars"
       controls={<MainFields form={form} />}
       conclusion={
         <Answer
@@ -117,9 +124,15 @@ interface FieldsProps {
   readonly form: AttackForm;
 }
 
+function Liars({ form }: FieldsProps) {
+  return (
+    <Field form={form} part="liars" value={form.question.liars} choices={numbers(...form.ranges.liars)} />
+  );
+}
+
 /** The parts of a question. Each choice changes the address, so a link keeps the question. */
 function MainFields({ form }: FieldsProps) {
-  const { question, protocols, bugs, ranges } = form;
+  const { question, protocols, bugs } = form;
   const broken = bugs.filter(({ id }) => question.bugs.includes(id));
   const bug = question.bugs.join() || 'none';
   // The sandbox can remove several rules at once.
@@ -129,7 +142,6 @@ function MainFields({ form }: FieldsProps) {
   return (
     <>
       <Field form={form} part="protocol" value={question.protocol} choices={protocols} />
-      <Field form={form} part="liars" value={question.liars} choices={numbers(...ranges.liars)} />
       <Field form={form} part="bug" value={bug} choices={rules} />
     </>
   );

@@ -106,7 +106,9 @@ export class Meter {
     });
     const sorted = isAnswered ? this.answers.toSorted((a, b) => a.latency - b.latency) : [];
     const median = sorted[Math.floor(payments / 2)];
-    const counted = hasFault ? sorted.at(-1) : median;
+    const slowest = sorted.find(({ latency }) => latency === sorted.at(-1)?.latency);
+    const counted = hasFault ? slowest : median;
+    const to = (counted ?? last).at - start.at;
     return {
       measures: {
         latency: { value: counted?.latency ?? null, cursor: (counted ?? last).cursor },
@@ -119,6 +121,7 @@ export class Meter {
       proposals: before.proposals,
       inRounds: this.inRounds,
       busiestLink: Math.max(0, ...this.links.values()),
+      span: { from: counted ? to - counted.latency : 0, to },
       answers: this.answers.map(({ at }) => at - start.at),
       duration: last.at - start.at,
     };

@@ -4,6 +4,11 @@ import type { MessageStyle } from '../../../core/kernel/present.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { Envelope, TraceEvent } from '../../../core/kernel/trace.ts';
 
+export interface TimeSpan {
+  readonly from: TimeUs;
+  readonly to: TimeUs;
+}
+
 /** Messages of one type that are on one link at the same time fly as one. */
 export interface ReplayFlight {
   readonly from: Endpoint;
@@ -110,6 +115,29 @@ function computePhases(
   return phases;
 }
 
+/** The phases of a span, with times that count from its beginning. */
+export function phasesWithin({ phases }: RunReplay, span: TimeSpan): readonly ReplayPhase[] {
+  return phases
+    .filter(({ from, to }) => to > span.from && from < span.to)
+    .map((phase) => ({
+      ...phase,
+      from: Math.max(phase.from, span.from) - span.from,
+      to: Math.min(phase.to, span.to) - span.from,
+    }));
+}
+
+/** The first change within the span at which another replica succeeds this leader. */
+export function findSuccessor({ leaders }: RunReplay, leader: ReplicaId, span: TimeSpan) {
+  const known = leaders.filter((change) => change.leader !== null);
+  return known.find(
+    (change, index) =>
+      known[index - 1]?.leader === leader &&
+      change.leader !== leader &&
+      span.from < change.at &&
+      change.at < span.to,
+  );
+}
+
 /** The phases, with neighbours of one type joined. */
 export function mergePhases(phases: readonly ReplayPhase[]): readonly ReplayPhase[] {
   const stretches: ReplayPhase[] = [];
@@ -122,7 +150,7 @@ export function mergePhases(phases: readonly ReplayPhase[]): readonly ReplayPhas
 }
 
 /** Late in the first phase with about the most messages. A clock that stands shows this moment. */
-export function busiestTime({ phases }: RunReplay): TimeUs {
+export function busiestTime(phases: readonly ReplayPhase[]): TimeUs {
   const maxMessages = Math.max(...phases.map(({ messages }) => messages));
   const { from = 0, to = 0 } = phases.find(({ messages }) => messages >= 0.8 * maxMessages) ?? {};
   return from + 0.75 * (to - from);

@@ -1,7 +1,7 @@
 /** What a comparison knows of one protocol under one script. */
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Contender, MissingFeature } from './contenders.ts';
-import type { RunReplay } from './replay.ts';
+import type { RunReplay, TimeSpan } from './replay.ts';
 import type { CompareScript } from './script.ts';
 
 export const measureNames = ['latency', 'messages', 'bytes', 'signatures', 'standstill'] as const;
@@ -25,6 +25,8 @@ export interface RunMeasurements {
   readonly inRounds: boolean;
   /** The most bytes that one replica has sent to another one. */
   readonly busiestLink: number;
+  /** From the request to the answer of the payment whose latency counts. Without one, the whole run. */
+  readonly span: TimeSpan;
   /** From the start of the script, like all times of a result. */
   readonly answers: readonly TimeUs[];
   readonly duration: TimeUs;

@@ -5,7 +5,7 @@ import { packs } from '../../../assembly/protocols.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { findMissingFeature } from '../model/contenders.ts';
 import { countSignatures } from '../model/meter.ts';
-import { mergePhases } from '../model/replay.ts';
+import { findSuccessor, mergePhases, phasesWithin } from '../model/replay.ts';
 import { type ComparedRun, isRun } from '../model/result.ts';
 import {
   type CompareScript,
@@ -88,6 +88,13 @@ it('counts the signatures in a certificate, and not that of a client', () => {
   expect(
     countSignatures({ ...vote, proof: { votes: [vote, vote] }, request: { client: 'c0', signature: 'b' } }),
   ).toBe(3);
+});
+
+it.each(faultNames)('a lane draws the span that its latency measures, with the fault %s', async (fault) => {
+  const { measures, replay, span, victim } = await runOf('pbft', { fault });
+  const phases = phasesWithin(replay, span);
+  expect([phases[0].from, phases.at(-1).to]).toEqual([0, measures.latency.value]);
+  if (fault === 'crash') expect(findSuccessor(replay, victim, span)?.leader).toBe(1);
 });
 
 it('a crash costs two timeouts and a view change once, and a cut its whole length', async () => {

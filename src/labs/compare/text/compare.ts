@@ -24,6 +24,7 @@ import {
 } from '../model/script.ts';
 
 export const compareWords = {
+  scene: 'All protocols get the same network and the same fault.',
   protocols: (max: number) => `Choose up to ${max} protocols.`,
   replicas: (replicas: number) => `Replicas: ${replicas}`,
   network: 'Network',
@@ -58,7 +59,19 @@ export const compareWords = {
   nothing: 'Nothing could be compared.',
   refused: (problem: string) => `The address cannot be used: ${problem}.`,
   waits: 'waits',
-  paid: 'paid',
+  now: 'In flight now',
+  onlyCrashes: 'It tolerates no liars.',
+  hues: (fault: FaultName) => ({
+    proposal: 'proposal',
+    vote1: 'first vote',
+    vote2: 'second vote',
+    vote3: 'third vote',
+    change: fault === 'liar' ? 'view change or evidence' : 'view change',
+    neutral: 'request, reply or other',
+  }),
+  // A lane takes the first wording that fits.
+  paid: (latency: TimeUs) => [`paid after ${timeText(latency)}`, 'paid'],
+  leads: (leader: number | null) => [`R${leader} becomes the leader`, `R${leader} leads`],
   clock: 'The clock of all runs',
   back: 'Back to the comparison',
   growth: 'How the costs grow with the number of replicas',
@@ -73,7 +86,7 @@ export const compareWords = {
       'the crown marks the leader, and a replica is filled in once it has executed the payment.',
     'Latency is the time from a request until its client accepts the answer. With several payments, we ' +
       'report the median. With a fault, we report the slowest payment, because the fault may delay only ' +
-      'one.',
+      'one. Each row draws that payment, from its request to its answer.',
     'The fault hits the leader that would otherwise propose the first payment.',
     'All protocols use the same timeout, window and block size. If a protocol differs, its row says so, ' +
       'and a second run without that difference shows how much it matters.',

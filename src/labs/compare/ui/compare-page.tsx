@@ -43,14 +43,19 @@ export function ComparePage() {
   const opened = results.filter(isRun).find(({ protocol }) => protocol.id === run && !isBusy);
   return (
     <LabPage
-      entry={{ ...entry, says: compareWords.protocols(maxProtocols) }}
-      link={
-        opened ? (
-          <a href={hashOfShown(shown)}>{compareWords.back}</a>
-        ) : (
-          <a href={tableEntry.hash}>{tableEntry.name}</a>
-        )
+      entry={{ ...entry, says: compareWords.scene }}
+      control={
+        <Choice
+          label={compareWords.fault}
+          value={fault}
+          options={faultNames}
+          textOf={(name) => compareWords.faults[name]}
+          onChange={(name) =>
+            location.assign(hashOfShown({ ...shown, script: { ...shown.script, fault: name } }))
+          }
+        />
       }
+      controlParam="fault"
       aside={more.length > 0 && <Reasons reasons={more} />}
       controls={<Controls shown={shown} offered={offer?.all ?? []} />}
       conclusion={
@@ -70,7 +75,7 @@ export function ComparePage() {
       }
       details={problem === null && <Details shown={shown} all={offer?.all.map(({ id }) => id) ?? []} />}
     >
-      {opened && <Opened run={opened} at={at} />}
+      {opened && <Opened run={opened} at={at} back={hashOfShown(shown)} />}
       {!opened && results.length > 0 && <Race results={results} protocols={protocols} isBusy={isBusy} />}
       {results.length === 0 && <NoFigure problem={problem && compareWords.refused(problem)} />}
     </LabPage>
@@ -80,11 +85,17 @@ export function ComparePage() {
 interface OpenedProps {
   readonly run: ComparedRun;
   readonly at: number | undefined;
+  /** The address of the race. */
+  readonly back: string;
 }
 
-function Opened({ run, at }: OpenedProps) {
+function Opened({ run, at, back }: OpenedProps) {
   return (
-    <LabCard title={run.protocol.title} className="flex-fill">
+    <LabCard
+      title={run.protocol.title}
+      controls={<a href={back}>{compareWords.back}</a>}
+      className="flex-fill"
+    >
       <Player source={{ kind: 'json', value: run.session }} at={at} from={run.measures.messages.cursor} />
     </LabCard>
   );
@@ -166,6 +177,7 @@ function Controls({ shown, offered }: ControlsProps) {
     hashOfShown({ ...shown, script: { ...script, ...changes } });
   return (
     <>
+      <p className="muted">{compareWords.protocols(maxProtocols)}</p>
       <Protocols shown={shown} offered={offered} />
       <div className="lab-fields">
         <div className="lab-choice flex-column">
@@ -185,22 +197,14 @@ function Controls({ shown, offered }: ControlsProps) {
           onChange={(clients) => location.assign(hashWith({ clients }))}
         />
       </div>
-      <div className="lab-fields">
-        <Choice
-          label={compareWords.network}
-          value={script.network}
-          options={networkNames}
-          textOf={(name) => compareWords.networks[name]}
-          onChange={(network) => location.assign(hashWith({ network }))}
-        />
-        <Choice
-          label={compareWords.fault}
-          value={script.fault}
-          options={faultNames}
-          textOf={(name) => compareWords.faults[name]}
-          onChange={(fault) => location.assign(hashWith({ fault }))}
-        />
-      </div>
+      <Choice
+        label={compareWords.network}
+        value={script.network}
+        options={networkNames}
+        textOf={(name) => compareWords.networks[name]}
+        onChange={(network) => location.assign(hashWith({ network }))}
+      />
+      <a href={tableEntry.hash}>{tableEntry.name}</a>
     </>
   );
 }

@@ -1,8 +1,14 @@
-/** One run along the time axis. A bar is as high as the messages on their way, and a pin marks an answer. */
+/** The measured payment along the time axis. A bar is as high as the messages on their way. */
 import { memo, type ReactNode, useRef } from 'react';
 import { type Size, useSize } from '../../../app/widgets/use-size.ts';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
-import { mergePhases, type ReplayPhase, type RunReplay } from '../model/replay.ts';
+import {
+  findSuccessor,
+  mergePhases,
+  phasesWithin,
+  type ReplayPhase,
+  type RunReplay,
+} from '../model/replay.ts';
 import type { ComparedRun } from '../model/result.ts';
 import { compareWords, laneWords } from '../text/compare.ts';
 import '../../../app/widgets/marks.css';
@@ -28,29 +34,50 @@ export const Lane = memo(function Lane({ run, replay, end, most }: LaneProps) {
   const letter = (LETTER * (font || 12)) / 12 + (spacing || 0);
   const x = (time: TimeUs): number => (width * Math.min(time, end)) / end;
   const high = (messages: number): number => Math.max(LOWEST, ((base - NUMBERS) * messages) / most);
-  const phases = replay.phases.filter(({ from }) => from < end);
+  const { span } = run;
+  const length = span.to - span.from;
+  const phases = phasesWithin(replay, span).filter(({ from }) => from < end);
+  const successor = run.script.fault === 'none' ? undefined : findSuccessor(replay, run.victim, span);
+  const paid = compareWords.paid(length).find((text) => x(length) + 7 + letter * text.length < width);
   return (
     <div ref={box} className="compare-lane">
       <svg width={width} height={height} role="img" aria-label={laneWords(mergePhases(phases))}>
-        <path className="compare-base" d={`M0 ${base}H${x(run.duration)}`} />
+        <path className="compare-base" d={`M0 ${base}H${x(length)}`} />
         {phases.map((phase) => (
           <g key={phase.from} transform={`translate(${x(phase.from)} ${base})`}>
             <Bar
               phase={phase}
+              hasCount={successor === undefined}
               hues={replay.hues}
               width={x(phase.to) - x(phase.from)}
               height={high(phase.messages)}
             />
           </g>
         ))}
-        {mergePhases(phases).map(({ from, to, type }) => (
-          <text key={from} transform={`translate(${(x(from) + x(to)) / 2} ${height - 2})`}>
-            {wrapName(type ?? compareWords.waits, Math.floor((x(to) - x(from) - 2) / letter))}
+        {placeNames(phases, replay.hues, x, letter).map(({ name, left, right }) => (
+          <text key={`${left} ${name}`} transform={`translate(${(left + right) / 2} ${height - 2})`}>
+            {wrapName(name, Math.floor((right - left - 2) / letter))}
           </text>
         ))}
-        {[...new Set(run.answers)].map((at) => (
-          <Answer key={at} x={x(at)} base={base} isLast={at === run.duration && x(at) < width - 36} />
-        ))}
+        {successor && successor.at - span.from < end && (
+          <g className="compare-successor" transform={`translate(${x(successor.at - span.from)})`}>
+            <path d={`M0 0V${base}`} />
+            <text x={-4} y="0.9em">
+              {compareWords
+                .leads(successor.leader)
+                .find((text) => letter * text.length < x(successor.at - span.from))}
+            </text>
+          </g>
+        )}
+        {run.ending === 'answered' && (
+          <g className="compare-answer" transform={`translate(${x(length)} ${base})`}>
+            <path d="M0 0V-16" />
+            <circle cy={-16} r={4} />
+            <text x={7} y={-12}>
+              {paid}
+            </text>
+          </g>
+        )}
       </svg>
     </div>
   );
@@ -58,10 +85,12 @@ export const Lane = memo(function Lane({ run, replay, end, most }: LaneProps) {
 
 interface BarProps extends Size, Pick<RunReplay, 'hues'> {
   readonly phase: ReplayPhase;
+  /** False leaves the line above the bars to the new leader's name. */
+  readonly hasCount: boolean;
 }
 
-function Bar({ phase: { parts, messages }, hues, width, height }: BarProps) {
-  const text = messages > 0 && LETTER * (`${messages}`.length + 3) < width && `${messages}`;
+function Bar({ phase: { parts, messages }, hues, hasCount, width, height }: BarProps) {
+  const text = hasCount && messages > 0 && LETTER * (`${messages}`.length + 3) < width && `${messages}`;
   let top = 0;
   return (
     <>
@@ -89,6 +118,31 @@ function Bar({ phase: { parts, messages }, hues, width, height }: BarProps) {
   );
 }
 
+/** A name has the width of its bar. That of the first view change takes what it needs from its neighbours. */
+function placeNames(
+  phases: readonly ReplayPhase[],
+  hues: RunReplay['hues'],
+  x: (time: TimeUs) => number,
+  letter: number,
+) {
+  const names = mergePhases(phases).map(({ from, to, type }) => ({
+    name: type ?? compareWords.waits,
+    left: x(from),
+    right: x(to),
+  }));
+  const change = names.find(({ name }) => hues[name] === 'change');
+  if (change === undefined) return names;
+  const width = letter * (change.name.length + 2);
+  const left = Math.max(0, (change.left + change.right - width) / 2);
+  const right = left + width;
+  const placed = names.map((other) => {
+    if (other === change) return { ...change, left, right };
+    if (other.left < change.left) return { ...other, right: Math.min(other.right, left) };
+    return { ...other, left: Math.max(other.left, right) };
+  });
+  return placed.filter((name) => name.left < name.right);
+}
+
 /** A long name breaks after its hyphen. It is left out if it still does not fit. */
 function wrapName(name: string, room: number): ReactNode {
   if (name.length <= room) return name;
@@ -102,19 +156,5 @@ function wrapName(name: string, room: number): ReactNode {
         {second}
       </tspan>
     </>
-  );
-}
-
-function Answer({ x, base, isLast }: { x: number; base: number; isLast: boolean }) {
-  return (
-    <g className="compare-answer" transform={`translate(${x} ${base})`}>
-      <path d="M0 0V-16" />
-      <circle cy={-16} r={4} />
-      {isLast && (
-        <text x={7} y={-12}>
-          {compareWords.paid}
-        </text>
-      )}
-    </g>
   );
 }

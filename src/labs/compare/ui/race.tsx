@@ -1,17 +1,16 @@
 /** The runs below each other under one clock: each with its ring, its numbers and its phases. */
 import { scaleLinear } from 'd3';
-import { useEffect, useState } from 'react';
+import { memo, useEffect, useMemo, useState } from 'react';
 import { PlaybackBar, type PlayerActions } from '../../../app/player/playback-bar.tsx';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
-import { busiestTime } from '../model/replay.ts';
+import { busiestTime, phasesWithin, type ReplayPhase } from '../model/replay.ts';
 import {
   type ComparedRun,
   type CompareResult,
   isRun,
   type MeasureName,
-  measureNames,
   runsWithLowest,
 } from '../model/result.ts';
 import { deltaMs, usualScript } from '../model/script.ts';
@@ -39,6 +38,8 @@ const DELAY_MS = 900;
 const LONGEST_MS = 15_000;
 /** The arrow keys cross a race in this many steps. */
 const KEY_STEPS = 200;
+/** The table in the details has the others. */
+const MEASURES = ['latency', 'messages'] as const;
 
 export function Race({ results, protocols, isBusy }: RaceProps) {
   const runs = results.filter(isRun);
@@ -46,43 +47,48 @@ export function Race({ results, protocols, isBusy }: RaceProps) {
   const delay = 1000 * deltaMs[script.network];
   const answered = runs.filter(({ ending }) => ending === 'answered');
   // A run without an answer would squeeze the others.
-  const longest = Math.max(delay, ...(answered.length > 0 ? answered : runs).map(({ duration }) => duration));
-  const end = 1.08 * longest;
-  const max = Math.max(
-    1,
-    ...runs.flatMap(({ replay }) => replay?.phases.map(({ messages }) => messages) ?? []),
+  const longest = Math.max(
+    delay,
+    ...(answered.length > 0 ? answered : runs).map(({ span }) => span.to - span.from),
   );
-  const replay = runs[0]?.replay;
-  const { at, isPlaying, actions } = useClock(results, end, delay, replay ? busiestTime(replay) : 0);
-  const hasFault = script.fault !== 'none';
+  const end = 1.16 * longest;
+  const lanes = useMemo(() => results.map(phasesOf), [results]);
+  const max = Math.max(1, ...lanes.flat().map(({ messages }) => messages));
+  const { at, isPlaying, actions } = useClock(results, end, delay, busiestTime(lanes[0] ?? []));
   const hasPaper = runs.some((run) => paperText(run, 'messages') !== '');
   // Each lane names its own phases, so the bar names the times that they share.
   const ticks = scaleLinear([0, 0.9 * end], [0, 1]).ticks(4);
   return (
     <section
-      className={
-        hasFault ? 'lab-panel compare-race flex-column has-fault' : 'lab-panel compare-race flex-column'
-      }
+      className="lab-panel compare-race flex-column"
       aria-label={compareWords.clock}
       aria-busy={isBusy}
     >
-      <h2>{compareWords.bars}</h2>
+      <ColourKey results={results} />
       <p className="compare-numbers compare-head muted" aria-hidden="true">
         <span />
-        {measureNames.map((name) => (
+        {MEASURES.map((name) => (
           <span key={name} data-measure={name}>
             {measureName(name, script)}{' '}
             {hasPaper && name === 'messages' && <small className="hint">{compareWords.besidePaper}</small>}
           </span>
         ))}
+        <span>{compareWords.now}</span>
       </p>
-      {results.map((result) => (
+      {results.map((result, index) => (
         <section key={result.protocol.id} className="compare-row" aria-label={result.protocol.title}>
           <div className="compare-numbers">
             <h3>{result.protocol.title}</h3>
             {isRun(result) && <Numbers run={result} among={results} protocols={protocols} />}
+            <span className="small-text">
+              {lanes[index]?.find(({ from, to }) => from <= at && at < to)?.type}
+            </span>
           </div>
-          {isRun(result) && <p className="hint">{noteWords(result).join(' ')}</p>}
+          {isRun(result) && (
+            <p className="hint">
+              {!result.protocol.toleratesLiars && compareWords.onlyCrashes} {noteWords(result).join(' ')}
+            </p>
+          )}
           <Track {...{ result, at, end, most: max }} />
         </section>
       ))}
@@ -100,6 +106,34 @@ export function Race({ results, protocols, isBusy }: RaceProps) {
   );
 }
 
+function phasesOf(result: CompareResult): readonly ReplayPhase[] {
+  return isRun(result) && result.replay ? phasesWithin(result.replay, result.span) : [];
+}
+
+/** Elsewhere a colour is a value, so the race names each colour that it uses. */
+const ColourKey = memo(function ColourKey({ results }: Pick<RaceProps, 'results'>) {
+  const used = new Set<string>(
+    results
+      .filter(isRun)
+      .flatMap((run) =>
+        phasesOf(run).flatMap(({ parts }) => parts.map(([type]) => run.replay?.hues[type] ?? 'neutral')),
+      ),
+  );
+  return (
+    <header className="compare-key flex-row">
+      <h2>{compareWords.bars}</h2>
+      {Object.entries(compareWords.hues(results[0]?.script.fault ?? 'none')).map(
+        ([hue, name]) =>
+          used.has(hue) && (
+            <span key={hue} className={`hue-${hue}`}>
+              {name}
+            </span>
+          ),
+      )}
+    </header>
+  );
+});
+
 interface TrackProps {
   readonly result: CompareResult;
   readonly at: number;
@@ -107,22 +141,16 @@ interface TrackProps {
   readonly most: number;
 }
 
-/** Bars can be too narrow for their names, so the clock names the one that it passes. */
 function Track({ result, at, end, most }: TrackProps) {
   const trouble = troubleWords(result);
   if (!isRun(result) || result.replay === null) return <p className="compare-track">{trouble}</p>;
   const { replay } = result;
-  const passed = replay.phases.find(({ from, to }) => from <= at && at < to)?.type;
   return (
     <>
       <Ring run={result} replay={replay} at={at} />
       <div className="compare-track" style={{ '--at': at / end }}>
         <Lane run={result} replay={replay} end={end} most={most} />
-        {trouble === null ? (
-          passed && <p className="compare-passed small-text">{passed}</p>
-        ) : (
-          <p>{trouble}</p>
-        )}
+        {trouble !== null && <p>{trouble}</p>}
       </div>
     </>
   );
@@ -134,7 +162,7 @@ function Numbers({
   protocols,
 }: Pick<RaceProps, 'protocols'> & { run: ComparedRun; among: readonly CompareResult[] }) {
   const isBest = (name: MeasureName): boolean => runsWithLowest(among, name).includes(run);
-  return measureNames.map((name) => (
+  return MEASURES.map((name) => (
     <span key={name} data-measure={name}>
       <RunNumber run={run} name={name} protocols={protocols} isBest={isBest(name)} />{' '}
       <small className="hint">{besideText(run, name)}</small>

@@ -1,4 +1,5 @@
 /** A small ring at one moment: who talks to whom, who leads, who is down or lies, and who has executed. */
+import { CROWN, starOutline } from '../../../app/widgets/geometry/outlines.ts';
 import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { ReplayFlight, RunReplay } from '../model/replay.ts';
 import type { ComparedRun } from '../model/result.ts';
@@ -11,11 +12,10 @@ interface RingProps {
 }
 
 const RADIUS = 38;
-const CROWN = 'M-5 0L-6-7L-2.5-4L0-8L2.5-4L6-7L5 0Z';
 
-export function Ring({ run: { script, victim, answers, duration }, replay, at: clock }: RingProps) {
+export function Ring({ run: { script, victim, answers, span }, replay, at: clock }: RingProps) {
   const { replicas, fault, network } = script;
-  const at = Math.min(clock, duration);
+  const at = Math.min(span.from + clock, span.to);
   const size = Math.min(6.5, 95 / replicas);
   const placeOf = (end: Endpoint, radius = RADIUS): readonly [number, number] => {
     if (typeof end !== 'number') return [-52, end === 'c0' ? 40 : -40];
@@ -23,10 +23,10 @@ export function Ring({ run: { script, victim, answers, duration }, replay, at: c
     return [radius * Math.sin(angle), -radius * Math.cos(angle)];
   };
   const flying =
-    clock < duration ? replay.flights.filter((flight) => flight.sentAt <= at && at < flight.dueAt) : [];
+    at < span.to ? replay.flights.filter((flight) => flight.sentAt <= at && at < flight.dueAt) : [];
   const leader = replay.leaders.findLast((change) => change.at <= at)?.leader;
   // The payment that the client waits for, or the last one.
-  const wanted = answers.filter((answer) => answer <= at && answer < duration).length + 1;
+  const wanted = answers.filter((answer) => answer <= at && answer < span.to).length + 1;
   const stateOf = (id: ReplicaId): string => {
     if (id === victim && fault !== 'none' && fault !== 'cut')
       return fault === 'crash' ? 'is-down' : 'is-liar';
@@ -63,9 +63,9 @@ export function Ring({ run: { script, victim, answers, duration }, replay, at: c
         .map((_, id) => id)
         .map((id) => (
           <g key={id} className={stateOf(id)} transform={`translate(${placeOf(id)})`}>
-            {stateOf(id) === 'is-liar' ? <polygon points={starPath(size)} /> : <circle r={size} />}
+            {stateOf(id) === 'is-liar' ? <path d={starOutline(size)} /> : <circle r={size} />}
             {id === leader && (
-              <path className="compare-crown" d={CROWN} transform={`translate(0 ${-size})`} />
+              <path className="compare-crown" d={CROWN} transform={`translate(0 ${-size - 2}) scale(0.6)`} />
             )}
           </g>
         ))}
@@ -82,11 +82,4 @@ function flightPath(
   const share = (at - sentAt) / (dueAt - sentAt);
   const here = start.map((coordinate, axis) => coordinate + share * ((end[axis] ?? 0) - coordinate));
   return { line: `M${start}L${end}`, dot: `M${here}h0` };
-}
-
-function starPath(size: number): string {
-  return Array.from({ length: 16 }, (_, corner) => {
-    const [angle, radius] = [(Math.PI * corner) / 8, size * (corner % 2 === 0 ? 1.35 : 0.85)];
-    return `${radius * Math.sin(angle)},${radius * Math.cos(angle)}`;
-  }).join(' ');
 }

@@ -8,14 +8,14 @@ import { logPacks } from '../../../assembly/logs.ts';
 const compared = logPacks.filter(({ underCut }) => underCut !== false).map(({ definition }) => definition);
 
 test('a longer cut costs a bitcoin where work decides, and the run plays in the lab', async ({ page }) => {
-  const rowOf = (title: string) => page.getByRole('radio', { name: new RegExp(`^${title}\\.`) });
+  const choiceOf = (title: string) => page.getByRole('radio', { name: title });
   const board = page.getByRole('region', { name: 'Board' });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/cut?seconds=5');
-  for (const { title } of compared) await expect(rowOf(title)).toHaveAccessibleName(/Consistent\? yes/);
+  for (const { title } of compared) await expect(page.getByRole('row', { name: `${title} yes` })).toBeVisible();
   await page.getByRole('radio', { name: '20 s' }).click();
   for (const { title, cluster } of compared) {
-    await rowOf(title).click();
+    await choiceOf(title).click();
     const side = cluster.work ? 'available' : 'consistent';
     await expect(page.getByRole('region', { name: 'Conclusion' })).toContainText(`${title} stays ${side}`);
     await expect(replica(page, 3)).toBeVisible();
@@ -32,7 +32,7 @@ test('a longer cut costs a bitcoin where work decides, and the run plays in the 
     .getByRole('button', { name: /^See it/ })
     .first()
     .click();
-  await expect(rowOf(compared[0]?.title ?? '')).toBeChecked();
+  await expect(choiceOf(compared[0]?.title ?? '')).toBeChecked();
   await expect(board).toBeInViewport();
   await expectNoAxeViolations(page);
   await page.goto('./#/cut?seconds=20&protocol=atlantis');

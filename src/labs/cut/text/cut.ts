@@ -14,7 +14,7 @@ import {
 
 export const cutWords = {
   protocol: 'Protocol',
-  protocols: 'Choose a protocol to watch',
+  protocols: 'What each protocol gives up',
   cap:
     'The CAP theorem says that no protocol can guarantee both during a partition (Gilbert and Lynch, ' +
     '2002).',

@@ -1,6 +1,4 @@
-/**
- * The page at `#/cut`: one cut under several protocols. The chosen one plays, and the others stand beside it.
- */
+/** The page at `#/cut`: one cut under several protocols, of which the chosen one plays. */
 import { endpointName } from '../../../app/format/names.ts';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabCard, LabPage, NoFigure } from '../../../app/lab/lab-page.tsx';
@@ -10,9 +8,10 @@ import { labUis } from '../../../app/routes/labs.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useActions } from '../../../app/store/hooks/use-store.ts';
+import { TableHead } from '../../../app/widgets/table-head.tsx';
 import { labCalls } from '../../../engine/lab-calls.ts';
 import { type Cut, cutReplicas, moveAcrossCut, payees } from '../model/cut.ts';
-import { type CutRun, judgeAvailability, judgeConsistency } from '../model/outcome.ts';
+import { type CutRun, judgeConsistency } from '../model/outcome.ts';
 import type { service } from '../service.ts';
 import { answerWords, availableWord, capWords, cutWords, splitWords } from '../text/cut.ts';
 import { entry } from './entry.tsx';
@@ -20,12 +19,6 @@ import { axisEnd, Lanes } from './lanes.tsx';
 import { type CutParams, durations, hashOfCut, route } from './route.ts';
 import { Runs } from './runs.tsx';
 import './cut.css';
-
-interface ProtocolsProps {
-  readonly runs: readonly CutRun[];
-  readonly chosen: CutRun | undefined;
-  readonly onChange: (protocol: string) => void;
-}
 
 const calls = labCalls<typeof service>;
 
@@ -42,16 +35,27 @@ export function CutPage() {
   const why = useAsk(absent, (engine) => calls(engine, 'cut').whyNot(absent ?? '')).value;
   const refusal = why === null ? problem : cutWords.absent(why);
   const shown = { ...cut, protocol: run?.protocol.id };
+  const titles = new Map(runs.map((each) => [each.protocol.id, each.protocol.title]));
   const choose = (changes: Partial<CutParams>): void => {
     location.hash = hashOfCut({ ...shown, ...changes });
   };
   return (
     <LabPage
       entry={entry}
+      control={
+        <Choice
+          label={cutWords.protocol}
+          value={run?.protocol.id}
+          options={[...titles.keys()]}
+          textOf={(id) => titles.get(id) ?? id}
+          onChange={(id) => choose({ protocol: id })}
+        />
+      }
+      controlParam="protocol"
       controls={<CutChoices cut={cut} choose={choose} />}
       aside={
         <LabCard title={cutWords.protocols}>
-          <Protocols runs={runs} chosen={run} onChange={(id) => choose({ protocol: id })} />
+          <Verdicts runs={runs} />
           <p className="muted">{cutWords.cap}</p>
         </LabCard>
       }
@@ -156,35 +160,23 @@ function Details({ runs, shown }: { readonly runs: readonly CutRun[]; readonly s
   );
 }
 
-/** The comparison of the protocols, which also chooses the one that plays. */
-function Protocols({ runs, chosen, onChange }: ProtocolsProps) {
+function Verdicts({ runs }: { readonly runs: readonly CutRun[] }) {
   return (
-    <div className="lab-options cut-protocols" role="radiogroup" aria-label={cutWords.protocol}>
-      <p className="hint" aria-hidden="true">
-        <span />
-        <span>{cutWords.consistent}</span>
-        <span>{cutWords.available}</span>
-      </p>
-      {runs.map((run) => {
-        const { id, title } = run.protocol;
-        const [consistent, available] = [cutWords.answer(judgeConsistency(run).holds), availableWord(run)];
-        const both = `${cutWords.consistent} ${consistent}. ${cutWords.available} ${available}.`;
-        return (
-          <label key={id}>
-            <input
-              type="radio"
-              name="protocol"
-              aria-label={`${title}. ${both}`}
-              checked={run === chosen}
-              onChange={() => onChange(id)}
-            />
-            <b>{title}</b>
-            <span className={judgeConsistency(run).holds ? 'is-kept' : 'is-broken'}>{consistent}</span>
-            <span className={judgeAvailability(run).holds ? 'is-kept' : undefined}>{available}</span>
-          </label>
-        );
-      })}
-    </div>
+    <table className="table large">
+      <TableHead names={[cutWords.protocol, cutWords.consistent, cutWords.available]} />
+      <tbody>
+        {runs.map((run) => {
+          const { holds } = judgeConsistency(run);
+          return (
+            <tr key={run.protocol.id}>
+              <th scope="row">{run.protocol.title}</th>
+              <td className={holds ? undefined : 'cut-violated'}>{cutWords.answer(holds)}</td>
+              <td>{availableWord(run)}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
   );
 }
 

@@ -1,6 +1,5 @@
 /** What the engine tells the map about one placement. */
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
-import type { Hue } from '../../../core/kernel/present.ts';
 import type { Neighbours } from '../../../core/kernel/topology.ts';
 import { currentRing, focusSlot, visibleRings } from '../../../session/frames/focus.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -39,7 +38,7 @@ export interface ReplicaProgress {
   readonly isDone: boolean;
   readonly phase: string;
   /** The votes that it collects, and their share of those that it needs; null if it collects none. */
-  readonly votes: Readonly<{ label: string; hue: Hue; count: string; share: number }> | null;
+  readonly votes: Readonly<{ label: string; count: string; share: number }> | null;
 }
 
 /**
@@ -57,8 +56,6 @@ export function replicaProgress(frame: Frame, replica: ReplicaId, paidSlot: numb
     leads: glyph.leaders.includes(replica),
     isDone,
     phase: isDone ? 'executed' : phaseWord(glyph, slot),
-    votes: isOpen
-      ? { label: ring.label, hue: ring.hue, count: shortCount(ring), share: ring.count / ring.threshold }
-      : null,
+    votes: isOpen ? { label: ring.label, count: shortCount(ring), share: ring.count / ring.threshold } : null,
   };
 }

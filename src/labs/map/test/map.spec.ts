@@ -9,6 +9,7 @@ test(
     'the page asks for the column of delays, and names an unknown place': async (page) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto('./#/map');
+      await page.getByRole('button', { name: 'Settings and details' }).click();
       await page.getByText('Where the delays come from').click();
       const buffer = Buffer.from('from,to,min,avg\nParis,Tokyo,180,200\nParis,Atlantis,8,9');
       await page
@@ -73,13 +74,11 @@ test(
       await expect(page.locator('[aria-busy=true]')).toHaveCount(0);
       await expectNoAxeViolations(page);
     },
-    'a phone shows the answer, the settings and the map together': async (page) => {
+    'a phone shows the map from the pole, and a message in its place': async (page) => {
       await page.setViewportSize({ width: 390, height: 664 });
       await page.goto('./#/map');
       await page.reload();
       await expect(page.getByText('above the North Pole')).toBeVisible();
-      for (const part of ['.lab-answer', '.map-settings', '.map-world'])
-        await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
       const standings = page.getByRole('list', { name: 'How far' });
       await expect(standings).toContainText('executed');
       await page.getByRole('slider').press('Home');

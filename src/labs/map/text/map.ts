@@ -38,7 +38,6 @@ export const mapWords = {
   map: 'Map',
   drag: 'Drag a replica to move it.',
   token: (endpoint: Endpoint, city: string) => `${who(endpoint)} in ${city}. Arrow keys move it.`,
-  moreSettings: 'More settings',
   polar: 'Seen from above the North Pole',
   zoomIn: 'Zoom to the replicas',
   zoomOut: 'Show the whole world',
@@ -59,7 +58,8 @@ export const mapWords = {
       ? 'A quorum is in the client’s city, so light needs almost no time.'
       : `Without cuts, the nearest quorum extends to ${city}, ${formatRounded(km)} km from the client. ` +
         'The minimum is the time that light in a cable needs to get there and back.',
-  quorum: (quorum: number, replicas: number) => `It needs a quorum of ${quorum} of the ${replicas} replicas.`,
+  quorum: (quorum: number, replicas: number, protocol = 'It') =>
+    `${protocol} needs a quorum of ${quorum} of the ${replicas} replicas.`,
   awaited: (replica: number, city: string) => `They wait longest for R${replica} in ${city}.`,
   tooFew: (connected: number) =>
     `Only ${connected} can reach each other and the client, so the payment waits.`,

@@ -3,7 +3,7 @@
 import { useSyncExternalStore } from 'react';
 import { PictureCard, useOpenCard } from '../../../app/card/open-card.ts';
 import { Choice } from '../../../app/lab/choice.tsx';
-import { Fold, LabCard, LabPage, NoFigure } from '../../../app/lab/lab-page.tsx';
+import { Fold, LabPage, NoFigure } from '../../../app/lab/lab-page.tsx';
 import { NoticeFor } from '../../../app/parts/notice-for.tsx';
 import { RunControls } from '../../../app/player/player.tsx';
 import { usePlayed } from '../../../app/player/use-played.ts';
@@ -39,50 +39,29 @@ export function MapPage() {
   const run = value?.[0];
   // The replicas move at once, so the figures of the earlier run are hidden until the new one is ready.
   const current = loading ? undefined : run;
-  // On a phone, two settings stand above the map, so that a change and its effect are seen together.
-  const isPhone = useMedia('(max-width: 459px)');
-  const preset = <PresetChoice placement={placement} />;
-  const protocol = <ProtocolChoice placement={placement} protocols={protocols} />;
-  const latencies = problem === null && <Latencies run={current} />;
-  const cut = <CutChoice placement={placement} />;
+  const protocol = protocols.find(({ id }) => id === placement.protocol);
   return (
     <LabPage
       entry={{ ...entry, says: `${entry.says} ${mapWords.drag}` }}
+      control={<PresetChoice placement={placement} />}
       controls={
-        !isPhone && (
-          <>
-            <div className="lab-fields">
-              {preset}
-              {protocol}
-            </div>
-            {cut}
-          </>
-        )
+        <>
+          <ProtocolChoice placement={placement} protocols={protocols} />
+          <CutChoice placement={placement} />
+        </>
       }
-      conclusion={problem === null && <Result run={current} />}
-      aside={latencies}
+      conclusion={problem === null && <Result run={current} protocol={protocol?.title} />}
+      aside={problem === null && <Latencies run={current} />}
       details={<Details placement={placement} run={run} />}
     >
-      {isPhone && (
-        <div className="map-settings">
-          {preset}
-          {cut}
-        </div>
-      )}
       {run ? (
         <>
           <Alert text={refused} />
-          <MapPlayer placement={placement} run={run} isStale={loading} isPhone={isPhone} />
+          <MapPlayer placement={placement} run={run} isStale={loading} />
         </>
       ) : (
         <NoFigure problem={refused} />
       )}
-      {isPhone && (
-        <LabCard title={mapWords.moreSettings} note={mapWords.drag}>
-          {protocol}
-        </LabCard>
-      )}
-      {isPhone && latencies}
     </LabPage>
   );
 }
@@ -195,11 +174,11 @@ interface MapPlayerProps {
   /** The latest run. For a moment after a change, it belongs to the placement before. */
   readonly run: MapRun;
   readonly isStale: boolean;
-  readonly isPhone: boolean;
 }
 
 /** The payment plays on the map. A sentence follows the message that the answer has to wait for. */
-function MapPlayer({ placement, run, isStale, isPhone }: MapPlayerProps) {
+function MapPlayer({ placement, run, isStale }: MapPlayerProps) {
+  const isPhone = useMedia('(max-width: 459px)');
   const source = { kind: 'json', value: run.session } as const;
   // A still picture says most at the end, where it shows the whole path of the payment.
   const at = useReducedMotion() ? (run.endCursor ?? run.cursor) : run.cursor;

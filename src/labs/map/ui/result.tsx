@@ -16,12 +16,15 @@ interface ResultProps {
   readonly run: MapRun | undefined;
 }
 
-export function Result({ run }: ResultProps): ReactNode {
+export function Result({
+  run,
+  protocol,
+}: ResultProps & { readonly protocol: string | undefined }): ReactNode {
   if (run === undefined) return <Conclusion says={mapWords.running} isBusy />;
   const { placement, latency, quorum, connected, awaited } = run;
   const says = (
     <>
-      <b>{mapWords.takes(latency)}</b> {mapWords.quorum(quorum, placement.replicas.length)}{' '}
+      <b>{mapWords.takes(latency)}</b> {mapWords.quorum(quorum, placement.replicas.length, protocol)}{' '}
       {awaited !== null && mapWords.awaited(awaited, cityOf(placement, awaited).name)}
       {latency === null && (connected < quorum ? mapWords.tooFew(connected) : mapWords.tooSlow)}
     </>

@@ -63,7 +63,7 @@ export function Token({ token, placement, geometry, standing }: TokenProps) {
 /** An arc that closes when the replica has enough votes, and a crown for the leader. */
 function Progress({ leads, votes }: ReplicaProgress) {
   return (
-    <svg viewBox="-20 -20 40 40" className={`hue-${votes?.hue ?? 'neutral'}`} aria-hidden="true">
+    <svg viewBox="-20 -20 40 40" aria-hidden="true">
       {votes !== null && <circle r="16.5" pathLength="1" strokeDasharray={`${votes.share} 1`} />}
       {leads && <path d="M-8-14L-10-24L-4-20L0-26L4-20L10-24L8-14Z" />}
     </svg>

@@ -13,6 +13,7 @@ test('an attacker with more work needs more blocks to wait for, and a real race 
   const chain = page.getByRole('region', { name: 'Public chain' });
   const slider = page.getByRole('slider');
   await expect(chain).toContainText('has lost it');
+  await expect(page.locator('.caption strong')).toHaveText('The payment is undone.');
   const end = await slider.inputValue();
   await slider.press('Home');
   await expect(chain.locator('.is-mined')).toHaveCount(0);

@@ -16,7 +16,7 @@ export const miningWords = {
     'blocks. Everybody follows the longest chain.',
   attacker: 'The attacker’s share of the mining power',
   percent: (percent: number) => `${percent} %`,
-  wait: 'Blocks that the payee waits for',
+  wait: 'Blocks to wait for',
   riskTitle: 'The risk that the payment is undone',
   races: 'Race to watch',
   running: 'Simulating the races …',
@@ -45,10 +45,11 @@ export const miningWords = {
   chance: 'random races',
   law: 'exact formula',
   paper: 'approximation in the Bitcoin paper',
-  enough: (blocks: number) => `Wait for ${blocks} blocks.`,
   risk: (blocks: number, share: number) =>
-    'That brings the risk below 1 %, if the attacker has no head start. ' +
-    `After ${formatCount(blocks, 'block')} it is ${riskWords(share)}.`,
+    `After ${formatCount(blocks, 'block')}, the risk is ${riskWords(share)}.`,
+  enough: (blocks: number, percent: number) =>
+    `Wait for ${blocks} blocks to bring it below 1\u00a0%, if the attacker has ${percent}\u00a0% of the ` +
+    'mining power and no head start.',
   never:
     'The risk shrinks with every block, but never reaches zero. An attacker with half of the mining ' +
     'power always wins in the end.',

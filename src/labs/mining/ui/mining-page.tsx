@@ -1,4 +1,4 @@
-/** The page at `#/mining`: a real race between miners plays, beside the odds of all such races. */
+/** The page at `#/mining`: a real race between miners plays, with the odds of all such races. */
 
 import { type ReactNode, useEffect, useMemo } from 'react';
 import * as v from 'valibot';
@@ -11,7 +11,6 @@ import { useAskEach } from '../../../app/store/hooks/use-ask-each.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
 import { selectCursor, selectPlaying } from '../../../app/store/state/state.ts';
-import { useMedia } from '../../../app/widgets/use-media.ts';
 import { enoughBlocks, likelyWins, undoneByLaw } from '../model/races.ts';
 import { patience, type RaceResult } from '../model/real-race.ts';
 import { miningWords as words } from '../text/mining.ts';
@@ -46,23 +45,33 @@ export function MiningPage() {
   const shown = race ?? firstToShow(answers);
   const result = answers[shown - 1];
   const enough = useMemo(() => enoughBlocks(attacker / 100), [attacker]);
-  // On a phone the picture needs the room.
-  const isPhone = useMedia('(max-width: 760px)');
-  const races = (
-    <Races
-      expectation={describeExpectation(attacker / 100, blocks)}
-      results={answers}
-      shown={shown}
-      onChange={(index) => go({ attacker, blocks, race: index })}
-    />
-  );
   return (
     <LabPage
       entry={entry}
+      control={
+        <Choice
+          label={words.wait}
+          value={blocks}
+          options={waits}
+          onChange={(count) => go({ attacker, blocks: count })}
+        />
+      }
+      controlParam="blocks"
       controls={
         <>
-          <Choices attacker={attacker} blocks={blocks} />
-          {isPhone && races}
+          <Choice
+            label={words.attacker}
+            value={attacker}
+            options={attackers}
+            textOf={words.percent}
+            onChange={(percent) => go({ attacker: percent, blocks })}
+          />
+          <Races
+            expectation={describeExpectation(attacker / 100, blocks)}
+            results={answers}
+            shown={shown}
+            onChange={(index) => go({ attacker, blocks, race: index })}
+          />
         </>
       }
       aside={
@@ -74,7 +83,8 @@ export function MiningPage() {
         <Conclusion
           says={
             <>
-              <b>{words.enough(enough)}</b> {words.risk(blocks, undoneByLaw(attacker / 100, blocks))}
+              <b>{words.risk(blocks, undoneByLaw(attacker / 100, blocks))}</b>{' '}
+              {words.enough(enough, attacker)}
             </>
           }
         />
@@ -82,7 +92,6 @@ export function MiningPage() {
       details={<Details attacker={attacker} />}
     >
       {result === undefined ? <NoFigure problem={problem} /> : <PlayedRace race={result} blocks={blocks} />}
-      {!isPhone && <div className="lab-card">{races}</div>}
     </LabPage>
   );
 }
@@ -115,26 +124,6 @@ function useFinishRace({ endsFrom, decidedAt }: RaceResult): void {
 
 function go(parameters: Parameters<typeof route.hash>[0]): void {
   location.hash = route.hash(parameters);
-}
-
-function Choices({ attacker, blocks }: { readonly attacker: number; readonly blocks: number }) {
-  return (
-    <>
-      <Choice
-        label={words.attacker}
-        value={attacker}
-        options={attackers}
-        textOf={words.percent}
-        onChange={(percent) => go({ attacker: percent, blocks })}
-      />
-      <Choice
-        label={words.wait}
-        value={blocks}
-        options={waits}
-        onChange={(count) => go({ attacker, blocks: count })}
-      />
-    </>
-  );
 }
 
 /** The first race that the attacker wins, or else the first of all. It is 0 until that is known. */

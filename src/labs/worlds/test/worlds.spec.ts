@@ -7,6 +7,7 @@ test('another rule moves the broken promise to another world, and that world pla
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/worlds');
   await expect(world(1)).toContainText('violated');
+  await page.getByRole('button', { name: 'Settings and details' }).click();
   await page.getByRole('radio', { name: 'obeys R0' }).click();
   await expect(world(2)).toContainText('violated');
   await expect(world(1)).toContainText('holds');

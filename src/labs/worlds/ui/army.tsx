@@ -99,8 +99,8 @@ function layoutArrow(from: Point, to: Point, radius: number) {
   const [start, tip] = [radius + 3, length - radius - 3];
   const path = (...points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
   return {
-    line: path(at(start, lane), at(tip - 6, lane)),
-    head: `${path(at(tip, lane), at(tip - 8, lane + 4), at(tip - 8, lane - 4))}z`,
+    line: path(at(start, lane), at(tip, lane)),
+    head: path(at(tip - 9, lane + 5), at(tip, lane), at(tip - 9, lane - 5)),
     word: isLevel ? at(length / 2, LANE + 0.5 * radius + 2) : at(0.5 * length, 0),
   };
 }

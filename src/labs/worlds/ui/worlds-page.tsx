@@ -38,6 +38,16 @@ export function WorldsPage() {
   return (
     <LabPage
       entry={entry}
+      control={
+        <Choice
+          label="Generals"
+          value={setting.army}
+          options={armies}
+          textOf={(army) => armyWords[army]}
+          onChange={(army) => choose({ army })}
+        />
+      }
+      controlParam="army"
       controls={<Choices {...{ setting, play, choose }} />}
       conclusion={
         <Conclusion
@@ -71,13 +81,6 @@ interface ChoicesProps {
 function Choices({ setting: { army, tie }, play, choose }: ChoicesProps) {
   return (
     <>
-      <Choice
-        label="Size of the army"
-        value={army}
-        options={armies}
-        textOf={(option) => armyWords[option]}
-        onChange={(option) => choose({ army: option })}
-      />
       {army === 'three' && (
         <Choice
           label="In a tie, a lieutenant"
