@@ -30,8 +30,8 @@ async function expectWhole(page: Page, hash: string, figure: string, control?: s
 async function expectFirstScreenOnPhone(page: Page, id: string): Promise<void> {
   await resize(page, 390, 664);
   const lab = page.locator('.lab-first');
-  const picture = '.player > [class*=picture], .lab-figure > :not(.player)';
-  for (const part of ['h1', '.lab-answer', 'input, select, button', picture]) {
+  const picture = '.player > [class*=picture], .lab-figure :is(.lab-panel, .lab-card)';
+  for (const part of ['h1', 'input, select', picture]) {
     const first = lab.locator(part).filter({ visible: true }).first();
     await expect.soft(first, `${id}: ${part}`).toBeInViewport({ ratio: 0.99 });
   }

@@ -12,7 +12,8 @@ test('a longer cut costs a bitcoin where work decides, and the run plays in the 
   const board = page.getByRole('region', { name: 'Board' });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/cut?seconds=5');
-  for (const { title } of compared) await expect(page.getByRole('row', { name: `${title} yes` })).toBeVisible();
+  for (const { title } of compared)
+    await expect(page.getByRole('row', { name: `${title} yes` })).toBeVisible();
   await page.getByRole('radio', { name: '20 s' }).click();
   for (const { title, cluster } of compared) {
     await choiceOf(title).click();

@@ -94,7 +94,9 @@ export function alarmHeadline(
 ): string | null {
   // Where the clock has slots, a place in the log needs another word.
   const place = viewWord === 'slot' ? `final block ${slot}` : `slot ${slot}`;
-  const at = slot === null ? '' : ` about ${place}`;
+  // A chain that is drawn by height shows no slots.
+  const isBlock = viewWord === 'height' && ['agreement', 'decide-stable'].includes(property);
+  const at = slot === null ? '' : ` about ${isBlock ? `block ${slot} of the chain` : place}`;
   const own = OF_PROBLEM[spec.solves][property];
   if (own !== undefined)
     return decisionVerb(spec) === 'decide' ? own.replace(/deliver(e(?=d))?/, 'decide') : own;
