@@ -40,7 +40,7 @@ export function WorldsPage() {
       entry={entry}
       control={
         <Choice
-          label="Generals"
+          label="Army"
           value={setting.army}
           options={armies}
           textOf={(army) => armyWords[army]}
