@@ -36,12 +36,44 @@ export const DOWN: Fact = {
       ?.command.do === 'crash',
 };
 
-const PEOPLE = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace'];
+export const LIES: Fact = {
+  words: 'Byzantine',
+  holds: ({ events }, replica) =>
+    events.some(({ command }) => command?.do === 'behave' && command.replica === replica),
+};
+
+/** What the page adds to each view or round of a run. */
+export const offsetOf = ({ session }: SituationRun): number =>
+  session.session.scenario.names?.viewOffset ?? 0;
+
+/**
+ * Reorders the rows of a run whose turns were shifted by `offset`. Either the usual order then fits the new
+ * numbers, or the rows begin anywhere and name the leader of `turn`.
+ */
+export function rotateRows(
+  rows: StatedCase['rows'],
+  noun: string,
+  turn: number,
+  offset: number,
+  random: Random,
+): StatedCase['rows'] {
+  const { length } = rows;
+  const leads: Fact = {
+    words: `${random.pick(['primary', 'leader', 'proposer'])} of ${noun} ${offset + turn}`,
+    holds: (_, replica, run) => (offset + turn - offsetOf(run) - replica) % length === 0,
+  };
+  const isNamed = random.below(3) > 0;
+  const named = rows.map((facts, id) => (isNamed && id === turn % length ? [leads, ...facts] : facts));
+  const shift = isNamed ? random.below(length) : offset % length;
+  return named.map((_, row) => named.at(row - shift));
+}
+
+const PEOPLE = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi', 'Ivan', 'Judy'];
 const NAMINGS = [
   (row) => `R${row}`,
   (row) => `S${row + 1}`,
   (row) => `Node ${row + 1}`,
-  (row) => 'ABCDEFG'[row],
+  (row) => 'ABCDEFGHIJ'[row],
   (row) => PEOPLE[row],
 ];
 
@@ -76,9 +108,9 @@ export function testStatedFacts(
       expect(scenario.protocol.replicas, where).toBe(names.length);
       const replay = await Driver.create(scenario);
       // The positive control: the same check must object to a run that has not happened yet.
-      if (listBroken(stated, replay, run).length > 0) tally.controls++;
+      if (listBroken(stated, names, replay, run).length > 0) tally.controls++;
       replay.runUntil(scenario.until.ms * 1000);
-      expect(listBroken(stated, replay, run), where).toEqual([]);
+      expect(listBroken(stated, names, replay, run), where).toEqual([]);
       tally.facts += stated.rows.flat().length;
     }
     if (process.env.SITUATIONS) process.stdout.write(`${protocol} ${JSON.stringify(tally)}\n`);
@@ -86,9 +118,17 @@ export function testStatedFacts(
   });
 }
 
-function listBroken({ rows }: StatedCase, end: Driver, run: SituationRun): readonly string[] {
+function listBroken(
+  { rows }: StatedCase,
+  names: readonly string[],
+  end: Driver,
+  run: SituationRun,
+): readonly string[] {
+  const shown = Object.values(run.session.session.scenario.names?.replicas ?? names);
   return rows.flatMap((facts, row) =>
-    facts.filter(({ holds }) => !holds(end, row, run)).map(({ words }) => `row ${row}: ${words}`),
+    facts
+      .filter(({ holds }) => !holds(end, shown.indexOf(names[row]), run))
+      .map(({ words }) => `row ${row}: ${words}`),
   );
 }
 

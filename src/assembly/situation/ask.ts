@@ -1,7 +1,7 @@
 /** Reads a situation and answers questions about it. The page, the quiz and `ask` all begin here. */
 import { invariant } from '../../core/kernel/assert.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../core/scenario/problem.ts';
-import { nameOfRow, numberColumns, openEmptyCells } from '../../core/situation/cells.ts';
+import { maxReplicasOf, nameOfRow, numberColumns, openEmptyCells } from '../../core/situation/cells.ts';
 import { readSituationLink } from '../../core/situation/link.ts';
 import { findProtocol } from '../../core/situation/reader/lines.ts';
 import {
@@ -133,8 +133,8 @@ function prepareAnswers(
 }
 
 function findProblem({ protocol, rows, bugs }: Situation, { form }: Solver): string | null {
-  if (rows.length < form.minReplicas || rows.length > SITUATION_LIMITS.replicas)
-    return `expected ${form.minReplicas} to ${SITUATION_LIMITS.replicas} replicas, found ${rows.length}`;
+  if (rows.length < form.minReplicas || rows.length > maxReplicasOf(form))
+    return `expected ${form.minReplicas} to ${maxReplicasOf(form)} replicas, found ${rows.length}`;
   const offered = known.protocols[protocol]?.bugs ?? [];
   const unknown = bugs.find((bug) => !offered.includes(bug));
   if (unknown === undefined) return null;

@@ -24,7 +24,7 @@ export async function confirmClaim(
   claim: Claim<unknown>,
   form?: SituationForm,
 ): Promise<SituationAnswer> {
-  const { script, ...explanation } = claim;
+  const { script, ...explanation } = { ...claim, reason: capitaliseNames(claim.reason) };
   try {
     if (script === undefined) throw new ScriptFailure('we found no run that leads here');
     return { ...explanation, run: await recordRun(situation, script, form) };
@@ -71,6 +71,11 @@ async function recordRun(
   const shown = distinguishValues(scenario);
   const session = { version: 1, session: { scenario: shown, commands: [], edition: EDITION } } as const;
   return { label: script.label, session, from: driver.start, to: replay.events.length };
+}
+
+/** A name such as "replica 2" may begin a sentence. */
+function capitaliseNames(text: string): string {
+  return text.replace(/(?<=^|\. )[a-z](?=[a-z]{3,} \d)/g, (letter) => letter.toUpperCase());
 }
 
 function toScenario(source: unknown): Scenario {

@@ -16,7 +16,7 @@ type Parameters = ReadonlyMap<string, readonly string[]>;
 
 const MAX_LIST = 400;
 const ROWS = Array.from({ length: SITUATION_LIMITS.replicas }, (_, row) => `R${row}`);
-const KEYS = [...ROWS, 'names', 'bugs', 'down', 'index', 'ask'];
+const KEYS = [...ROWS, 'names', 'bugs', 'down', 'index', 'view', 'ask'];
 const DETAIL = /^detail\.([a-z][\w-]{0,30})$/i;
 const ADDRESS = /^#?\/situation(?:\/([^?]*?))?\/?(?:\?(.*))?$/s;
 
@@ -50,12 +50,15 @@ export function readSituationHash(hash: string, fallback: string): Checked<Inqui
   if (!details.ok) return details;
   const index = lists.get('index')?.join() ?? '1';
   if (!/^\d{1,9}$/.test(index)) return refuse(`expected a whole number, found ${show(index)}, at "index"`);
+  const view = lists.get('view')?.join() ?? '0';
+  if (!/^\d{1,9}$/.test(view)) return refuse(`expected a whole number, found ${show(view)}, at "view"`);
   const names = lists.get('names');
   const situation: Situation = {
     protocol: match[1] || (lists.get('protocol')?.join() ?? fallback),
     rows,
     bugs: lists.get('bugs') ?? [],
     ...(names && { names }),
+    ...(view !== '0' && { firstView: Number(view) }),
     ...(index !== '1' && { firstIndex: Number(index) }),
     ...(down.value.length > 0 && { down: down.value }),
     ...(Object.keys(details.value).length > 0 && { details: details.value }),
@@ -71,8 +74,8 @@ function readQuery(query: string): Checked<Parameters> {
     const key = decode(written);
     const text = decode(rest.join('='));
     if (!KEYS.includes(key) && key !== 'protocol' && !DETAIL.test(key)) {
-      const known = `"R0" to "${ROWS.at(-1)}", "names", "bugs", "down", "index", "detail.…" and "ask"`;
-      return refuse(`expected only ${known}, found ${show(key)}`);
+      const known = `"R0" to "${ROWS.at(-1)}", "names", "bugs", "down", "index", "view", "detail.…"`;
+      return refuse(`expected only ${known} and "ask", found ${show(key)}`);
     }
     if (text.length > MAX_LIST)
       return refuse(`expected at most ${MAX_LIST} characters, found ${show(text)}, at ${show(key)}`);
@@ -105,6 +108,7 @@ export function writeSituationHash(situation: Situation, asked: readonly string[
   const parts = rows.map((cells, row) => `R${row}=${encodeList(cells)}`);
   if (names !== undefined) parts.push(`names=${encodeList(names)}`);
   if (firstIndex !== 1) parts.push(`index=${firstIndex}`);
+  if (situation.firstView) parts.push(`view=${situation.firstView}`);
   if (down.length > 0) parts.push(`down=${down.join()}`);
   for (const [id, texts] of Object.entries(details))
     if (texts.some(Boolean)) parts.push(`detail.${id}=${encodeList(texts)}`);

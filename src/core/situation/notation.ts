@@ -12,6 +12,8 @@ export interface Notation {
   readonly stateWord: RegExp;
   /** What a leader's turn is called, such as "view" or "term". */
   readonly turn: string;
+  /** What a saved text calls the number of the only slot, such as "height". */
+  readonly slot?: string;
   /** The replicas lead in turn. Otherwise any of them may become the leader. */
   readonly rotates?: true;
   /** A row without its name, for a refusal. */
@@ -29,10 +31,12 @@ export interface Row {
   readonly cells: readonly string[];
   readonly details?: Readonly<Record<string, string>>;
   /** The same in all rows. */
-  readonly numbers?: Pick<Situation, 'firstIndex'>;
+  readonly numbers?: Pick<Situation, 'firstIndex' | 'firstView'>;
 }
 
 export interface SortedText {
+  /** The turns whose leaders the text names, except for a new or next leader. */
+  readonly ledTurns?: readonly number[];
   readonly names?: readonly string[];
   /** For each replica, all that the text says about it. A liar has no statements. */
   readonly rows: readonly (readonly Statement[])[];

@@ -5,7 +5,7 @@
 import type { Refused } from '../scenario/problem.ts';
 import type { SessionFile } from '../scenario/types.ts';
 
-export const SITUATION_LIMITS = { replicas: 7, characters: 20_000 } as const;
+export const SITUATION_LIMITS = { replicas: 10, characters: 20_000 } as const;
 
 export interface Situation {
   readonly protocol: string;
@@ -21,6 +21,8 @@ export interface Situation {
   readonly details?: Readonly<Record<string, readonly string[]>>;
   /** The user's number for the first entry or slot. Absent: 1. */
   readonly firstIndex?: number;
+  /** The user's number for the first view that has a column. Absent: 0. */
+  readonly firstView?: number;
 }
 
 /** A situation as it was read from a text, with all that did not go into the table. */
@@ -62,9 +64,13 @@ export interface SituationForm {
   /** What the answers take for granted, in sentences. */
   readonly assumptions: readonly string[];
   readonly minReplicas: number;
+  /** Absent: seven. */
+  readonly maxReplicas?: number;
   readonly columns: readonly SituationColumn[];
   /** Rows grow from the left, like logs. Otherwise every row has every column. */
   readonly isList?: true;
+  /** Each column after the first is a view, and there are more of them if the rows are longer. */
+  readonly hasViews?: true;
   /** Facts that the user may add to a row, such as a server's current term. */
   readonly details?: readonly SituationDetail[];
   /** The table has a column for liars, which is the first. */

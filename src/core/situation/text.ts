@@ -1,15 +1,16 @@
 /** Writes a situation as text: a few settings, and one line for each replica. `reader/` reads it back. */
-import { nameOfRow, unknownRow } from './cells.ts';
+import { nameOfRow, numberColumns, unknownRow } from './cells.ts';
 import { LEADS, listLeaders, NOW } from './leaders.ts';
 import { type Situation, UNKNOWN } from './situation.ts';
 import type { Solver } from './solver.ts';
 
 export function printSituation(situation: Situation, solver: Solver): string {
-  const { protocol, rows, bugs, firstIndex = 1 } = situation;
+  const { protocol, rows, bugs, firstIndex = 1, firstView = 0 } = situation;
   return [
     `protocol: ${protocol}`,
     ...(bugs.length > 0 ? [`bugs: ${bugs.join(', ')}`] : []),
-    ...(firstIndex !== 1 && solver.form.isList ? [`first index: ${firstIndex}`] : []),
+    ...(firstIndex !== 1 ? [`${solver.notation.slot ?? 'first index'}: ${firstIndex}`] : []),
+    ...(firstView !== 0 ? [`first view: ${firstView}`] : []),
     ...rows.map((_, row) => printRow(situation, row, solver)),
   ].join('\n');
 }
@@ -21,8 +22,10 @@ function printRow(situation: Situation, row: number, { notation, form }: Solver)
     texts[row] && id !== LEADS ? [[id, texts[row]]] : [],
   );
   const lies = form.hasLiars && cells[0] === 'lies';
-  const isUnknown = given.length === 0 && cells.join() === unknownRow(form).join();
-  const known = lies ? 'lies' : notation.print({ cells, details: Object.fromEntries(given) });
+  const isUnknown = given.length === 0 && cells.join() === unknownRow(numberColumns(form, situation)).join();
+  const known = lies
+    ? 'lies'
+    : notation.print({ cells, numbers: situation, details: Object.fromEntries(given) });
   const state = isUnknown ? UNKNOWN : known;
   const name = nameOfRow(names?.length === rows.length ? situation : {}, row);
   const roles = listLeaders(situation)

@@ -52,7 +52,7 @@ describe('the address', () => {
 
   it.each([
     ['#/situation/nothing', 'nothing'],
-    [`#/situation/${protocol}?R0=1&R7=1`, 'R7'],
+    [`#/situation/${protocol}?R0=1&R10=1`, 'R10'],
     [`#/situation/${protocol}?R2=${'1,'.repeat(300)}`, 'R2'],
   ])('names what it cannot read, case %#', (hash, named) => {
     expect(readAddress(hash)).toMatchObject({ ok: false, problem: expect.stringContaining(named) });

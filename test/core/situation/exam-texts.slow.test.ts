@@ -35,9 +35,9 @@ describe('words that do not go into the table', () => {
     expect(value).toMatchObject({ rows: [['1', '2'], ['1'], ['1']], details: { term: ['3', '3', '3'] } });
   });
 
-  it('a primary that does not lead is refused', async () => {
+  it('a named primary leads', async () => {
     const text = 'R0: pre-prepared A\nR1:\nR2:\nR3: faulty primary';
-    expect((await parseSituation(text, 'pbft')).problem).toMatch(/at line 4$/);
+    expect((await parseSituation(text, 'pbft')).value.details.leads).toEqual(['', '', '', '0']);
     expect((await parseSituation(`${text} of view 3`, 'pbft')).value.rows[3][0]).toBe('lies');
   });
 });

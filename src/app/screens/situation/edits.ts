@@ -1,5 +1,5 @@
 /** The changes that the user makes to the table of a situation. */
-import { unknownRow } from '../../../core/situation/cells.ts';
+import { numberColumns, unknownRow } from '../../../core/situation/cells.ts';
 import { NOTHING, type Situation, type SituationForm, UNKNOWN } from '../../../core/situation/situation.ts';
 import { VALUE_COLOURS, type ValueColour } from '../../theme/tokens.ts';
 
@@ -79,7 +79,10 @@ export function resize(form: SituationForm, situation: Situation, count: number)
   const { names, down = [], details = {} } = situation;
   const resized = {
     ...situation,
-    rows: Array.from({ length: count }, (_, row) => situation.rows[row] ?? unknownRow(form)),
+    rows: Array.from(
+      { length: count },
+      (_, row) => situation.rows[row] ?? unknownRow(numberColumns(form, situation)),
+    ),
     down: down.filter((row) => row < count),
     details: Object.fromEntries(Object.entries(details).map(([id, texts]) => [id, texts.slice(0, count)])),
   };
@@ -111,7 +114,8 @@ export function valueInCell({ columns }: SituationForm, cells: readonly string[]
 
 /** The names of the values in the table, in the order of its rows. */
 export function listValues(form: SituationForm, { rows }: Situation): readonly string[] {
-  const names = rows.flatMap((cells) => cells.map((_, column) => valueInCell(form, cells, column)));
+  const whole = numberColumns(form, { rows });
+  const names = rows.flatMap((cells) => cells.map((_, column) => valueInCell(whole, cells, column)));
   return [...new Set(names)].filter(Boolean);
 }
 

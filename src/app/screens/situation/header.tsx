@@ -2,8 +2,9 @@
 
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { maxReplicasOf } from '../../../core/situation/cells.ts';
 import { findProtocol } from '../../../core/situation/reader/lines.ts';
-import { SITUATION_LIMITS, type Situation, type SituationForm } from '../../../core/situation/situation.ts';
+import type { Situation, SituationForm } from '../../../core/situation/situation.ts';
 import { ShareButton } from '../../controls/header/header.tsx';
 import { ScenarioList } from '../../controls/header/scenario-list.tsx';
 import { ReplicaStepper } from '../../controls/settings/replica-count.tsx';
@@ -50,7 +51,7 @@ export function Header({ situation, form, draft, onOpen, onChange }: HeaderProps
             <ReplicaStepper
               count={rows.length}
               min={form.minReplicas}
-              max={SITUATION_LIMITS.replicas}
+              max={maxReplicasOf(form)}
               onChange={(count) => (count < rows.length ? onOpen : onChange)(resize(form, situation, count))}
             />
             <DropDown

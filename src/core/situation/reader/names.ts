@@ -27,7 +27,7 @@ const LONG_NAME = exactPattern`(?!\p{L}+${VERB} )\p{Lu}[\p{L}\d ]{0,24}?(?=\s*[:
 /** The kinds of names, each with how a line begins that has one. A text uses only one kind. */
 const KINDS: readonly RegExp[] = [
   pattern`^${TITLE}\(?(${NUMBERED})`,
-  /^(\d)(?:[.)](?:\s|$)|\s*:)/,
+  /^(10|\d)(?:[.)](?:\s|$)|\s*:)/,
   pattern`^${TITLE}${NO_PARAMETER}\(?(\p{L})(?:[):,|\t]|\s+[-–—=:([\d]|\s\s|$|${VERB})`,
   exactPattern`^(${LONG_NAME}|\p{Ll}+(?=:)|\p{Lu}\p{Ll}+(?=,|${VERB}))`,
 ];
@@ -48,7 +48,7 @@ export function findNamePattern(sentences: readonly string[], notation: Notation
   const [numbered = [], digits = [], letters = [], words = []] = found;
   if (numbered.length > 0 && numbered.length >= Math.max(digits.length - 1, letters.length))
     return patternOfNumbered(numbered);
-  if (digits.length > 0 && digits.length >= letters.length) return /\d(?=[.):]|\s+\p{L})/u;
+  if (digits.length > 0 && digits.length >= letters.length) return /(?:10|\d)(?=[.):]|\s+\p{L})/u;
   if (letters.length > 1 || (letters.length > 0 && words.every(({ length }) => length === 1)))
     return letters.some((name) => /\p{Lu}/u.test(name)) ? /\p{Lu}(?![\p{L}\d])/u : /\p{Ll}(?![\p{L}\d])/u;
   const all = [...words, ...letters].sort((a, b) => b.length - a.length);

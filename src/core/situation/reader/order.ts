@@ -74,7 +74,7 @@ function countNames(
 
 function addNames(names: readonly string[], count: number): readonly string[] {
   if (names.length === count) return names;
-  const alphabet = [...(/^\p{Ll}/u.test(names[0] ?? '') ? 'abcdefg' : 'ABCDEFG')].slice(0, count);
+  const alphabet = [...(/^\p{Ll}/u.test(names[0] ?? '') ? 'abcdefghij' : 'ABCDEFGHIJ')].slice(0, count);
   if (names.every((name) => alphabet.includes(name))) return alphabet;
   const areLetters = names.every(({ length }) => length === 1);
   const further = areLetters ? alphabet : alphabet.map((_, at) => `Other ${at + 1}`);

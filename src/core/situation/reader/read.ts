@@ -1,7 +1,7 @@
 /** Reads a situation from the lines of a text. Every word is used, named as skipped, or refused. */
 import { accept, refuse } from '../../scenario/problem.ts';
 import { joinWithAnd } from '../../text/names.ts';
-import { unknownRow } from '../cells.ts';
+import { maxReplicasOf, numberColumns, unknownRow } from '../cells.ts';
 import { LEADS, ROLE } from '../leaders.ts';
 import {
   Contradiction,
@@ -11,7 +11,7 @@ import {
   type Row,
   TextMistake,
 } from '../notation.ts';
-import { type Reading, SITUATION_LIMITS, type Situation, type TextResult } from '../situation.ts';
+import type { Reading, Situation, TextResult } from '../situation.ts';
 import type { Solver } from '../solver.ts';
 import { printSituation } from '../text.ts';
 import { findSureEvent, HistoryMistake, listEvents } from './history.ts';
@@ -107,8 +107,8 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
   );
   const titles = asides.filter((aside) => !comments.includes(aside));
   const replicas = collectReplicas({ mentions, asides }, findSize(titles, form), { notation, form }, remarks);
-  const extra = replicas[SITUATION_LIMITS.replicas];
-  if (extra !== undefined) throw new TextMistake(`at most ${SITUATION_LIMITS.replicas} replicas`, extra.name);
+  const extra = replicas[maxReplicasOf(form)];
+  if (extra !== undefined) throw new TextMistake(`at most ${maxReplicasOf(form)} replicas`, extra.name);
   checkKinds(
     replicas.map(({ name }) => name),
     notation,
@@ -124,12 +124,15 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
       );
   const statements = replicas.map((replica) => replica.statements);
   const names = replicas.map(({ name }) => name.text);
-  const rows = notation.read({ names, rows: statements, asides }, remarks);
+  const roles = replicas.flatMap((replica) => replica.roles).filter(({ text }) => !/^ne(?:w|xt)/i.test(text));
+  const ledTurns = roles.flatMap(({ text }) => text.match(/\d+/) ?? []).map(Number);
+  const rows = notation.read({ ledTurns, names, rows: statements, asides }, remarks);
+  const openRow = unknownRow(numberColumns(form, { rows: rows.map((row) => row.cells) }));
   const cells = replicas.map(({ lies, isDown, isOpen }, row) => {
     const written = rows[row]?.cells ?? [];
-    if (lies) return unknownRow(form).map((_, column) => (column === 0 ? 'lies' : ''));
-    if (!written.some(Boolean)) return isDown || isOpen ? unknownRow(form) : written;
-    return isOpen && !form.isList ? unknownRow(form).map((unknown, at) => written[at] || unknown) : written;
+    if (lies) return openRow.map((_, column) => (column === 0 ? 'lies' : ''));
+    if (!written.some(Boolean)) return isDown || isOpen ? openRow : written;
+    return isOpen && !form.isList ? openRow.map((unknown, at) => written[at] || unknown) : written;
   });
   const down = replicas.flatMap(({ isDown, lies }, row) => (isDown && !lies ? row : []));
   const situation = {

@@ -18,6 +18,8 @@ export interface Replica {
   readonly lies: boolean;
   /** The turns that it leads, as the detail `LEADS` holds them. */
   readonly leads: string;
+  /** The words that call it a leader. */
+  readonly roles: readonly Phrase[];
   readonly role: string;
   /** The text gives it no row of its own, so whatever its statements leave out is unknown. */
   readonly isOpen: boolean;

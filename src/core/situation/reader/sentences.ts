@@ -17,7 +17,7 @@ const LIST_MARKER = pattern`^(?:\(?[a-z\d]\)|\d\.)\s+(?=${NUMBERED}|${NOUN} )`;
 /** The bars around a row, or the brace before the first key of an object. */
 const FRAME = /(?<=^\s*)(?:\||\{(?=\s*\w+:))\s*|\|\s*$/g;
 /** "Replicas 2 and 3" are replica 2 and replica 3. */
-const PLURAL = new RegExp(pattern`\b(${NOUN})(?<!s)s (\d(?:(?:, ?|,? and | to |[–-])\d)+)\b`, 'giu');
+const PLURAL = new RegExp(pattern`\b(${NOUN})(?<!s)s (\d(?:(?:, ?|,? and | to |[–-])1?\d)+)\b`, 'giu');
 /** "The log of S3 is empty" says the same as "S3 is empty". */
 const OWNER = /\b(?:the )?(?:log|state) (?:of|at|on) (?=\p{L}+ ?\d|\p{L} is )/giu;
 const ROLE = /(?:[Tt]he )?(?:(?:[Pp]rimary|[Ll]eader|[Pp]roposer) )?/;
@@ -78,7 +78,7 @@ function splitSentences({ line, text }: Phrase): readonly Phrase[] {
 
 function spellOutPlural(sentence: Phrase): Phrase {
   const text = sentence.text.replace(PLURAL, (_, noun: string, list: string) =>
-    list.replace(/\d/g, `${noun} $&`),
+    list.replace(/\d+/g, `${noun} $&`),
   );
   return { ...sentence, text };
 }

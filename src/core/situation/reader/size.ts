@@ -1,4 +1,5 @@
 /** Reads what a title says about the whole cluster: its size, or the list of its replicas. */
+import { maxReplicasOf } from '../cells.ts';
 import { Contradiction, type Phrase, type Remarks, TextMistake } from '../notation.ts';
 import { SITUATION_LIMITS, type SituationForm } from '../situation.ts';
 import { NOUN, NUMBERED } from './names.ts';
@@ -29,7 +30,7 @@ const LINK = /(?:,? (?:are|named|called|numbered|labell?ed))*(?: ?[:=,])? ?[({[]
 const END =
   /[)}\]]?(?:[.:]?$|;|,? (?:where|of which|with)\b|,? (?:and )?(?=\(?f ?=|runs?\b)|, and (?=\w+ is ))/;
 const LIST = pattern`\b${MEMBERS}(?<=s)${LINK}(${NAME}(?:(?:${RANGE}|${COMMA})${NAME}){1,20})${END}`;
-const BEFORE_LIST = pattern`(?:^|\b(?:has|have|with|consider|consists of|${NUMBER}) )(?:the )?$`;
+const BEFORE_LIST = pattern`(?:^|\d, |\b(?:has|have|with|consider|consists of|${NUMBER}) )(?:the )?$`;
 const FILLER = anyOf(
   /there|are|is|our|an?|the|we|ha(?:s|ve)|of|with|and|in|consider|consists|suppose|assume|runs?|total/,
   /cluster|system|group|raft|paxos|pbft|tendermint|let|given|on/,
@@ -100,8 +101,8 @@ export function findSize(asides: readonly Phrase[], form: SituationForm): Size |
   if (size === undefined) return undefined;
   const rival = exact.find(({ count }) => count !== size.count);
   if (rival) throw new Contradiction('one number of replicas', rival, size);
-  if (size.count > SITUATION_LIMITS.replicas)
-    throw new TextMistake(`at most ${SITUATION_LIMITS.replicas} replicas`, size);
+  if (size.count > maxReplicasOf(form))
+    throw new TextMistake(`at most ${maxReplicasOf(form)} replicas`, size);
   return size;
 }
 

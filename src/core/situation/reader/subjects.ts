@@ -14,7 +14,7 @@ const CONJUNCTION = /(?:and|while|but|whereas) /;
 /** This "A" is no replica. */
 const ARTICLE = /^A (?!is |has )(?:[\w-]+ ){0,2}(?:cluster|system|group|client|majority|quorum|dash)\b/;
 const LAST_NOUN = pattern` ${NOUN}$`;
-const COUNT = /(?:of the |the )?(?:(?:\d|two|three|four|five|six|seven) )?/;
+const COUNT = /(?:of the |the )?(?:(?:1?\d|two|three|four|five|six|seven|eight|nine|ten) )?/;
 const GROUP = pattern`${COUNT}(?:(?:correct|honest) )?${NOUN}`;
 const NOBODY = pattern`^(?:nobody|no one|none|no ${GROUP}) (?:has|have|is|are) `;
 const ALL = pattern`^(?:(?:all|every|each) ${GROUP}|everyone|all(?=:| have| are))`;
@@ -109,7 +109,7 @@ function findNextSubject(text: string, name: RegExp, list: RegExp): RegExpExecAr
 
 /** "S1 to S3" stands for three replicas. */
 function splitList(list: string, name: RegExp): readonly string[] {
-  const range = /([^\d,&/]*?)(\d)(?:\s*[–-]\s*| to | through )\D*(\d)/g;
+  const range = /([^\d,&/]*?)(\d)(?:\s*[–-]\s*| to | through )\D*(1?\d)/g;
   const spelled = list.replace(range, (_, prefix: string, first: string, last: string) => {
     const length = Math.max(1, Number(last) - Number(first) + 1);
     return Array.from({ length }, (_, at) => `${prefix}${Number(first) + at}`).join();

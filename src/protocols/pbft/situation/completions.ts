@@ -8,6 +8,7 @@ import {
   type Cell,
   type Column,
   hasOneProposal,
+  isOpen,
   leaderOf,
   listUnknown,
   listValues,
@@ -47,7 +48,7 @@ function addValue(table: Table, view: View, column: Column, value: string): read
   // Further holders would only bind later views, unless a bug lets a new certificate hide an old one.
   const sizes = isPlanted(table, 'lowest-view-wins') ? [...column.keys()] : [missing, Math.max(1, missing)];
   const certified = [...new Set(sizes)]
-    .flatMap((size) => listSubsets(listUnknown(column), size))
+    .flatMap((size) => listSubsets(listUnknown(column, 'prepared'), size))
     .map((holders) => {
       const cells = propose(fill(column, holders, prepared));
       const count = Math.max(
@@ -87,5 +88,6 @@ export function countMissing(
 
 /** Writes only into unknown cells. */
 function fill(column: Column, replicas: readonly ReplicaId[], cell: Cell): Column {
-  return column.map((old, id) => (old === 'unknown' && replicas.includes(id) ? cell : old));
+  const phase = typeof cell === 'object' ? cell.phase : undefined;
+  return column.map((old, id) => (isOpen(old, phase) && replicas.includes(id) ? cell : old));
 }

@@ -7,7 +7,15 @@ import { describeAdditions } from './filled.ts';
 import { findPlan } from './plan.ts';
 import { createScript } from './script.ts';
 import { describeProposal } from './story.ts';
-import { type Cell, type Column, findPlaces, leaderOf, listReplicas, type Table } from './table.ts';
+import {
+  type Cell,
+  type Column,
+  findPlaces,
+  formatView,
+  leaderOf,
+  listReplicas,
+  type Table,
+} from './table.ts';
 import { refuteValue } from './view-arguments.ts';
 
 export type Answer = Claim<PbftState>;
@@ -70,7 +78,10 @@ export function toAnswer(table: Table, decision: Decision, subject: string, head
 
 /** The decision's reason as one possible future, with the views that fail before it. */
 export function describeFuture(table: Table, { view, reason }: Decision): string {
-  const failed = Array.from({ length: view - table.pastViews }, (_, i) => `view ${table.pastViews + i}`);
+  const failed = Array.from(
+    { length: view - table.pastViews },
+    (_, i) => `${formatView(table, table.pastViews + i)}`,
+  );
   const skipped = failed.length === 0 ? '' : `nothing is proposed in ${joinWithAnd(failed)}, and that `;
   return `Suppose that ${skipped}${reason}`;
 }

@@ -13,6 +13,7 @@ import {
   findRows,
   formatHave,
   formatValue,
+  formatView,
   listUnknown,
   listValues,
   type Phase,
@@ -70,7 +71,7 @@ function finalPhase(table: Table): Phase {
 function listGuesses(table: Table, value: string): readonly Guess[] {
   const cell = { phase: finalPhase(table), value };
   const guesses = table.columns.flatMap((column, view) =>
-    listUnknown(column).map((replica) => {
+    listUnknown(column, cell.phase).map((replica) => {
       const columns = table.columns.with(view, column.with(replica, cell));
       return { table: { ...table, columns }, view, replica };
     }),
@@ -88,10 +89,13 @@ function explainUnexecuted(table: Table, value: string): Answer {
   if (guess && refutation)
     sentences.push(
       'An unknown cell cannot hide it either.',
-      `Suppose, for example, that ${table.names([guess.replica])} ${phase} it in view ${guess.view}.`,
+      `Suppose, for example, that ${table.names([guess.replica])} ${phase} it`,
+      `in ${formatView(table, guess.view)}.`,
       'The table would then be impossible.',
       refutation.reason,
     );
+  if (table.firstView > 0)
+    sentences.push(`This assumes that the slot was first used in ${formatView(table, 0)}.`);
   const prepared = findRows(table, value, 'prepared');
   const furthest =
     prepared.length > 0

@@ -11,7 +11,9 @@ import {
   findRows,
   formatHave,
   formatValue,
+  formatView,
   hasQuorumUp,
+  isOpen,
   liarsTolerated,
   listCandidates,
   type Table,
@@ -86,8 +88,10 @@ function describeLoss(table: Table, value: string): string {
     const rows = findRows(table, value, phase);
     if (rows.length > 0) return `Yes, although ${formatHave(table, rows)} ${phase} it.`;
   }
-  const isOpen = table.columns.flat().includes('unknown');
-  return isOpen ? 'Yes, because it may be only pre-prepared.' : 'Yes, because it is only pre-prepared.';
+  const mayBePrepared = table.columns.flat().some((cell) => isOpen(cell, 'prepared'));
+  return mayBePrepared
+    ? 'Yes, because it may be only pre-prepared.'
+    : 'Yes, because it is only pre-prepared.';
 }
 
 function answerLossWith(table: Table, value: string, liars: readonly ReplicaId[]): Answer {
@@ -115,7 +119,7 @@ function answerCommit(table: Table, value: string): Answer {
   const obstacle = refuteForGood(table, [value]);
   const decision = obstacle ? null : findDecision(table, [value], 'Watch it get committed');
   if (decision !== null) {
-    const answer = toAnswer(table, decision, value, `Yes, in view ${decision.view}.`);
+    const answer = toAnswer(table, decision, value, `Yes, in ${formatView(table, decision.view)}.`);
     return { ...answer, reason: describeFuture(table, decision) };
   }
   const executed = answerExecuted(table, value);

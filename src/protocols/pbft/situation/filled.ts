@@ -3,17 +3,26 @@ import type { Filled, Situation } from '../../../core/situation/situation.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { View } from '../../kit/index.ts';
 import type { Plan } from './plan.ts';
-import { isUnknown } from './rows.ts';
-import { type Cell, formatHave, formatValue, listValues, PHASES, type Table, VIEWS } from './table.ts';
+import { isUnknown, listViews } from './rows.ts';
+import {
+  type Cell,
+  formatHave,
+  formatValue,
+  formatView,
+  isOpen,
+  listValues,
+  PHASES,
+  type Table,
+} from './table.ts';
 
 /** Null if the situation has no unknown cells. */
 export function fillSituation({ rows }: Situation, table: Table, plan: Plan): Filled | null {
-  if (!table.columns.flat().includes('unknown') && !rows.flat().some(isUnknown)) return null;
+  if (!table.columns.flat().some((cell) => isOpen(cell)) && !rows.flat().some(isUnknown)) return null;
   const filledRows = rows.map((written, id) => {
-    const cells = VIEWS.map((view) => {
+    const cells = listViews(rows).map((view) => {
       const text = written[view + 1] ?? '';
-      const isOpen = isUnknown(text) || table.columns[view]?.[id] === 'unknown';
-      return isOpen ? formatCell(plan[view]?.column[id] ?? 'nothing') : text;
+      const isFilled = isUnknown(text) || isOpen(table.columns[view]?.[id]);
+      return isFilled ? formatCell(plan[view]?.column[id] ?? 'nothing') : text;
     });
     return [written[0] ?? '', ...cells];
   });
@@ -28,8 +37,8 @@ export function describeAdditions(table: Table, plan: Plan): string {
 
 function describeView(table: Table, plan: Plan, view: View): readonly string[] {
   const planned = plan[view]?.column ?? [];
-  const added = planned.map((cell, id) => (table.columns[view]?.[id] === 'unknown' ? cell : 'nothing'));
-  const where = table.columns.length > 1 ? ` in view ${view}` : '';
+  const added = planned.map((cell, id) => (isOpen(table.columns[view]?.[id]) ? cell : 'nothing'));
+  const where = table.columns.length > 1 ? ` in ${formatView(table, view)}` : '';
   return listValues(added).flatMap((value) =>
     PHASES.flatMap((phase) => {
       const ids = table.honest.filter((id) => formatCell(added[id]) === formatCell({ phase, value }));

@@ -9,8 +9,10 @@ import { findReport } from './plan.ts';
 import {
   findPlaces,
   formatValue,
+  formatView,
   hasLyingLeader,
   hasQuorumUp,
+  isOpen,
   leaderOf,
   listCandidates,
   listReplicas,
@@ -35,7 +37,7 @@ export function listFollowUps(table: Table): Omit<Solution<PbftState>, 'reachabl
   const proposals = candidates.map((value) => ({
     id: `propose-${value}`,
     topic: 'leader' as const,
-    text: `May ${table.names([leader])} propose ${nameOf(value)} in view ${view}?`,
+    text: `May ${table.names([leader])} propose ${nameOf(value)} in ${formatView(table, view)}?`,
     label: value === table.newValue ? 'a new request' : value,
     places: findPlaces(table, value),
     solve: (): Answer => answerProposal(table, view, value),
@@ -44,7 +46,7 @@ export function listFollowUps(table: Table): Omit<Solution<PbftState>, 'reachabl
   return {
     notes: listReplicas(table).map((id) => describeRow(table, view, id)),
     facts: {
-      nextView: view,
+      nextView: table.firstView + view,
       nextLeader: leader,
       safe: table.values.filter((value) => refuteLoss(table, value)),
     },
@@ -64,18 +66,20 @@ function describeRow(table: Table, view: View, replica: ReplicaId): RowNote {
   if (table.down.includes(replica)) return { text: 'sends no VIEW-CHANGE' };
   const text = describeReport(table, replica);
   return replica === leaderOf(table, view) && hasQuorumUp(table)
-    ? { text: `leads view ${view}`, detail: text, canLead: true }
+    ? { text: `leads ${formatView(table, view)}`, detail: text, canLead: true }
     : { text };
 }
 
 function describeReport(table: Table, replica: ReplicaId): string {
   if (table.liars.includes(replica)) return 'may hide certificates';
   const report = findReport(table, table.columns, replica);
-  const isOpen = table.columns
+  const mayHaveLater = table.columns
     .slice((report?.view ?? -1) + 1)
-    .some((column) => column[replica] === 'unknown');
-  if (isOpen) return 'may report a certificate';
-  return report === null ? 'reports no certificate' : `reports ${report.value} from view ${report.view}`;
+    .some((column) => isOpen(column[replica], 'prepared'));
+  if (mayHaveLater) return 'may report a certificate';
+  return report === null
+    ? 'reports no certificate'
+    : `reports ${report.value} from ${formatView(table, report.view)}`;
 }
 
 function answerProposal(table: Table, view: View, value: string): Answer {

@@ -1,6 +1,7 @@
 /** The table in which the user sets up a situation of PBFT, and its examples. */
+import { LEADS } from '../../../core/situation/leaders.ts';
 import type { SituationForm } from '../../../core/situation/situation.ts';
-import { PHASES, VIEWS } from './table.ts';
+import { BELOW, MIN_VIEWS, PHASES } from './table.ts';
 
 export const form: SituationForm = {
   title: 'Set up one slot',
@@ -8,24 +9,28 @@ export const form: SituationForm = {
     'Say how far each replica got in each view, and leave the rest unknown. Unknown views at the end have ' +
     'not begun. An empty cell is unknown before a replica’s last entry, and otherwise means “nothing”.',
   assumptions: [
-    'The replicas lead in turn, beginning with the first in view 0.',
-    'A quorum is three of four, four of five or six, and five of seven replicas.',
+    'The replicas lead in turn. The first leads view 0, unless the table or the answer names a leader.',
+    'A quorum is 2f + 1 of 3f + 1 replicas, and more than (n + f) / 2 in general.',
+    'The slot was not used before the table’s first view.',
     'The last view is over, nothing is in flight, and no disk is lost.',
     'A replica that is down is honest, and stays down.',
     'Apart from the question about further liars, nobody lies unless the table says so.',
     'A value is safe only if no later view can commit another one.',
   ],
   minReplicas: 4,
+  maxReplicas: 10,
+  hasViews: true,
   columns: [
     { title: 'liar', choices: ['lies'] },
-    ...VIEWS.map((view) => ({
+    ...Array.from({ length: MIN_VIEWS }, (_, view) => ({
       title: `view ${view}`,
-      choices: [...PHASES, 'nothing', 'unknown'],
-      plainChoices: ['nothing', 'unknown'],
+      choices: [...PHASES, ...BELOW],
+      plainChoices: BELOW,
       input: 'name' as const,
       unknown: 'unknown',
     })),
   ],
+  details: [{ id: LEADS, title: 'leads view' }],
   hasLiars: true,
   examples: [
     {

@@ -181,5 +181,5 @@ function holdsOlderRequest(table: Table, plan: Plan, value: string): boolean {
   const view = plan.length;
   if (view < table.replicas || hasLyingLeader(table, view)) return false;
   const before = plan[view - table.replicas]?.proposals[0];
-  return before?.kind === 'free' ? before.value !== value : leaderOf(table, view) === 0;
+  return before?.kind === 'free' ? before.value !== value : view % table.replicas === 0;
 }

@@ -1,10 +1,12 @@
 /** Checks the cells of a situation, and turns them into a table. */
 
 import { isWhole, pattern } from '../../../core/situation/reader/scan.ts';
+import { checkLeaders } from '../../../core/situation/rotation.ts';
 import { NOTHING, type Situation, UNKNOWN } from '../../../core/situation/situation.ts';
 import type { CellMistake, RowMistake } from '../../../core/situation/solver.ts';
+import type { View } from '../../kit/index.ts';
 import { PHASE } from './notation/words.ts';
-import { type Cell, createTable, NULL, PHASES, type Table, VIEWS } from './table.ts';
+import { BELOW, type Cell, createTable, MAX_VIEWS, MIN_VIEWS, NULL, PHASES, type Table } from './table.ts';
 
 const NAME = /^[\p{L}\d][\p{L}\d_'’′*=+-]{0,11}$/u;
 /** Saved situations are text, so a value must not be called like one of the words that a row is made of. */
@@ -36,13 +38,23 @@ export function parseTable(situation: Situation): Table | CellMistake {
       found: 'lies',
       place: { row: rows.length - 1, column: 0 },
     };
-  const views = countViews(rows.filter((_, id) => !liars.includes(id)));
-  const columns = VIEWS.slice(0, views).map((view) => rows.map((row) => readCell(row, view)));
-  return createTable(columns, liars, situation);
+  const views = listViews(situation.rows);
+  const count = countViews(
+    rows.filter((_, id) => !liars.includes(id)),
+    views,
+  );
+  const columns = views.slice(0, count).map((view) => rows.map((row) => readCell(row, view)));
+  return checkLeaders(situation, 'view') ?? createTable(columns, liars, situation);
+}
+
+/** The views for which the table has columns. */
+export function listViews(rows: Situation['rows']): readonly View[] {
+  const length = Math.max(MIN_VIEWS, ...rows.map((cells) => cells.length - 1));
+  return Array.from({ length }, (_, view) => view);
 }
 
 export function isUnknown(text: string): boolean {
-  return [UNKNOWN, 'unknown'].includes(text.trim().toLowerCase());
+  return [UNKNOWN, ...BELOW.slice(1)].includes(text.trim().toLowerCase());
 }
 
 function parseRow(texts: readonly string[], row: number): Row | CellMistake {
@@ -53,13 +65,15 @@ function parseRow(texts: readonly string[], row: number): Row | CellMistake {
       return { ...cell, place: { row, column: view + 1 } };
     cells.push(cell);
   }
-  const last = findLastEntry(cells);
-  return last < VIEWS.length ? cells : { expected: 'view 0, 1 or 2', found: `view ${last}`, place: { row } };
+  if (findLastEntry(cells) < MAX_VIEWS) return cells;
+  return { expected: `at most ${MAX_VIEWS} views`, found: String(cells.length), place: { row } };
 }
 
 function parseCell(text: string): Cell | RowMistake {
-  if (isUnknown(text)) return 'unknown';
-  if ([NOTHING, 'nothing'].includes(text.toLowerCase())) return 'nothing';
+  if (text === UNKNOWN) return 'unknown';
+  if (text === NOTHING) return 'nothing';
+  const plain = BELOW.find((word) => word === text.toLowerCase());
+  if (plain !== undefined) return plain;
   const [first = '', ...rest] = text.split(/\s+/);
   const phase = PHASES.find((candidate) => candidate === first.toLowerCase());
   const value = rest.join(' ');
@@ -80,9 +94,9 @@ function readCell(row: Row, view: number): Cell {
   return row[view] ?? (view < findLastEntry(row) ? 'unknown' : 'nothing');
 }
 
-/** The table ends with the last view about which it says something. View 0 always counts. */
-function countViews(honestRows: readonly Row[]): number {
-  const last = VIEWS.findLast((view) => {
+/** The table ends with the last view about which it says something. The first always counts. */
+function countViews(honestRows: readonly Row[], views: readonly View[]): number {
+  const last = views.findLast((view) => {
     const isAllUnknown = honestRows.every((row) => readCell(row, view) === 'unknown');
     return !isAllUnknown && honestRows.some((row) => findLastStatement(row) >= view);
   });
@@ -91,7 +105,7 @@ function countViews(honestRows: readonly Row[]): number {
 
 /** A new row is unknown in every view, so unknown cells at the end of a full row do not add a view. */
 function findLastStatement(row: Row): number {
-  const isFull = VIEWS.every((view) => row[view]);
-  if (!isFull || row[VIEWS.length - 1] !== 'unknown') return findLastEntry(row);
-  return row.findLastIndex((cell) => cell !== null && typeof cell === 'object');
+  const isFull = row.length >= MIN_VIEWS && row.every(Boolean);
+  if (!isFull || row.at(-1) !== 'unknown') return findLastEntry(row);
+  return row.findLastIndex((cell) => cell !== 'nothing' && cell !== 'unknown');
 }

@@ -1,16 +1,17 @@
 /** The script of a plan: the settings of its run, and the check that the replicas did what the table says. */
+
 import type { Effect } from '../../../core/kernel/effect.ts';
 import type { TraceEvent } from '../../../core/kernel/trace.ts';
 import type { RunScript } from '../../../core/situation/solver.ts';
-import { endpointNames } from '../../../core/text/names.ts';
 import { type Digest, type Request, requestDigest } from '../../kit/index.ts';
 import { nullDigest, type Proposal } from '../messages.ts';
 import { isPlanted } from '../rules.ts';
 import type { PbftState } from '../state.ts';
 import type { Plan } from './plan.ts';
 import { playPlan } from './play.ts';
+import { renumber } from './renumber.ts';
 import { listRequests, nameRequests } from './requests.ts';
-import { type Cell, type Column, NULL, type Phase, type Table } from './table.ts';
+import { type Cell, type Column, isOpen, NULL, type Phase, type Table } from './table.ts';
 
 /** A replica resends after half of its timeout, so this is over twice the length of a planned view. */
 const TIMEOUT_MS_PER_VIEW = 400;
@@ -27,26 +28,31 @@ export function createScript(
   const opening = requests.map((_, client) => ({ account: client + 1, asset: 'USD', amount: '100' }));
   return {
     label,
+    names: {
+      replicas: table.order.map((row) => table.names([row])),
+      viewOffset: table.firstView,
+      slotOffset: table.slot - 1,
+    },
     options: { requestTimeoutMs: timeoutMs, clientRetryMs: timeoutMs },
     scenario: { workload: { count: 0, clients: requests.length, opening, names: nameRequests(requests) } },
     play(driver): void {
-      // The captions call the replicas what the picture calls them.
-      const shown = { ...table, names: endpointNames };
-      playPlan({ table: shown, plan, driver, requests, submitted: new Set(), laterSlots: new Map() });
+      playPlan({ ...renumber(table, plan), driver, requests, submitted: new Set(), laterSlots: new Map() });
     },
     confirm({ events }): boolean {
       const found = readCells(events, requests);
       const columns = [...table.columns, ...later];
       return table.honest.every((id) =>
-        columns.every((column, view) => matches(table, column[id], found.get(`${id}/${view}`))),
+        columns.every((column, view) =>
+          matches(table, column[id], found.get(`${table.order.indexOf(id)}/${view}`)),
+        ),
       );
     },
   };
 }
 
 function matches(table: Table, wanted: Cell | undefined, found: Cell = 'nothing'): boolean {
-  if (typeof wanted !== 'object' || typeof found !== 'object')
-    return wanted === 'unknown' || wanted === found;
+  if (typeof found !== 'object') return typeof wanted !== 'object';
+  if (typeof wanted !== 'object') return isOpen(wanted, found.phase);
   const commitsAtOnce = wanted.phase === 'committed' && isPlanted(table, 'no-commit-phase');
   return found.value === wanted.value && found.phase === (commitsAtOnce ? 'prepared' : wanted.phase);
 }

@@ -1,8 +1,17 @@
 /**
  * Answers questions about one slot of PBFT. A "no" comes from an argument, and a "yes" from a planned run.
  */
+
+import {
+  addCondition,
+  describeOrder,
+  isOrderOpen,
+  listOtherOrders,
+  refuteLeaders,
+} from '../../../core/situation/rotation.ts';
 import type { Situation } from '../../../core/situation/situation.ts';
 import type { CellMistake, Claim, Solution, Solver } from '../../../core/situation/solver.ts';
+import { numberWord, plural } from '../../../core/text/names.ts';
 import type { PbftState } from '../state.ts';
 import { UNDECIDED } from './decisions.ts';
 import { fillSituation } from './filled.ts';
@@ -12,7 +21,8 @@ import { notation } from './notation/notation.ts';
 import { findPlan } from './plan.ts';
 import { parseTable } from './rows.ts';
 import { createScript } from './script.ts';
-import { liarsTolerated, type Table } from './table.ts';
+import { describeHistory } from './story.ts';
+import { formatView, leaderOf, liarsTolerated, listValues, type Table } from './table.ts';
 import { refuteTable } from './view-arguments.ts';
 
 export const solver: Solver<PbftState> = {
@@ -25,11 +35,36 @@ export const solver: Solver<PbftState> = {
 function solve(situation: Situation): Solution<PbftState> | CellMistake {
   const table = parseTable(situation);
   if ('expected' in table) return table;
+  const conflict = refuteLeaders(situation, 'view');
+  if (conflict !== null) return { reachable: conflict, notes: [], facts: {}, questions: [] };
   const refutation = refuteTable(table);
   if (refutation === null) return { reachable: planTable(situation, table), ...listFollowUps(table) };
+  const other = findOtherOrder(situation, table);
+  const hasViewZero = table.firstView === 0 && listValues(table.columns[0] ?? []).length > 0;
+  if (other !== undefined && isOrderOpen(situation, hasViewZero))
+    return {
+      reachable: addCondition(planTable(situation, other), describeLeader(other)),
+      ...listFollowUps(other),
+    };
   const { clash, ...argument } = refutation;
-  const reachable = { answer: 'no', ...argument, marks: { clash } } as const;
+  const order = other
+    ? `The state can happen if ${describeLeader(other)}.`
+    : describeOrder(situation, table.order, table.firstView, 'view');
+  const reason = `${argument.reason} ${order}`.trim();
+  const reachable = { answer: 'no', ...argument, reason, marks: { clash } } as const;
   return { reachable, notes: [], facts: {}, questions: [] };
+}
+
+/** The table with other leaders, if that lets it happen. For R0, R1 and so on, the paper fixes the order. */
+function findOtherOrder(situation: Situation, table: Table): Table | undefined {
+  if (situation.names === undefined) return undefined;
+  const others = listOtherOrders(situation, table.order).map((order) => ({ ...table, order }));
+  return others.find((other) => refuteTable(other) === null && findPlan(other) !== null);
+}
+
+function describeLeader(table: Table): string {
+  const view = table.pastViews - 1;
+  return `${table.names([leaderOf(table, view)])} leads ${formatView(table, view)}`;
 }
 
 function describeExcessLiars(table: Table): string {
@@ -44,20 +79,24 @@ function describeExcessLiars(table: Table): string {
 function planTable(situation: Situation, table: Table): Claim<PbftState> {
   const plan = findPlan(table);
   if (plan === null) return UNDECIDED;
-  const { liars, faults, columns } = table;
-  const when = ['without a view change', 'after one view change', 'after two view changes'][plan.length - 1];
+  const { liars, faults } = table;
+  const changes = plan.length - 1;
+  const when =
+    changes === 0
+      ? 'without a view change'
+      : `after ${numberWord(changes).toLowerCase()} ${plural(changes, 'view change')}`;
   const isStart = plan.length === 1 && table.values.length === 0;
   const sentences = [
-    isStart
-      ? 'No cell says that a replica has accepted a request.'
-      : 'We built a run in which the replicas get exactly this far.',
-    !isStart && columns.flat().includes('unknown') && 'It shows one way to fill in the unknown cells.',
+    isStart ? 'No cell says that a replica has accepted a request.' : describeHistory(table, plan),
+    describeOrder(situation, table.order, table.firstView, 'view'),
     liars.length > faults && describeExcessLiars(table),
   ];
   const filled = fillSituation(situation, table, plan);
   return {
     answer: 'yes',
-    headline: isStart ? 'Yes, nothing needs to have happened yet.' : `Yes, ${when}.`,
+    headline: isStart
+      ? 'Yes, nothing needs to have happened yet.'
+      : `Yes, ${table.firstView > 0 ? `by the end of ${formatView(table, changes)}` : when}.`,
     reason: sentences.filter(Boolean).join(' '),
     script: createScript('Watch it happen', table, plan),
     ...(filled && { filled }),

@@ -1,16 +1,22 @@
 /**
  * A situation of PBFT as data: what each honest replica did for one slot in each view, and the thresholds.
  */
+import { nameRows } from '../../../core/situation/cells.ts';
+import { findOrder } from '../../../core/situation/rotation.ts';
 import type { Place, Situation } from '../../../core/situation/situation.ts';
 import { letterOfNumber } from '../../../core/text/letters.ts';
-import { joinWithAnd, plural } from '../../../core/text/names.ts';
+import { plural } from '../../../core/text/names.ts';
 import { byzantineCluster, primaryOf, type ReplicaId, type View } from '../../kit/index.ts';
 import { liarsAllowed } from '../options.ts';
 import { isPlanted } from '../rules.ts';
 import { commitsNeeded, preparesNeeded, quorumOf } from '../turn.ts';
 
 export const PHASES = ['pre-prepared', 'prepared', 'committed'] as const;
-export const VIEWS: readonly View[] = [0, 1, 2];
+/** By index: the cell of a replica that has not reached that phase, and of which no more is known. */
+export const BELOW = ['nothing', 'unprepared', 'uncommitted', 'unknown'] as const;
+/** How many views a table has. */
+export const MIN_VIEWS = 3;
+export const MAX_VIEWS = 6;
 /** The name of the null request. */
 export const NULL = 'null';
 
@@ -22,7 +28,7 @@ export interface Progress {
   readonly value: string;
 }
 
-export type Cell = Progress | 'nothing' | 'unknown';
+export type Cell = Progress | (typeof BELOW)[number];
 /** The cells of one view, by replica. A liar's cell is "nothing". */
 export type Column = readonly Cell[];
 
@@ -35,6 +41,11 @@ export interface Table {
   /** Honest replicas that crash when the past views are over. */
   readonly down: readonly ReplicaId[];
   readonly quorum: number;
+  /** The user's numbers for the slot and the first column. All other views count from that column. */
+  readonly slot: number;
+  readonly firstView: number;
+  /** The rows in the order in which they lead. */
+  readonly order: readonly ReplicaId[];
   /** The number of views that the user describes. A plan for what follows has more columns. */
   readonly pastViews: number;
   /** By view, up to the last one that the user mentions. */
@@ -50,8 +61,9 @@ export interface Table {
 export function createTable(
   columns: readonly Column[],
   liars: readonly ReplicaId[],
-  { bugs, names, down = [] }: Situation,
+  situation: Situation,
 ): Table {
+  const { bugs, down = [], firstIndex = 1, firstView = 0 } = situation;
   const ids = [...(columns[0] ?? []).keys()];
   const cluster = {
     replicas: ids.length,
@@ -66,11 +78,14 @@ export function createTable(
     honest,
     down: honest.filter((id) => down.includes(id)),
     quorum: quorumOf(cluster),
+    slot: firstIndex,
+    firstView,
+    order: findOrder(situation, firstView),
     pastViews: columns.length,
     columns,
     values,
     newValue: unusedName(values),
-    names: (some) => joinWithAnd(some.map((id) => names?.[id] ?? `R${id}`)),
+    names: (some) => nameRows(situation, some),
   };
 }
 
@@ -132,12 +147,17 @@ export function whoReached(column: Column, phase: Phase, value?: string): readon
   );
 }
 
-export function listUnknown(column: Column): readonly ReplicaId[] {
-  return column.flatMap((cell, id) => (cell === 'unknown' ? id : []));
+/** True if the cell leaves open whether the replica has reached this phase. */
+export function isOpen(cell: Cell | null | undefined, phase: Phase = 'pre-prepared'): boolean {
+  return typeof cell === 'string' && BELOW.indexOf(cell) > PHASES.indexOf(phase);
+}
+
+export function listUnknown(column: Column, phase?: Phase): readonly ReplicaId[] {
+  return column.flatMap((cell, id) => (isOpen(cell, phase) ? id : []));
 }
 
 export function leaderOf(table: Table, view: View): ReplicaId {
-  return primaryOf(view, table.replicas);
+  return table.order[primaryOf(view, table.replicas)] ?? 0;
 }
 
 export function hasLyingLeader(table: Table, view: View): boolean {
@@ -181,6 +201,10 @@ export function findRows(table: Table, value: string, phase: Phase = 'pre-prepar
 /** "R0 has", or "R0 and R1 have". */
 export function formatHave(table: Table, replicas: readonly ReplicaId[]): string {
   return `${table.names(replicas)} ${plural(replicas.length, 'has', 'have')}`;
+}
+
+export function formatView({ firstView }: Table, view: View): string {
+  return `view ${firstView + view}`;
 }
 
 export function formatValue(value: string): string {

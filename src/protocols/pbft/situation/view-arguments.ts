@@ -9,6 +9,7 @@ import { isPlanted } from '../rules.ts';
 import { compareWithQuorum } from './groups.ts';
 import {
   formatValue,
+  formatView,
   hasLyingLeader,
   hasOneProposal,
   hasQuorumUp,
@@ -20,10 +21,15 @@ import {
   NULL,
   type Table,
   toPlaces,
-  VIEWS,
   whoReached,
 } from './table.ts';
-import { hasEnoughVotes, minHonestVotes, type Refutation, refuteVotes } from './vote-arguments.ts';
+import {
+  describeReached,
+  hasEnoughVotes,
+  minHonestVotes,
+  type Refutation,
+  refuteVotes,
+} from './vote-arguments.ts';
 
 export type Obstacle = Omit<Refutation, 'headline'>;
 
@@ -37,7 +43,8 @@ export function refuteTable(table: Table): Refutation | null {
       const clash = [...obstacle.clash, ...toPlaces(whoReached(column, 'pre-prepared', value), view)];
       return {
         ...obstacle,
-        headline: `No, nobody could accept ${formatValue(value)} in view ${view}.`,
+        reason: `${describeReached(table, view, 'pre-prepared', [value])} ${obstacle.reason}`,
+        headline: `No, nobody could accept ${formatValue(value)} in ${formatView(table, view)}.`,
         clash,
       };
     }
@@ -47,7 +54,7 @@ export function refuteTable(table: Table): Refutation | null {
 
 /** Why no honest replica can accept this value in this view. */
 export function refuteValue(table: Table, view: View, value: string): Obstacle | null {
-  if (view === 0 && value === NULL && !isPlanted(table, 'no-pre-prepare')) {
+  if (table.firstView + view === 0 && value === NULL && !isPlanted(table, 'no-pre-prepare')) {
     const reason = 'Only a NEW-VIEW can propose the null request, and view 0 begins without one.';
     return { argument: 'null-request', reason, clash: [] };
   }
@@ -72,8 +79,10 @@ export function describeConclusion(table: Table, value: string): string {
  */
 export function refuteForGood(table: Table, values: readonly string[]): Obstacle | null {
   if (!hasQuorumUp(table)) return explainMissingQuorum(table);
-  // A liar leads the view with its own number. There, the liars may be a quorum by themselves.
-  const canForge = table.liars.some((liar) => minHonestVotes(table, liar, 'prepared') <= 0);
+  // In a view that one of them leads, the liars may be a quorum by themselves.
+  const canForge = table.liars.some(
+    (liar) => minHonestVotes(table, table.order.indexOf(liar), 'prepared') <= 0,
+  );
   if (canForge || (table.liars.length > 0 && isPlanted(table, 'new-view-unchecked'))) return null;
   if (isPlanted(table, 'certificates-forgotten')) return null;
   const [decisive = []] = values
@@ -100,7 +109,8 @@ function findDecisiveViews(table: Table, view: View, value: string): readonly Vi
   if (isPlanted(table, 'checkpoint-unproved') && table.liars.length > 0) return [];
   const earlier = Array.from({ length: view }, (_, index) => index);
   const latest = earlier.findLastIndex((from) => mayBeReported(table, from, value, view));
-  if (latest >= 0 && isPlanted(table, 'lowest-view-wins')) return [];
+  const mayExist = latest >= 0 || table.firstView > 0;
+  if (mayExist && isPlanted(table, 'lowest-view-wins')) return [];
   return earlier.slice(latest + 1).slice(isPlanted(table, 'certificates-forgotten') ? -1 : 0);
 }
 
@@ -111,8 +121,8 @@ function findDecisiveViews(table: Table, view: View, value: string): readonly Vi
 function mayBeReported(table: Table, view: View, value: string, newView: View): boolean {
   const column = table.columns[view] ?? [];
   if (table.liars.length === 0) {
-    const holders = [...whoReached(column, 'prepared', value), ...listUnknown(column)];
-    const replaced = whoPrepared(table, VIEWS.slice(view + 1, newView));
+    const holders = [...whoReached(column, 'prepared', value), ...listUnknown(column, 'prepared')];
+    const replaced = whoPrepared(table, [...table.columns.keys()].slice(view + 1, newView));
     const up = listUp(table, newView);
     if (holders.every((id) => replaced.includes(id) || !up.includes(id))) return false;
   }
@@ -156,15 +166,17 @@ function refuteByCommit(table: Table, up: readonly ReplicaId[], view: View): Obs
   if (value === undefined) return null;
   const count = minHonestVotes(table, view, 'committed');
   // In the worst case, the unknown backers are down and cannot report anything.
-  const unknown = listUnknown(column).toSorted((a, b) => Number(up.includes(a)) - Number(up.includes(b)));
+  const unknown = listUnknown(column, 'prepared').toSorted(
+    (a, b) => Number(up.includes(a)) - Number(up.includes(b)),
+  );
   const backers = [...whoReached(column, 'prepared', value), ...unknown].slice(0, Math.max(0, count)).sort();
   if (backers.filter((id) => up.includes(id)).length <= up.length - table.quorum) return null;
   const committed = whoReached(column, 'committed', value);
   return {
     argument: 'commit-survives',
     reason:
-      `${table.names(committed)} committed ${formatValue(value)} in view ${view}, so at least ${count} ` +
-      `honest replicas prepared it. ${describeOverlap(table, up, backers)}`,
+      `${table.names(committed)} committed ${formatValue(value)} in ${formatView(table, view)}, ` +
+      `so at least ${count} honest replicas prepared it. ${describeOverlap(table, up, backers)}`,
     clash: toPlaces(committed, view),
     groups: compareWithQuorum(
       table,
@@ -190,7 +202,9 @@ function refuteLeader(table: Table, view: View, decisive: readonly View[]): Obst
   const quorum = [leader, ...others].slice(0, table.quorum).sort();
   return {
     argument: 'own-certificate',
-    reason: `${reason} As the honest leader of view ${view}, it must include its own certificate.`,
+    reason:
+      `${reason} As the honest leader of ${formatView(table, view)}, ` +
+      'it must include its own certificate.',
     clash,
     groups: [group, { label: 'Any quorum with the leader', rows: quorum }],
   };
@@ -209,7 +223,7 @@ function describePrepared(
       const ids = whoReached(column, 'prepared', value).filter(
         (id) => holders.includes(id) && !later.includes(id),
       );
-      const text = `${table.names(ids)} prepared ${formatValue(value)} in view ${view}`;
+      const text = `${table.names(ids)} prepared ${formatValue(value)} in ${formatView(table, view)}`;
       return ids.length === 0 ? [] : { text, value, places: toPlaces(ids, view) };
     });
   });

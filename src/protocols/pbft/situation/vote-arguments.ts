@@ -9,12 +9,16 @@ import { isPlanted } from '../rules.ts';
 import { compareWithQuorum, type Groups } from './groups.ts';
 import {
   acceptorsNeeded,
+  formatHave,
   formatValue,
+  formatView,
   hasOneProposal,
   leaderOf,
   listReplicas,
   listUnknown,
   listValues,
+  PHASES,
+  type Phase,
   preparedNeeded,
   type Table,
   toPlaces,
@@ -61,7 +65,19 @@ export function hasEnoughVotes(
   const column = table.columns[view] ?? [];
   const needed = minHonestVotes(table, view, phase);
   const missing = values.map((value) => needed - whoReached(column, PHASE_BEFORE[phase], value).length);
-  return missing.reduce((sum, count) => sum + Math.max(0, count), 0) <= listUnknown(column).length;
+  const unknown = listUnknown(column, PHASE_BEFORE[phase]);
+  return missing.reduce((sum, count) => sum + Math.max(0, count), 0) <= unknown.length;
+}
+
+/** The stated facts that an argument refutes. */
+export function describeReached(table: Table, view: View, phase: Phase, values: readonly string[]): string {
+  const column = table.columns[view] ?? [];
+  const facts = values.map((value) => {
+    const replicas = whoReached(column, phase, value);
+    const common = PHASES.findLast((each) => whoReached(column, each, value).length === replicas.length);
+    return `${formatHave(table, replicas)} ${common} ${formatValue(value)}`;
+  });
+  return `The table says that in ${formatView(table, view)}, ${facts.join(', and ')}.`;
 }
 
 function refuteTwoPrepared(table: Table, view: View): Refutation | null {
@@ -73,7 +89,7 @@ function refuteTwoPrepared(table: Table, view: View): Refutation | null {
     argument: 'prepared-unique',
     headline: 'No, only one value can be prepared in a view.',
     reason:
-      `In view ${view}, ${joinWithAnd(values.map(formatValue))} would each need the votes of ${needed} of ` +
+      `${describeReached(table, view, 'prepared', values)} Each value needs the votes of ${needed} of ` +
       `the ${table.honest.length} honest replicas. An honest replica votes only once in a view.`,
     clash: toPlaces(whoReached(column, 'prepared'), view),
   };
@@ -86,19 +102,20 @@ function refuteProposal(table: Table, view: View): Refutation | null {
   const name = table.names([leader]);
   const acceptors = whoReached(column, 'pre-prepared');
   if (!hasOneProposal(table, view) || values.length === 0) return null;
+  const stated = describeReached(table, view, 'pre-prepared', listValues(column));
   if (values.length > 1)
     return {
       argument: 'one-proposal',
       headline: 'No, an honest leader proposes only one value.',
-      reason: `${name} leads view ${view}. It would have to lie to propose ${joinWithAnd(values)}.`,
+      reason: `${stated} ${name} leads that view, and would have to lie to propose ${joinWithAnd(values)}.`,
       clash: toPlaces(acceptors, view),
     };
   if (column[leader] !== 'nothing') return null;
   return {
     argument: 'no-proposal',
-    headline: `No, the leader of view ${view} has proposed nothing.`,
+    headline: `No, the leader of ${formatView(table, view)} has proposed nothing.`,
     reason:
-      `Only ${name} can have proposed ${values[0]} in view ${view}. An honest leader pre-prepares its ` +
+      `${stated} Only ${name} can have proposed it. An honest leader pre-prepares its ` +
       `own proposal, but ${name} has nothing in that view.`,
     clash: toPlaces([leader, ...acceptors], view),
   };
@@ -112,7 +129,10 @@ function refuteCount(table: Table, view: View, phase: VotedPhase): Refutation | 
   );
   if (values === undefined) return null;
   const before = PHASE_BEFORE[phase];
-  const voters = [...values.flatMap((value) => whoReached(column, before, value)), ...listUnknown(column)];
+  const voters = [
+    ...values.flatMap((value) => whoReached(column, before, value)),
+    ...listUnknown(column, before),
+  ];
   const claimants = values.flatMap((value) => whoReached(column, phase, value));
   const others = table.honest.filter((id) => !voters.includes(id));
   const needed = formatCount(minHonestVotes(table, view, phase), 'honest replica');
@@ -121,8 +141,10 @@ function refuteCount(table: Table, view: View, phase: VotedPhase): Refutation | 
     argument: phase === 'prepared' ? 'prepare-quorum' : 'commit-quorum',
     headline: `No, too few replicas have ${before} ${names}.`,
     reason:
+      `${describeReached(table, view, phase, values)} ` +
       `A value is ${phase} only after ${needed} have ${before} it in the same view` +
-      `${formatLiarsHelp(table)}. In view ${view}, only ${table.names(voters.sort())} can have done so.`,
+      `${formatLiarsHelp(table)}. Only ${table.names(voters.sort())} can have done so` +
+      (others.length > 0 ? `, because ${formatHave(table, others)} not.` : '.'),
     clash: toPlaces([...claimants, ...others], view),
     // The picture fits only if so many replicas lack the phase that no quorum can avoid them.
     ...(others.length > table.replicas - table.quorum && {

@@ -1,17 +1,20 @@
 /** The table in which the user sets up a situation of Tendermint, and its examples. */
+import { LEADS } from '../../../core/situation/leaders.ts';
 import { type SituationForm, UNKNOWN } from '../../../core/situation/situation.ts';
 
 export const form: SituationForm = {
   title: 'Set up the locks',
   help: 'Say who lies, and what each honest replica holds. Write “-” for nil, and “?” for unknown.',
   assumptions: [
-    'The replicas lead in turn. The first one leads round 0, unless the answer says otherwise.',
-    'A quorum is three of four, four of five, and five of six or seven replicas.',
-    'The table’s rounds, at most 0 to 2, are over, but their votes may still arrive.',
+    'The rows lead in turn. The first leads round 0, unless the table or the answer names a leader.',
+    'A quorum is more than two thirds of the replicas.',
+    'The table’s rounds are over, but their votes may still arrive. No later round has begun.',
     'A replica that is down stays down, and one that has decided no longer votes.',
     'Only the named liars lie, except in the question about further liars.',
   ],
   minReplicas: 4,
+  maxReplicas: 10,
+  details: [{ id: LEADS, title: 'leads round' }],
   hasLiars: true,
   columns: [
     { title: 'liar', choices: ['lies'] },

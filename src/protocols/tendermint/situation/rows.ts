@@ -1,12 +1,26 @@
 /** Checks the cells of a situation, and turns them into a table. */
+import { nameRows } from '../../../core/situation/cells.ts';
+import { listLeaders } from '../../../core/situation/leaders.ts';
+import { checkLeaders, findOrder, TURN_NUMBER } from '../../../core/situation/rotation.ts';
 import { NOTHING, type Situation, UNKNOWN } from '../../../core/situation/situation.ts';
 import type { CellMistake } from '../../../core/situation/solver.ts';
 import { letterOfNumber } from '../../../core/text/letters.ts';
-import { joinWithAnd } from '../../../core/text/names.ts';
 import { moreThanTwoThirds } from '../../kit/index.ts';
-import { type Cell, COLUMNS, hasDecided, LAST_ROUND, listValues, type Row, type Table } from './table.ts';
+import {
+  type Cell,
+  COLUMNS,
+  formatRound,
+  hasDecided,
+  lacksRound,
+  listValues,
+  MIN_ROUNDS,
+  type Row,
+  startAt,
+  type Table,
+} from './table.ts';
 
 const NAME = /^[\p{L}\d][\p{L}\d_'’′*=+-]{0,11}$/u;
+const MAX_ROUNDS = 12;
 const NIL = /^(nil|none|nothing|null|[-–—−⊥])$/i;
 
 export function parseTable(situation: Situation): Table | CellMistake {
@@ -31,32 +45,51 @@ export function parseTable(situation: Situation): Table | CellMistake {
     const place = { row: downLiar, column: COLUMNS.liar };
     return { expected: 'a replica that either lies or is down', found: 'both', place };
   }
-  return createTable(situation, rows, liars);
+  return checkLeaders(situation, 'round') ?? checkLength(createTable(situation, rows, liars));
+}
+
+function checkLength(table: Table): Table | CellMistake {
+  const { rows, namedRound } = table;
+  const last = rows.find(({ lock, valid }) => lock?.round === namedRound || valid?.round === namedRound);
+  if (namedRound <= MAX_ROUNDS || last === undefined) return table;
+  const expected = `rounds that are less than ${MAX_ROUNDS} apart`;
+  return { expected, found: formatRound(table, namedRound), place: { row: last.replica } };
+}
+
+/** Nothing needs to happen before the first named round, except that one round may have had a decision. */
+function findFirstRound(rounds: readonly number[]): number {
+  return rounds.every((round) => round < MIN_ROUNDS) ? 0 : Math.max(0, Math.min(...rounds) - 1);
 }
 
 function createTable(situation: Situation, rows: readonly Row[], liars: readonly number[]): Table {
   const cells = rows.flatMap(({ lock, valid }) => [lock, valid]).filter((cell) => cell !== null);
-  const namedRound = Math.max(0, ...cells.map(({ round }) => (round === UNKNOWN ? 0 : round)));
-  const lacksRound = cells.some(({ value, round }) => value !== UNKNOWN && round === UNKNOWN);
+  const rounds = cells.flatMap(({ round }) => (round === UNKNOWN ? [] : round));
+  const led = listLeaders(situation).map(({ turn }) => Number(turn));
+  const firstRound = findFirstRound(rounds.length > 0 ? rounds : led);
+  const namedRound = Math.max(firstRound, ...rounds);
+  const isOpen = cells.some(lacksRound) || rows.some(hasDecided);
   const values = listValues(rows);
-  return {
+  const table: Table = {
     replicas: situation.rows.length,
     quorum: moreThanTwoThirds(situation.rows.length),
     bugs: new Set(situation.bugs),
-    firstLeader: 0,
+    height: situation.firstIndex ?? 1,
+    firstRound: 0,
+    order: findOrder(situation, 0),
     liars,
     down: situation.down ?? [],
     rows,
     namedRound,
-    maxRound: lacksRound || rows.some(hasDecided) ? LAST_ROUND : namedRound,
+    maxRound: isOpen ? Math.max(namedRound, firstRound + MIN_ROUNDS - 1) : namedRound,
     values,
     newValue: findUnusedName(values),
-    names: (ids) => joinWithAnd(ids.map((id) => situation.names?.[id] ?? `R${id}`)),
+    names: (ids) => nameRows(situation, ids),
   };
+  return startAt(table, firstRound);
 }
 
 /** Values are usually called X and Y, and replicas often A, B and C. */
-export function findUnusedName(values: readonly string[]): string {
+function findUnusedName(values: readonly string[]): string {
   const taken = values.map((value) => value.toUpperCase());
   const letters = ['Z', 'W', 'V', ...values.map((_, index) => letterOfNumber(index))];
   return letters.find((letter) => !taken.includes(letter)) as string; // there are more letters than values
@@ -102,9 +135,9 @@ function parseCell(row: number, cells: readonly string[], column: number): Cell 
   if (found === UNKNOWN) return value === null ? null : { value, round: UNKNOWN };
   if (NIL.test(found) || /^[-−]1$/.test(found)) {
     if (value === null || value === UNKNOWN) return null;
-    return { expected: `round 0, 1 or 2 for the value ${value}`, found, place };
+    return { expected: `a round for the value ${value}`, found, place };
   }
-  if (!/^\d$/.test(found) || Number(found) > LAST_ROUND) return { expected: 'round 0, 1 or 2', found, place };
+  if (!TURN_NUMBER.test(found)) return { expected: 'the number of a round', found, place };
   if (value === null) return { expected: `no round for the value "${NOTHING}"`, found, place };
   return { value, round: Number(found) };
 }

@@ -2,20 +2,31 @@
  * Answers questions about one height of Tendermint. A search over whole rounds finds every history that fits
  * the table. A "yes" plays one of them, and a "no" names the rule that excludes them all.
  */
-import type { Situation } from '../../../core/situation/situation.ts';
+
+import {
+  addCondition,
+  describeOrder,
+  isOrderOpen,
+  listOtherOrders,
+  refuteLeaders,
+} from '../../../core/situation/rotation.ts';
+import type { Explanation, Situation } from '../../../core/situation/situation.ts';
 import type { CellMistake, Claim, Solution, Solver } from '../../../core/situation/solver.ts';
 import type { TendermintState } from '../state.ts';
+import { findClash } from './answers/clash.ts';
 import { fillTable } from './answers/filled.ts';
 import { listFollowUps } from './answers/follow-ups.ts';
-import { refuteTable } from './answers/table-arguments.ts';
+import { findArgument } from './answers/table-arguments.ts';
 import { form } from './form.ts';
 import { notation } from './notation/notation.ts';
 import { parseTable } from './rows.ts';
 import { createScript } from './run/script.ts';
 import { describeHistory } from './run/story.ts';
-import { findHistories, probe, type Search } from './search/histories.ts';
-import { type Plan, planTable } from './search/plan.ts';
-import { liarsTolerated, listReplicas, type Table } from './table.ts';
+import { findHistories, findSimpleHistories, probe, type Search } from './search/histories.ts';
+import { addOtherRounds, blocksValueForGood, hasOpenRounds } from './search/other-rounds.ts';
+import { planTable } from './search/plan.ts';
+import { formatRound, leaderOf, liarsTolerated, type Table } from './table.ts';
+import { CANNOT_TELL } from './wording.ts';
 
 export const solver: Solver<TendermintState> = {
   form,
@@ -27,53 +38,73 @@ export const solver: Solver<TendermintState> = {
 function solve(situation: Situation): Solution<TendermintState> | CellMistake {
   const table = parseTable(situation);
   if ('expected' in table) return table;
+  const conflict = refuteLeaders(situation, 'round');
+  if (conflict !== null) return withoutFollowUps(conflict);
+  const usual = judge(table);
+  if ('histories' in usual) return answerYes(situation, usual);
+  const others = listOtherOrders(situation, table.order).map((order) => ({ ...table, order }));
+  const other = others.find((each) => probe(each) === 'possible');
+  if (!isOrderOpen(situation, table.firstRound === 0)) {
+    const hint = other
+      ? `The state can happen if ${describeLeader(other)}.`
+      : describeOrder(situation, table.order, table.firstRound, 'round');
+    return withoutFollowUps({ ...usual, reason: `${usual.reason} ${hint}`.trim() });
+  }
+  if (other === undefined && usual.answer === 'unknown') return withoutFollowUps(usual);
+  for (const each of other ? [other] : others) {
+    const result = judge(each);
+    if ('histories' in result) {
+      const solution = answerYes(situation, result);
+      return { ...solution, reachable: addCondition(solution.reachable, describeLeader(each)) };
+    }
+    if (result.answer === 'unknown') return withoutFollowUps(CANNOT_TELL);
+  }
+  return withoutFollowUps(usual);
+}
+
+/** Returns a search that has found a history, or else the answer. */
+function judge(table: Table): Search | Explanation {
   const search = findHistories(table);
-  const other = search.histories.length === 0 && search.isComplete ? findOtherOrder(table) : undefined;
-  const isOrderOpen = situation.names?.some((name) => !/\d/.test(name));
-  const chosen = other !== undefined && isOrderOpen ? findHistories(other) : search;
-  const plan = planTable(chosen);
-  if (plan !== null) return { reachable: answerYes(situation, chosen.table, plan), ...listFollowUps(chosen) };
-  return { reachable: answerNo(search, other), notes: [], facts: {}, questions: [] };
+  if (search.histories.length > 0) return search;
+  const argument = findArgument(table);
+  if (argument !== undefined || !search.isComplete) return argument ?? CANNOT_TELL;
+  const isCertain = !hasOpenRounds(table) || blocksValueForGood(table);
+  const longer = isCertain ? search : findSimpleHistories(addOtherRounds(table));
+  const [history] = longer.histories;
+  if (history !== undefined) return findHistories({ ...longer.table, maxRound: history.polkas.length - 1 });
+  const { clash, ...refutation } = findClash(table);
+  if (isCertain) return { answer: 'no', ...refutation, marks: { clash } };
+  const advice = 'We cannot rule out a longer run, unless you give the round of each lock and valid value.';
+  return { ...CANNOT_TELL, reason: `${refutation.reason} ${advice}`, marks: { clash } };
 }
 
-/**
- * The table with another leader in round 0, if that lets it happen. Numbered replicas lead in the order of
- * their numbers, but names such as A and B do not say who begins.
- */
-function findOtherOrder(table: Table): Table | undefined {
-  const others = listReplicas(table)
-    .slice(1)
-    .map((firstLeader) => ({ ...table, firstLeader }));
-  return others.find((other) => probe(other) === 'possible');
+function withoutFollowUps(reachable: Explanation): Solution<TendermintState> {
+  return { reachable, notes: [], facts: {}, questions: [] };
 }
 
-function answerNo(search: Search, other: Table | undefined): Claim<TendermintState> {
-  const answer = refuteTable(search);
-  if (other === undefined) return answer;
-  const hint = `The state could happen if ${other.names([other.firstLeader])} led round 0.`;
-  return { ...answer, reason: `${answer.reason} ${hint}` };
+function describeLeader(table: Table): string {
+  return `${table.names([leaderOf(table, 0)])} leads ${formatRound(table, 0)}`;
 }
 
-function answerYes(situation: Situation, table: Table, plan: Plan): Claim<TendermintState> {
-  const { liars, replicas, firstLeader } = table;
+function answerYes(situation: Situation, search: Search): Solution<TendermintState> {
+  const { table } = search;
+  const { liars, replicas } = table;
+  const plan = planTable(search);
+  if (plan === null) return withoutFollowUps(CANNOT_TELL);
   const filled = fillTable(situation, table, plan);
   const tolerated = liarsTolerated(table);
   const sentences = [
-    firstLeader > 0 &&
-      `It cannot happen if ${table.names([0])} leads round 0, so all answers assume this order.`,
     describeHistory(table, plan),
+    describeOrder(situation, table.order, table.firstRound, 'round'),
     liars.length > tolerated &&
       `Note that ${liars.length} replicas lie, but agreement among ${replicas} tolerates only ${tolerated}.`,
   ];
-  const headline =
-    firstLeader > 0
-      ? `Yes, if ${table.names([firstLeader])} leads round 0.`
-      : `Yes, by the end of round ${plan.polkas.length - 1}.`;
-  return {
+  const reachable: Claim<TendermintState> = {
     answer: 'yes',
-    headline,
+    headline: `Yes, by the end of ${formatRound(table, plan.polkas.length - 1)}.`,
     reason: sentences.filter(Boolean).join(' '),
     ...(filled && { filled }),
     script: createScript('Watch it happen', table, plan),
   };
+  return { reachable, ...listFollowUps(search) };
 }

@@ -1,9 +1,12 @@
 /** A situation of Tendermint as data: what each honest replica holds at one height, and the thresholds. */
+import { rotate } from '../../../core/situation/rotation.ts';
 import { type Place, UNKNOWN } from '../../../core/situation/situation.ts';
-import type { ReplicaId, Slot, View } from '../../kit/index.ts';
+import type { ReplicaId, View } from '../../kit/index.ts';
 import { isPlanted } from '../rules.ts';
 
-export const LAST_ROUND = 2;
+/** A decision, or a value without its round, is first looked for in at least so many rounds. */
+export const MIN_ROUNDS = 3;
+export const OPEN = { value: UNKNOWN, round: UNKNOWN } as const;
 /** The column of each value. The round of a lock or a valid value stands in the next one. */
 export const COLUMNS = { liar: 0, lock: 1, valid: 3, decision: 5 } as const;
 
@@ -29,8 +32,11 @@ export interface Table {
   readonly replicas: number;
   readonly quorum: number;
   readonly bugs: ReadonlySet<string>;
-  /** It leads round 0, and the others follow in the order of their rows. */
-  readonly firstLeader: ReplicaId;
+  /** The user's numbers for the height and the first round. All other rounds here count from that one. */
+  readonly height: number;
+  readonly firstRound: number;
+  /** The rows in the order in which they lead. */
+  readonly order: readonly ReplicaId[];
   readonly liars: readonly ReplicaId[];
   readonly down: readonly ReplicaId[];
   readonly rows: readonly Row[];
@@ -56,6 +62,10 @@ export function fits(cell: Cell, held: Polka | null): boolean {
 export function knownPolka(cell: Cell): Polka | null {
   if (cell === null || cell.value === UNKNOWN || cell.round === UNKNOWN) return null;
   return { value: cell.value, round: cell.round };
+}
+
+export function lacksRound(cell: Cell): boolean {
+  return cell !== null && cell.value !== UNKNOWN && cell.round === UNKNOWN;
 }
 
 export function hasDecided(row: Row): row is Row & { readonly decision: string } {
@@ -87,12 +97,26 @@ export function listRounds(last: View): readonly View[] {
 }
 
 export function leaderOf(table: Table, round: View): ReplicaId {
-  return (table.firstLeader + round) % table.replicas;
+  return table.order[round % table.replicas] ?? 0;
 }
 
-/** The height that a run plays. R0 leads round 0 of the first, R1 that of the second, and so on. */
-export function slotOf(table: Table): Slot {
-  return table.firstLeader + 1;
+export function formatRound({ firstRound }: Table, round: View): string {
+  return `round ${firstRound + round}`;
+}
+
+/** The same table, counted from another of the user's rounds. */
+export function startAt(table: Table, firstRound: number): Table {
+  const shift = table.firstRound - firstRound;
+  const move = (cell: Cell): Cell =>
+    cell === null || cell.round === UNKNOWN ? cell : { ...cell, round: cell.round + shift };
+  return {
+    ...table,
+    firstRound,
+    order: rotate(table.order, -shift),
+    rows: table.rows.map((row) => ({ ...row, lock: move(row.lock), valid: move(row.valid) })),
+    namedRound: table.namedRound + shift,
+    maxRound: table.maxRound + shift,
+  };
 }
 
 export function hasLyingLeader(table: Table, round: View): boolean {

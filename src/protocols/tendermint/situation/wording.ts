@@ -7,7 +7,7 @@ import { decisionQuorum, listReplicas, type Table } from './table.ts';
 export const CANNOT_TELL: Explanation = {
   answer: 'unknown',
   headline: 'We could not tell.',
-  reason: 'We found no run that shows it. With so many liars, our search does not cover every run.',
+  reason: 'We found no run that shows it. With so many liars or rounds, our search does not cover every run.',
 };
 
 /** "R0 locks", "R0 and R1 lock" */

@@ -1,17 +1,19 @@
 /** Reads how far a replica got in each view, as lecture notes print it, and writes it back as text. */
 import {
+  Contradiction,
   type Notation,
+  type Phrase,
   type Remarks,
   type Row,
   type SortedText,
   TextMistake,
 } from '../../../../core/situation/notation.ts';
 import { applyLegend } from '../../../../core/situation/reader/legend.ts';
-import { pattern } from '../../../../core/situation/reader/scan.ts';
-import { PHASES, VIEWS } from '../table.ts';
+import { isWhole, pattern, withHeading } from '../../../../core/situation/reader/scan.ts';
+import { BELOW, PHASES } from '../table.ts';
 import { type Fact, readStatement } from './facts.ts';
-import { addViews } from './views.ts';
-import { HEADING, PHASE } from './words.ts';
+import { addViews, findColumns, findUsualView, SAVED } from './views.ts';
+import { HEADING, PHASE, SLOT_IN_TITLE } from './words.ts';
 
 /** The name of the request in a text that names none. */
 const UNNAMED = 'm';
@@ -20,14 +22,15 @@ export const notation: Notation = {
   heading: HEADING,
   stateWord: pattern`\b${PHASE}\b`,
   turn: 'view',
+  slot: 'sequence number',
   rotates: true,
   example: 'prepared A in view 0',
   event: /(?:prepare|commit|view)\b.* (?:to|from) (?!view)(?:all|\w+ ?\d)/,
   read,
-  print: ({ cells }) =>
+  print: ({ cells, numbers: { firstView = 0 } = {} }) =>
     cells
       .slice(1)
-      .flatMap((cell, view) => (cell ? `${cell} in view ${view}` : []))
+      .flatMap((cell, view) => (cell ? `${cell} in view ${firstView + view}` : []))
       .join(', '),
 };
 
@@ -35,30 +38,37 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
   const { rows, asides } = applyLegend(text, notation, remarks);
   const statements = rows.map((row) => row.map((statement) => readStatement(statement, remarks)));
   const all = statements.flat(2);
-  checkOneSlot(all, remarks);
+  const firstIndex = findSlot(all, asides, remarks) ?? 1;
   const values = [...new Set(all.flatMap(({ value }) => value ?? []))];
-  return statements.map((row) => {
-    const facts = row.flatMap((statement) => addViews(statement, asides, remarks));
-    const cells = VIEWS.map((view) =>
-      toCell(
-        facts.filter((fact) => fact.view === view),
-        values,
-        remarks,
-      ),
-    );
-    const late = facts.find(({ view = 0 }) => !VIEWS.includes(view));
-    if (late !== undefined)
-      throw new TextMistake('view 0, 1 or 2', { ...late.phrase, text: `view ${late.view}` });
-    return { cells: ['', ...cells] };
-  });
+  const usual = findUsualView(all, text);
+  const placed = statements.map((row) =>
+    row.flatMap((statement) => addViews(statement, asides, usual, remarks)),
+  );
+  const { views, last } = findColumns(placed.flat(), text);
+  const countInViewZero = (facts: readonly Fact[]): number => facts.filter(({ view }) => view === 0).length;
+  if (last > 0 && countInViewZero(all) === 0 && countInViewZero(placed.flat()) > 0)
+    remarks.explain('A phase without a view belongs to view 0, unless a title names one.');
+  const [firstView = 0] = views;
+  for (const aside of asides) if (isWhole(pattern`${SAVED}|${SLOT_IN_TITLE}`, aside.text)) remarks.use(aside);
+  const isAbout = (view: number) => (fact: Fact) =>
+    fact.view === undefined ? view <= last || fact.state === 'unknown' : fact.view === view;
+  return placed.map((facts) => ({
+    cells: ['', ...views.map((view) => toCell(facts.filter(isAbout(view)), values, remarks))],
+    numbers: { ...(firstIndex !== 1 && { firstIndex }), ...(firstView !== 0 && { firstView }) },
+  }));
 }
 
-function checkOneSlot(facts: readonly Fact[], remarks: Remarks): void {
+function findSlot(facts: readonly Fact[], asides: readonly Phrase[], remarks: Remarks): number | undefined {
   const [first, ...others] = facts.filter(({ slot }) => slot !== undefined);
-  if (first === undefined) return;
-  const other = others.find(({ slot }) => slot !== first.slot);
-  if (other !== undefined) throw new TextMistake(`only the sequence number ${first.slot}`, other.phrase);
-  remarks.explain(`The table is about one slot, which is your sequence number ${first.slot}.`);
+  const other = others.find(({ slot }) => slot !== first?.slot);
+  if (first && other) throw new Contradiction('only one sequence number', first.phrase, other.phrase);
+  if (first && !/^\d{1,9}$/.test(String(first.slot)))
+    throw new TextMistake('a sequence number of up to nine digits', first.phrase);
+  const slot =
+    first?.slot ?? asides.flatMap(({ text }) => SLOT_IN_TITLE.exec(text)?.[1] ?? []).map(Number)[0];
+  if (slot !== undefined)
+    remarks.explain(`The table is about one slot, which is your sequence number ${slot}.`);
+  return slot;
 }
 
 /** Of several phases in one view, the last one counts. */
@@ -67,25 +77,31 @@ function toCell(facts: readonly Fact[], values: readonly string[], remarks: Rema
   const reached = facts.filter((fact) => rank(fact) >= 0 && !fact.isDenied).sort((a, b) => rank(b) - rank(a));
   const denied = facts.filter(({ isDenied }) => isDenied).sort((a, b) => rank(a) - rank(b));
   const [best] = reached;
-  const plain = facts.find(({ state }) => state === 'nothing' || state === 'unknown');
+  const nothing = facts.find(({ state }) => state === 'nothing');
   if (best === undefined) {
     const [lowest] = denied;
-    if (lowest === undefined || plain !== undefined || rank(lowest) === 0)
-      return plain?.state ?? (lowest ? 'nothing' : '');
+    if (nothing !== undefined) return 'nothing';
+    if (lowest === undefined) return facts.some(({ state }) => state === 'unknown') ? 'unknown' : '';
+    // A replica that has not prepared A may have prepared B, and no cell can say that.
+    if (lowest.value === undefined || values.length === 1) return BELOW[rank(lowest)] ?? '';
     throw new TextMistake('the last phase that the replica has reached, or "nothing"', lowest.phrase);
   }
-  const named = [...new Set(reached.flatMap(({ value }) => value ?? []))];
-  const [value = UNNAMED, second] = named.length > 0 ? named : values;
-  if (named.length > 1)
-    throw new TextMistake(
-      `one value in view ${best.view}, since an honest replica accepts only one`,
-      best.phrase,
-    );
+  const named = reached.find(({ value }) => value !== undefined);
+  const [value = UNNAMED, second] = named ? [named.value] : values;
   if (second !== undefined) throw new TextMistake(`the value, such as "${best.state} ${value}"`, best.phrase);
+  const rival = reached.find((fact) => (fact.value ?? value) !== value);
+  if (named && rival) {
+    const expected = `one value in view ${best.view}, since an honest replica accepts only one`;
+    throw new Contradiction(expected, withHeading(named.phrase), withHeading(rival.phrase));
+  }
   const conflict =
-    plain ?? denied.find((fact) => rank(fact) <= rank(best) && (fact.value ?? value) === value);
+    nothing ?? denied.find((fact) => rank(fact) <= rank(best) && (fact.value ?? value) === value);
   if (conflict !== undefined)
-    throw new TextMistake(`nothing that contradicts "${best.state} ${value}"`, conflict.phrase);
+    throw new Contradiction(
+      `facts that agree about view ${best.view}`,
+      withHeading(best.phrase),
+      withHeading(conflict.phrase),
+    );
   if (values.length === 0) remarks.explain(`The text does not name the request, so we call it ${UNNAMED}.`);
   return `${best.state} ${value}`;
 }

@@ -25,7 +25,8 @@ export const PRINTED =
   /(pre-prepared|prepared|committed) (?!it |only |cert|locally |nothing |none )([^\s,;()]+) in view (\d+)/;
 const CONFIRMED = pattern` only| it\b| locally|[\s:=]+${YES}`;
 export const REACHED = pattern`${HAS}(?:an? )?(?:locally )?(${PHASE})${END}${CONFIRMED}?`;
-const NOT = pattern`(?:did )?(?:not|never) (?:yet )?(?:${RECEIVED}(?=${PRE_PREPARE}))?|(?:received )?no `;
+const WITHOUT = /(?:received |holds? )?no |un/;
+const NOT = pattern`(?:did )?(?:not|never) (?:yet )?(?:${RECEIVED}(?=${PRE_PREPARE}))?|${WITHOUT}`;
 export const NOT_REACHED = pattern`${HAS}${NOT}(${PHASE})${END}(?: received| certificate| yet| anything)*`;
 /** "has committed nothing" or "prepared = false". The null request is a value. */
 export const DENIED = pattern`${HAS}(${PHASE})[\s:=]+(?!null)(?:${NONE}|${NO})(?: request| yet)*`;
@@ -46,6 +47,8 @@ export const VALUE_AND_VIEW = pattern`\(\s*(${NAME})\s*,\s*(?:view|v)?[\s=]*(\d+
 export const VALUE_LIKE_VIEW = pattern`(?<=${PHASE} +)v\d+${END}`;
 export const IN_VIEW = pattern`(?:(?:in|at|for|from|of) )?(?:${VIEW}|@ ?v?(\d+))`;
 export const IN_SLOT = pattern`(?:(?:at|for|with|in) )?${SLOT}\s*[=:]?\s*(\d+)`;
+/** In a title, a bare n is the number of replicas. */
+export const SLOT_IN_TITLE = pattern`\b(?!n\b)${SLOT}(?: n)?\s*[=:]?\s*(\d{1,9})\b`;
 export const NULL_REQUEST = pattern`(?:the )?(?:null|no-?op)(?: request)?${END}`;
 const BEFORE_VALUE = pattern`(?:(?:for|on|with) )?(?:the )?(?:(?:${REQUEST}|[dm](?=\s*=))\s*[=: ]\s*)?`;
 export const VALUE = pattern`${BEFORE_VALUE}(?:D\((${NAME})\)|(${NAME}))`;

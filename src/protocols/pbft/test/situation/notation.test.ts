@@ -19,6 +19,8 @@ it.each([
   ['prepared n1 in view 0, committed no in view 1', '|prepared n1|committed no|'],
   ['prepared down in view 0, prepared crashed in view 1', '|prepared down|prepared crashed|'],
   ['prepared view in view 0', '|prepared view||'],
+  ['not prepared A', '|unprepared||'],
+  ['prepared A v3, not committed in view 6', '|prepared A|||uncommitted'],
   ['?', '|unknown|unknown|unknown'],
   ['sent PREPARE for A', '|pre-prepared A||'],
   ['sent COMMIT for A in view 1', '||prepared A|'],
@@ -32,9 +34,9 @@ it.each([
 });
 
 it.each([
-  'prepared A v3',
+  'prepared A v3, prepared A v9',
   'prepard A v0',
-  'not prepared A',
+  'prepared A in view -1',
   'pp A v0, pp B v0',
   'prepared A, pp B v1',
   'PREPARE A',

@@ -2,11 +2,13 @@
  * Explains a table that no single argument refutes. It leaves out every cell that the "no" does not need, and
  * then looks for a rule without which the remaining cells would fit together.
  */
+
 import { type Explanation, type Place, UNKNOWN } from '../../../../core/situation/situation.ts';
 import { joinWithAnd } from '../../../../core/text/names.ts';
 import { isPlanted } from '../../rules.ts';
 import { probe } from '../search/histories.ts';
-import { COLUMNS, hasDecided, LAST_ROUND, listValues, type Row, type Table } from '../table.ts';
+import { hasOpenRounds } from '../search/other-rounds.ts';
+import { COLUMNS, formatRound, hasDecided, listValues, OPEN, type Row, type Table } from '../table.ts';
 
 export interface Refutation extends Pick<Explanation, 'headline' | 'reason' | 'groups'> {
   readonly argument: string;
@@ -16,11 +18,10 @@ export interface Refutation extends Pick<Explanation, 'headline' | 'reason' | 'g
 type Kind = 'lock' | 'valid' | 'decision';
 
 const KINDS: readonly Kind[] = ['decision', 'valid', 'lock'];
-const OPEN = { value: UNKNOWN, round: UNKNOWN } as const;
 
 export function findClash(table: Table): Refutation {
   // Without its cell, a round would no longer count as named.
-  let core: Table = { ...table, namedRound: 0, maxRound: LAST_ROUND };
+  let core: Table = { ...table, namedRound: 0 };
   const needed: { readonly row: Row; readonly kind: Kind }[] = [];
   for (const kind of KINDS) {
     for (const row of table.rows.filter((each) => limitsHistory(each, kind))) {
@@ -29,13 +30,16 @@ export function findClash(table: Table): Refutation {
       else needed.push({ row, kind });
     }
   }
-  needed.sort((a, b) => a.row.replica - b.row.replica);
-  const facts = joinWithAnd(needed.map(({ row, kind }) => describeCell(table, row, kind)));
+  const clash = needed.map(({ row, kind }) => ({ row: row.replica, column: COLUMNS[kind] }));
+  const rounds = hasOpenRounds(core)
+    ? ` from ${formatRound(table, 0)} to ${formatRound(table, table.maxRound)}`
+    : '';
+  const facts = describePlaces(table, clash);
   return {
     argument: 'no-history',
     headline: 'No, these cells do not fit together.',
-    reason: `There is no run of three rounds in which ${facts}. ${describeRule(core)}`,
-    clash: needed.map(({ row, kind }) => ({ row: row.replica, column: COLUMNS[kind] })),
+    reason: `There is no run${rounds} in which ${facts}. ${describeRule(core)}`,
+    clash,
   };
 }
 
@@ -51,14 +55,24 @@ function withoutCell(table: Table, { replica }: Row, kind: Kind): Table {
   return { ...table, rows, values: listValues(rows) };
 }
 
+/** Quotes the cells that an argument marks. */
+export function describePlaces(table: Table, places: readonly Place[]): string {
+  const facts = table.rows.flatMap((row) =>
+    KINDS.filter((kind) =>
+      places.some((place) => place.row === row.replica && place.column === COLUMNS[kind]),
+    ).map((kind) => describeCell(table, row, kind)),
+  );
+  return joinWithAnd(facts);
+}
+
 function describeCell(table: Table, row: Row, kind: Kind): string {
   const name = table.names([row.replica]);
-  if (kind === 'decision') return `${name} decides ${row.decision}`;
+  if (kind === 'decision') return `${name} has decided ${row.decision}`;
   const cell = row[kind];
   const noun = kind === 'lock' ? 'lock' : 'valid value';
   if (cell === null) return `${name} has no ${noun}`;
   const value = cell.value === UNKNOWN ? `a ${noun}` : `the ${noun} ${cell.value}`;
-  return `${name} has ${value}${cell.round === UNKNOWN ? '' : ` from round ${cell.round}`}`;
+  return `${name} has ${value}${cell.round === UNKNOWN ? '' : ` from ${formatRound(table, cell.round)}`}`;
 }
 
 function describeRule(core: Table): string {

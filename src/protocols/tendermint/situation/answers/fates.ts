@@ -6,9 +6,9 @@ import type { TendermintState } from '../../state.ts';
 import { createScript } from '../run/script.ts';
 import { findHistories, type Search } from '../search/histories.ts';
 import { listAttempts, type Plan, planDecision, planOldDecision, planTable } from '../search/plan.ts';
-import { findPlaces, idsOf, type Table } from '../table.ts';
+import { findPlaces, formatRound, idsOf, type Table } from '../table.ts';
 import { CANNOT_TELL, formatValue, withVerb } from '../wording.ts';
-import { explainNoOldDecision, explainNoPolka, type Obstacle } from './later-arguments.ts';
+import { explainNoOldDecision, explainNoPolka, explainWithoutSearch, type Goal } from './later-arguments.ts';
 import { describeLaterRound, describeOldDecision } from './later-story.ts';
 
 type Answer = Claim<TendermintState>;
@@ -26,8 +26,11 @@ export function aboutValue(table: Table, value: string, answer: Answer): Answer 
   return { ...answer, marks: { ...answer.marks, subject: findPlaces(table, value) } };
 }
 
-export function answerNo({ isComplete }: Search, explain: () => Obstacle): Explanation {
-  return isComplete ? { answer: 'no', ...explain() } : CANNOT_TELL;
+export function answerNoPolka(search: Search, goal: Goal): Explanation {
+  const obstacle = search.isComplete
+    ? explainNoPolka(search, goal)
+    : explainWithoutSearch(search.table, goal);
+  return obstacle === undefined ? CANNOT_TELL : { answer: 'no', ...obstacle };
 }
 
 /** The plan decides this value: before the situation, from an old round after it, or in a later round. */
@@ -48,7 +51,7 @@ export function answerCommit(search: Search, value: string): Answer {
   const plan = planDecision(search, value);
   if (plan === null) {
     const attempts = [...listAttempts(search, value)];
-    return answerNo(search, () => explainNoPolka(search, { values: [value], subject: value, attempts }));
+    return answerNoPolka(search, { values: [value], subject: value, attempts });
   }
   const headline = `Yes, ${describeWhen(table, plan, value)}.`;
   return { ...answerYes(table, plan, value, 'Watch it get decided'), headline };
@@ -56,8 +59,8 @@ export function answerCommit(search: Search, value: string): Answer {
 
 function describeWhen(table: Table, { laterRound, lateDecision }: Plan, value: string): string {
   const name = formatValue(table, value);
-  if (laterRound) return `round ${laterRound.round} can decide ${name}`;
-  if (lateDecision) return `round ${lateDecision.round} can still decide ${name}`;
+  if (laterRound) return `${formatRound(table, laterRound.round)} can decide ${name}`;
+  if (lateDecision) return `${formatRound(table, lateDecision.round)} can still decide ${name}`;
   return `${name} ${listDeciders(table, value).length > 0 ? 'has' : 'may have'} been decided already`;
 }
 
@@ -65,8 +68,11 @@ export function answerExecuted(search: Search, value: string): Answer {
   const { table } = search;
   const isKnown = listDeciders(table, value).length > 0;
   const plan = isKnown ? planTable(search) : planOldDecision(search, value, listDeciders(table, UNKNOWN));
-  if (plan === null) return answerNo(search, () => explainNoOldDecision(search, value));
-  const headline = isKnown ? 'Yes, the table says so.' : `Yes, in round ${plan.decisions.at(-1)?.round}.`;
+  if (plan === null)
+    return search.isComplete ? { answer: 'no', ...explainNoOldDecision(search, value) } : CANNOT_TELL;
+  const headline = isKnown
+    ? 'Yes, the table says so.'
+    : `Yes, in ${formatRound(table, plan.decisions.at(-1)?.round ?? 0)}.`;
   return { ...answerYes(table, plan, value, 'Watch it get decided'), headline };
 }
 
@@ -82,9 +88,7 @@ export function answerLoss(search: Search, value: string): Answer {
   const [earliest] = ways.toSorted((a, b) => a.when - b.when);
   if (earliest === undefined) {
     const attempts = rivals.flatMap((rival) => [...listAttempts(search, rival)]);
-    return answerNo(search, () =>
-      explainNoPolka(search, { values: rivals, subject: 'another value', attempts }),
-    );
+    return answerNoPolka(search, { values: rivals, subject: 'another value', attempts });
   }
   const { rival, plan } = earliest;
   const answer = answerYes(table, plan, rival, 'Watch it get lost');
@@ -94,12 +98,18 @@ export function answerLoss(search: Search, value: string): Answer {
 
 /** What the rows of these replicas say is only what they claim, so the search starts again without them. */
 export function answerLossWith(table: Table, value: string, liars: readonly ReplicaId[]): Answer {
-  const search = findHistories({
+  const suspected = {
     ...table,
     liars: [...table.liars, ...liars].sort(),
     rows: table.rows.filter(({ replica }) => !liars.includes(replica)),
+  };
+  const obstacle = explainWithoutSearch(suspected, {
+    values: listRivals(table, value),
+    subject: 'another value',
   });
-  const answer = answerLoss(search, value);
+  const answer: Answer = obstacle
+    ? { answer: 'no', ...obstacle }
+    : answerLoss(findHistories(suspected), value);
   const claims = withVerb(table, liars, 'lies, and only claims', 'lie, and only claim');
   return { ...answer, reason: `Say that ${claims} what the table shows. ${answer.reason}` };
 }

@@ -3,7 +3,16 @@ import { type Filled, NOTHING, type Situation, UNKNOWN } from '../../../../core/
 import { joinWithAnd } from '../../../../core/text/names.ts';
 import type { Path } from '../search/paths.ts';
 import type { Plan } from '../search/plan.ts';
-import { type Cell, hasDecided, idsOf, knownPolka, type Polka, type Row, type Table } from '../table.ts';
+import {
+  type Cell,
+  formatRound,
+  hasDecided,
+  idsOf,
+  knownPolka,
+  type Polka,
+  type Row,
+  type Table,
+} from '../table.ts';
 import { withVerb } from '../wording.ts';
 
 /** Undefined if the table has no unknown cell. */
@@ -16,26 +25,25 @@ export function fillTable(situation: Situation, table: Table, plan: Plan): Fille
     const path = plan.paths.find((each) => each.replica === replica);
     if (path === undefined) return cells.map((cell) => (cell.trim() === UNKNOWN ? '' : cell));
     const decision = plan.decisions.find((each) => each.replica === replica)?.value ?? NOTHING;
-    return ['', ...printPolka(path.lock), ...printPolka(path.valid), decision];
+    return ['', ...printPolka(table, path.lock), ...printPolka(table, path.valid), decision];
   });
   const additions = describeAdditions(table, plan) ?? 'the replicas hold no more than the table says';
-  const order = table.firstLeader > 0 ? `${table.names([table.firstLeader])} leads round 0, and ` : '';
-  return { rows, condition: order + additions };
+  return { rows, condition: additions };
 }
 
 function isKnown(cell: Cell): boolean {
   return cell === null || knownPolka(cell) !== null;
 }
 
-function printPolka(polka: Polka | null): readonly string[] {
-  return polka === null ? [NOTHING, NOTHING] : [polka.value, String(polka.round)];
+function printPolka({ firstRound }: Table, polka: Polka | null): readonly string[] {
+  return polka === null ? [NOTHING, NOTHING] : [polka.value, String(firstRound + polka.round)];
 }
 
 /** What the plan's replicas hold beyond the table: "R1 and R2 have locked X in round 0". Null: nothing. */
 export function describeAdditions(table: Table, plan: Plan): string | null {
   const additions = table.rows.flatMap((row) => {
     const path = plan.paths.find(({ replica }) => replica === row.replica);
-    const texts = path === undefined ? [] : listAdditions(row, path, plan);
+    const texts = path === undefined ? [] : listAdditions(table, row, path, plan);
     return texts.map((text) => ({ replica: row.replica, text }));
   });
   const clauses = [...new Set(additions.map(({ text }) => text))].map((text) => {
@@ -46,12 +54,13 @@ export function describeAdditions(table: Table, plan: Plan): string | null {
   return clauses.length === 2 ? clauses.join(', and ') : joinWithAnd(clauses);
 }
 
-function listAdditions(row: Row, { lock, valid }: Path, plan: Plan): readonly string[] {
+function listAdditions(table: Table, row: Row, { lock, valid }: Path, plan: Plan): readonly string[] {
   const additions: string[] = [];
-  if (lock !== null && !isKnown(row.lock)) additions.push(`locked ${lock.value} in round ${lock.round}`);
+  if (lock !== null && !isKnown(row.lock))
+    additions.push(`locked ${lock.value} in ${formatRound(table, lock.round)}`);
   // A lock brings its valid value with it.
   if (valid !== null && !isKnown(row.valid) && valid.round !== lock?.round)
-    additions.push(`the valid value ${valid.value} from round ${valid.round}`);
+    additions.push(`the valid value ${valid.value} from ${formatRound(table, valid.round)}`);
   const decision = plan.decisions.find(({ replica }) => replica === row.replica);
   if (decision !== undefined && !hasDecided(row)) additions.push(`decided ${decision.value}`);
   return additions;

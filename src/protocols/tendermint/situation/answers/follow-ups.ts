@@ -5,7 +5,7 @@ import type { TendermintState } from '../../state.ts';
 import { createScript } from '../run/script.ts';
 import type { Search } from '../search/histories.ts';
 import { listAttemptsIn, planDecision, planLaterRound } from '../search/plan.ts';
-import { findPlaces, idsOf, leaderOf, liarsTolerated, listReplicas } from '../table.ts';
+import { findPlaces, formatRound, idsOf, leaderOf, liarsTolerated, listReplicas } from '../table.ts';
 import { formatValue, withLiars } from '../wording.ts';
 import {
   aboutValue,
@@ -13,10 +13,9 @@ import {
   answerExecuted,
   answerLoss,
   answerLossWith,
-  answerNo,
+  answerNoPolka,
   listRivals,
 } from './fates.ts';
-import { explainNoPolka } from './later-arguments.ts';
 import { describeLaterRound } from './later-story.ts';
 import { describeRow } from './notes.ts';
 
@@ -27,11 +26,13 @@ export function listFollowUps(search: Search): Omit<Solution<TendermintState>, '
   const candidates = [...table.values, table.newValue];
   const decidable = candidates.filter((value) => planDecision(search, value) !== null);
   const isSafe = (value: string): boolean =>
-    search.isComplete && listRivals(table, value).every((rival) => !decidable.includes(rival));
+    search.isComplete
+      ? listRivals(table, value).every((rival) => !decidable.includes(rival))
+      : answerLoss(search, value).answer === 'no';
   return {
     notes: listReplicas(table).map((replica) => describeRow(shortest, nextRound, replica)),
     facts: {
-      nextRound,
+      nextRound: table.firstRound + nextRound,
       nextLeader: table.down.length === table.replicas ? null : leaderOf(table, nextRound),
       safe: table.values.filter(isSafe).sort(),
       decidable: table.values.filter((value) => decidable.includes(value)).sort(),
@@ -90,7 +91,7 @@ function askAboutPrevotes(search: Search, round: View, value: string): Question<
   return {
     id: `prevote-${value === table.newValue ? 'new' : value}`,
     topic: 'leader',
-    text: `Would a quorum prevote for ${name} in round ${round}?`,
+    text: `Would a quorum prevote for ${name} in ${formatRound(table, round)}?`,
     label: name,
     places: findPlaces(table, value),
     solve: () => aboutValue(table, value, answerPrevotes(search, round, value)),
@@ -108,7 +109,7 @@ function answerPrevotes(search: Search, round: View, value: string): Claim<Tende
       attempts,
       leader: leaderOf(table, round),
     };
-    return answerNo(search, () => explainNoPolka(search, goal));
+    return answerNoPolka(search, goal);
   }
   return {
     answer: 'yes',

@@ -13,6 +13,7 @@ import {
   decisionQuorum,
   decisionsBind,
   findPlaces,
+  formatRound,
   hasDecided,
   idsOf,
   isActive,
@@ -53,6 +54,27 @@ export function explainNoPolka(search: Search, goal: Goal): Obstacle {
   const attempts = goal.attempts.filter((attempt) => chooseVoters(table, attempt, 0) !== null);
   if (attempts.length === 0) return explainNoProposal(table, goal);
   return explainLocks(table, { ...goal, attempts }) ?? explainTooFewPrevotes(table, goal);
+}
+
+/** Why these values have no polka and no decision to come, whatever the history is. */
+export function explainWithoutSearch(table: Table, goal: Omit<Goal, 'attempts'>): Obstacle | undefined {
+  const decision = explainDecision(table, goal);
+  if (decision !== undefined || !decisionsBind(table)) return decision;
+  for (const polka of table.rows.flatMap(({ lock }) => knownPolka(lock) ?? [])) {
+    const { value, round } = polka;
+    const locked = idsOf(table.rows.filter(({ lock }) => lock?.value === value && lock.round === round));
+    if (goal.values.includes(value) || table.replicas - locked.length >= table.quorum) continue;
+    return {
+      argument: 'locks',
+      headline: `No, too many replicas would refuse ${goal.subject}.`,
+      reason:
+        `${withVerb(table, locked, 'is', 'are')} locked${describeLocks(table, locked)}. Every polka ` +
+        `needs one of them, so ${goal.subject} gets none that could open these locks (lines 23 and 29).`,
+      marks: { refuses: toPlaces(locked), rival: toPlaces(locked, 'lock') },
+      groups: againstQuorum(table, { label: 'Locked', rows: locked }),
+    };
+  }
+  return undefined;
 }
 
 function explainDecision(table: Table, { values, subject }: Omit<Goal, 'attempts'>): Obstacle | undefined {
@@ -115,7 +137,8 @@ function explainLocks(table: Table, { subject, attempts }: Goal): Obstacle | und
   const rule =
     validRound === -1
       ? `No leader can show an earlier polka for ${subject}, so line 23 applies, and a lock refuses it.`
-      : `A leader can at best show a polka from round ${validRound}, and line 29 opens no later lock.`;
+      : `A leader can at best show a polka from ${formatRound(table, validRound)}, ` +
+        'and line 29 opens no later lock.';
   const sentences = [
     `${withVerb(table, locked, 'is', 'are')} locked${describeLocks(table, locked)}.`,
     rule,
@@ -133,11 +156,14 @@ function explainLocks(table: Table, { subject, attempts }: Goal): Obstacle | und
 }
 
 /** " on X since round 1", as far as the table says the same about all these locks. */
-function describeLocks({ rows }: Table, replicas: readonly ReplicaId[]): string {
-  const locks = rows.filter(({ replica }) => replicas.includes(replica)).map(({ lock }) => lock);
+function describeLocks(table: Table, replicas: readonly ReplicaId[]): string {
+  const locks = table.rows.filter(({ replica }) => replicas.includes(replica)).map(({ lock }) => lock);
   const value = findCommon(locks.map((lock) => lock?.value));
   const round = findCommon(locks.map((lock) => lock?.round));
-  return (value === undefined ? '' : ` on ${value}`) + (round === undefined ? '' : ` since round ${round}`);
+  return (
+    (value === undefined ? '' : ` on ${value}`) +
+    (typeof round !== 'number' ? '' : ` since ${formatRound(table, round)}`)
+  );
 }
 
 function findCommon<T>(cells: readonly T[]): T | undefined {
@@ -240,7 +266,9 @@ function explainNoDecider(search: Search, value: string): Obstacle | undefined {
   return {
     argument: 'not-decided',
     headline: 'No, the table says so.',
-    reason: `A quorum may have precommitted ${value} in round ${round}, but nobody has decided it.`,
+    reason:
+      `A quorum may have precommitted ${value} in ${formatRound(table, round)}, ` +
+      'but nobody has decided it.',
     marks: { refuses: toPlaces(honest, 'decision') },
     groups: [
       { label: `May have precommitted ${value}`, value, rows: withLiars(table, idsOf(voters)) },

@@ -6,7 +6,16 @@ import { isPlanted } from '../../rules.ts';
 import type { Decision } from '../search/demands.ts';
 import { findPolkaRounds, type Path } from '../search/paths.ts';
 import type { LaterRound, Plan } from '../search/plan.ts';
-import { hasLyingLeader, idsOf, isActive, leaderOf, listRounds, type Table, toPlaces } from '../table.ts';
+import {
+  formatRound,
+  hasLyingLeader,
+  idsOf,
+  isActive,
+  leaderOf,
+  listRounds,
+  type Table,
+  toPlaces,
+} from '../table.ts';
 import { formatValue, withLiars, withVerb } from '../wording.ts';
 import { describeAdditions } from './filled.ts';
 
@@ -22,11 +31,12 @@ export function describeLaterRound(table: Table, plan: Plan, later: LaterRound):
   const whoHas = (stance: Stance): readonly ReplicaId[] =>
     idsOf(paths.filter((path) => findStance(table, later, path) === stance));
   const stances = [...new Set(paths.map((path) => findStance(table, later, path)))];
-  const failed = listRounds(round - 1).slice(plan.polkas.length);
+  const failed = listRounds(round - 1)
+    .slice(plan.polkas.length)
+    .map((each) => String(table.firstRound + each));
   const sentences = [
     describeSupposition(table, plan),
-    failed.length > 0 &&
-      `Nothing comes of ${plural(failed.length, 'round')} ${joinWithAnd(failed.map(String))}.`,
+    failed.length > 0 && `Nothing comes of ${plural(failed.length, 'round')} ${joinWithAnd(failed)}.`,
     describeProposal(table, plan, later),
     ...stances.map((stance) => describeStance(table, later, stance, whoHas(stance))),
     table.liars.length > 0 &&
@@ -34,7 +44,7 @@ export function describeLaterRound(table: Table, plan: Plan, later: LaterRound):
   ];
   const refusers = whoHas('refuses');
   const prevoters = {
-    label: `Prevote in round ${round}`,
+    label: `Prevote in ${formatRound(table, round)}`,
     value: proposal.value,
     rows: withLiars(table, voters),
   };
@@ -52,10 +62,11 @@ function describeSupposition(table: Table, plan: Plan): string | null {
 
 function describeProposal(table: Table, plan: Plan, { round, proposal }: LaterRound): string {
   const { value, validRound } = proposal;
-  const leader = `${table.names([leaderOf(table, round)])} leads round ${round}`;
+  const leader = `${table.names([leaderOf(table, round)])} leads ${formatRound(table, round)}`;
   const name = value === table.newValue ? `${formatValue(table, value)}, ${value},` : value;
   if (validRound === -1) return `${leader} and proposes ${name} without a valid round, so line 23 applies.`;
-  const start = `${leader} and proposes ${name} with the valid round ${validRound}, so line 29 applies.`;
+  const backing = `the valid ${formatRound(table, validRound)}`;
+  const start = `${leader} and proposes ${name} with ${backing}, so line 29 applies.`;
   if (!findPolkaRounds(plan.polkas, value).includes(validRound))
     return `${start} That round had no polka for it, but nobody checks.`;
   const wasSeen = plan.paths.some(({ steps }) => steps[validRound]?.sees === value);
@@ -103,7 +114,7 @@ export function describeOldDecision(table: Table, plan: Plan, decision: Decision
   const decider = table.names([replica]);
   const sentences = [
     describeSupposition(table, { ...plan, decisions: [] }),
-    `${table.names(voters)} may have precommitted ${value} in round ${round}.`,
+    `${table.names(voters)} may have precommitted ${value} in ${formatRound(table, round)}.`,
     plan.lateDecision === undefined
       ? `These PRECOMMITs are enough for ${decider} to have decided it (line 49).`
       : `If these PRECOMMITs still reach ${decider}, it decides ${value} (line 49).`,

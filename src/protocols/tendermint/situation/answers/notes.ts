@@ -4,7 +4,7 @@ import type { ReplicaId, View } from '../../../kit/index.ts';
 import { isPlanted } from '../../rules.ts';
 import type { Search } from '../search/histories.ts';
 import { findPolkaRounds, lockAllows } from '../search/paths.ts';
-import { hasDecided, knownPolka, leaderOf, type Polka, type Row } from '../table.ts';
+import { formatRound, hasDecided, knownPolka, leaderOf, type Polka, type Row } from '../table.ts';
 import { formatValue } from '../wording.ts';
 
 export function describeRow(search: Search, nextRound: View, replica: ReplicaId): RowNote {
@@ -15,7 +15,7 @@ export function describeRow(search: Search, nextRound: View, replica: ReplicaId)
   const note = row === undefined ? { text: 'prevotes freely' } : describeLock(search, row);
   if (replica !== leaderOf(table, nextRound)) return note;
   const detail = [note.text, note.detail].filter(Boolean).join(' ');
-  return { text: `leads round ${nextRound}`, detail, canLead: true };
+  return { text: `leads ${formatRound(table, nextRound)}`, detail, canLead: true };
 }
 
 function describeLock(search: Search, { lock }: Row): RowNote {

@@ -1,53 +1,47 @@
 /**
- * Says why no history ends in a table. The search has already found that there is none, so these arguments
- * only explain it. Each holds by itself, and none is used if its rule is dropped.
+ * Arguments that no history ends in a table. Each holds by itself, and none is used if its rule is dropped.
  */
+
 import { type Explanation, type Place, UNKNOWN } from '../../../../core/situation/situation.ts';
 import { joinWithAnd } from '../../../../core/text/names.ts';
 import type { ReplicaId, View } from '../../../kit/index.ts';
 import { isPlanted } from '../../rules.ts';
 import { dissentNeeded } from '../search/demands.ts';
-import type { Search } from '../search/histories.ts';
+import { addOtherRounds } from '../search/other-rounds.ts';
 import { lockAllows } from '../search/paths.ts';
 import {
   COLUMNS,
-  countPolkasLeft,
   decisionQuorum,
   decisionsBind,
   findPlaces,
   fits,
+  formatRound,
   hasDecided,
   idsOf,
   knownPolka,
-  LAST_ROUND,
   leaderOf,
   listRounds,
   maxPolkas,
   type Polka,
-  precommitsNeeded,
   prevotesNeeded,
   type Row,
   type Table,
   toPlaces,
 } from '../table.ts';
-import {
-  againstQuorum,
-  CANNOT_TELL,
-  describeTooFewPrecommits,
-  twoQuorums,
-  withLiars,
-  withVerb,
-} from '../wording.ts';
-import { findClash, type Refutation } from './clash.ts';
+import { againstQuorum, describeTooFewPrecommits, twoQuorums, withLiars, withVerb } from '../wording.ts';
+import { describePlaces, type Refutation } from './clash.ts';
 
 /** A polka that the table names, and its cell. */
 type NamedPolka = Polka & { readonly place: Place };
 
-export function refuteTable({ table, isComplete }: Search): Explanation {
-  const refutation = findRefutation(table) ?? (isComplete ? findClash(table) : undefined);
-  if (refutation === undefined) return CANNOT_TELL;
-  const { clash, ...argument } = refutation;
-  return { answer: 'no', ...argument, marks: { clash } };
+/** An argument that holds for runs of any length. */
+export function findArgument(table: Table): Explanation | undefined {
+  const wide = addOtherRounds(table);
+  const refutation = findRefutation(wide);
+  if (refutation === undefined) return undefined;
+  const { clash, reason, ...argument } = refutation;
+  const stated = `The table says that ${describePlaces(wide, clash)}.`;
+  return { answer: 'no', ...argument, reason: `${stated} ${reason}`, marks: { clash } };
 }
 
 function findRefutation(table: Table): Refutation | undefined {
@@ -55,9 +49,8 @@ function findRefutation(table: Table): Refutation | undefined {
   const decided = table.rows.filter(hasDecided);
   const refutations = [
     ...table.rows.map((row) => refuteRow(table, row)),
-    ...listRounds(LAST_ROUND).map((round) => refuteTwoPolkas(table, round)),
+    ...listRounds(table.maxRound).map((round) => refuteTwoPolkas(table, round)),
     refuteTwoDecisions(table),
-    refuteValues(table),
     ...decided.map(({ decision }) => refuteDecision(table, decision)),
     ...polkas.map((polka) => refutePolka(table, polka)),
     ...polkas.map((polka) => refuteLaterRound(table, polka)),
@@ -80,7 +73,10 @@ function refuteRow(table: Table, row: Row): Refutation | undefined {
   const name = table.names([replica]);
   const clash = [...toPlaces([replica], 'lock'), ...toPlaces([replica], 'valid')];
   const values = [...table.values, table.newValue];
-  const all = [null, ...listRounds(LAST_ROUND).flatMap((round) => values.map((value) => ({ value, round })))];
+  const all = [
+    null,
+    ...listRounds(table.maxRound).flatMap((round) => values.map((value) => ({ value, round }))),
+  ];
   const locks = all.filter((held) => fits(row.lock, held));
   const valids = all.filter((held) => fits(row.valid, held));
   if (locks.some((lock) => valids.includes(lock))) return undefined;
@@ -106,34 +102,23 @@ function refuteTwoPolkas(table: Table, round: View): Refutation | undefined {
   const [first = '', second = ''] = values;
   if (values.length <= maxPolkas(table, round) || prevotesNeeded(table) <= 0) return undefined;
   const clash = polkas.map(({ place }) => place);
-  const need = `${joinWithAnd(values)} each need a polka in round ${round}`;
+  const need = `${joinWithAnd(values)} each need a polka in ${formatRound(table, round)}`;
   if (values.length * prevotesNeeded(table) <= table.rows.length) {
     const leader = table.names([leaderOf(table, round)]);
     const reason = `${need}, and its proposal. But ${leader} leads that round, and proposes only one value.`;
     return { argument: 'one-proposal', headline: 'No, an honest leader proposes one value.', reason, clash };
   }
+  const count = values.length === 2 ? 'two' : 'so many';
   const voters = polkas.filter(({ value }) => value === first).map(({ place }) => place.row);
   const toGroup = (value: string) => ({ label: `A polka for ${value}`, value });
   return {
     argument: 'one-polka',
-    headline: `No, round ${round} cannot have ${values.length === 2 ? 'two' : 'so many'} polkas.`,
+    headline: `No, ${formatRound(table, round)} cannot have ${count} polkas.`,
     reason:
       `${need}, which takes the PREVOTEs of ${table.quorum} of the ${table.replicas} replicas. ` +
       'Some honest replica would have had to prevote twice.',
     clash,
     ...(values.length === 2 && { groups: twoQuorums(table, toGroup(first), toGroup(second), voters) }),
-  };
-}
-
-function refuteValues(table: Table): Refutation | undefined {
-  const { values } = table;
-  const most = countPolkasLeft({ ...table, maxRound: LAST_ROUND }, 0);
-  if (values.length <= most || precommitsNeeded(table) <= 0) return undefined;
-  return {
-    argument: 'too-many-values',
-    headline: 'No, not within three rounds.',
-    reason: `${joinWithAnd(values)} each need a polka, but three rounds can have only ${most}.`,
-    clash: values.flatMap((value) => findPlaces(table, value)),
   };
 }
 
@@ -157,13 +142,13 @@ function refuteTwoDecisions(table: Table): Refutation | undefined {
 function mayHavePrecommitted(table: Table, { lock }: Row, polka: Polka): boolean {
   if (isPlanted(table, 'lock-forgotten') && (lock === null || fits(lock, null))) return true;
   if (lock === null) return false;
-  const latest = lock.round === UNKNOWN ? LAST_ROUND : lock.round;
+  const latest = lock.round === UNKNOWN ? table.maxRound : lock.round;
   return latest > polka.round || fits(lock, polka);
 }
 
 function refuteDecision(table: Table, value: string): Refutation | undefined {
   const needed = decisionQuorum(table);
-  const candidates = listRounds(LAST_ROUND).map((round) => {
+  const candidates = listRounds(table.maxRound).map((round) => {
     const honest = table.rows.filter((row) => mayHavePrecommitted(table, row, { value, round }));
     return { round, voters: withLiars(table, idsOf(honest)) };
   });
@@ -177,13 +162,15 @@ function refuteDecision(table: Table, value: string): Refutation | undefined {
   }
   const rival = listPolkas(table).findLast((polka) => polka.value !== value && polka.round >= latest.round);
   if (rival === undefined || !decisionsBind(table)) return undefined;
-  const when = latest.round === 0 ? 'round 0' : `round ${latest.round} at the latest`;
+  const when =
+    table.firstRound + latest.round === 0 ? 'round 0' : `${formatRound(table, latest.round)} at the latest`;
   return {
     argument: 'decision-locks',
     headline: `No, the decision for ${value} rules out the polka for ${rival.value}.`,
     reason:
       `A quorum must have precommitted ${value} in ${when}. Its honest members are locked on ${value}, and ` +
-      `every polka needs one of them. So ${rival.value} cannot have a polka in round ${rival.round}.`,
+      `every polka needs one of them. So ${rival.value} cannot have a polka ` +
+      `in ${formatRound(table, rival.round)}.`,
     clash: [...decisions, rival.place],
     groups: twoQuorums(
       table,
@@ -247,14 +234,14 @@ function refuteProposal(
   const name = table.names([leader.replica]);
   const past =
     kind === 'valid'
-      ? `has had the valid value ${held.value} since round ${held.round}`
-      : `its lock from round ${held.round} made ${held.value} its valid value`;
+      ? `has had the valid value ${held.value} since ${formatRound(table, held.round)}`
+      : `its lock from ${formatRound(table, held.round)} made ${held.value} its valid value`;
   return {
     argument: 'valid-value',
     headline: `No, ${name} would not have proposed ${value}.`,
     reason:
-      `${name} leads round ${round}, and ${past}. A leader proposes its valid value (line 16), so ` +
-      `${value} cannot have a polka in round ${round}.`,
+      `${name} leads ${formatRound(table, round)}, and ${past}. A leader proposes its valid value ` +
+      `(line 16), so ${value} cannot have a polka in ${formatRound(table, round)}.`,
     clash: [...toPlaces([leader.replica], kind), ...places],
   };
 }
@@ -269,7 +256,8 @@ function describeLocks(
     argument: 'locks',
     headline: `No, too many locks stand against ${value}.`,
     reason:
-      `${withVerb(table, refusers, 'was', 'were')} locked on something else when round ${round} began. ` +
+      `${withVerb(table, refusers, 'was', 'were')} locked on something else ` +
+      `when ${formatRound(table, round)} began. ` +
       `Such a lock refuses ${value} (line 23), unless the leader shows a polka for ${value} from the ` +
       'round of the lock or a later one (line 29). The leader had none, and the other replicas are ' +
       `fewer than the ${table.quorum} that a polka needs.`,
@@ -284,11 +272,12 @@ function refuteLaterRound(table: Table, { value, round }: Polka): Refutation | u
   if (later === undefined || table.rows.length - lockers.length >= dissentNeeded(table)) return undefined;
   return {
     argument: 'round-decides',
-    headline: `No, round ${round} can only end with a decision.`,
+    headline: `No, ${formatRound(table, round)} can only end with a decision.`,
     reason:
-      `${table.names(idsOf(lockers))} have precommitted ${value} in round ${round}. A replica leaves a ` +
-      `round only with the PRECOMMITs of a quorum (line 47), and here these would decide ${value}. ` +
-      `So round ${later.round} has no polka.`,
+      `${table.names(idsOf(lockers))} have precommitted ${value} in ${formatRound(table, round)}. ` +
+      'A replica leaves a round only with the PRECOMMITs of a quorum (line 47), ' +
+      `and here these would decide ${value}. ` +
+      `So ${formatRound(table, later.round)} has no polka.`,
     clash: [...toPlaces(idsOf(lockers), 'lock'), later.place],
   };
 }

@@ -1,5 +1,6 @@
 /** Reads a replica's lock, valid value and decision as lecture notes print them, and writes them back. */
 import {
+  Contradiction,
   type Notation,
   type Phrase,
   type Remarks,
@@ -30,6 +31,7 @@ export const notation: Notation = {
   heading: words.HEADING,
   stateWord: /\b(?:(?:un)?lock|valid(?!ator)|(?:un)?deci[ds]|precommit)/i,
   turn: 'round',
+  slot: 'height',
   rotates: true,
   example: 'locked X in round 0',
   event: /\b(?:pre-?vote|pre-?commit|proposal ?\(|unlocks)/,
@@ -40,16 +42,19 @@ export const notation: Notation = {
 /** The cells of a row while it is read, and the column that the last label named. */
 interface Progress {
   readonly cells: string[];
+  /** By column: the words that filled it. */
+  readonly sources: Phrase[];
   column: number | null;
   phrase: Phrase;
 }
 
 function read(text: SortedText, remarks: Remarks): readonly Row[] {
-  checkHeights(text);
+  const firstIndex = findHeight(text, remarks);
   const hasRoundTitle = text.asides.some((aside) => isWhole(/round \d+:?/, aside.text));
   return applyLegend(text, notation, remarks).rows.map((statements) => {
     const progress: Progress = {
       cells: ['', '', '', '', '', ''],
+      sources: [],
       column: null,
       phrase: { line: 0, text: '' },
     };
@@ -64,16 +69,22 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
     const mentionsRound = hasRoundTitle || phrases.some((one) => /^round:? \d/i.test(withHeading(one).text));
     if (mentionsRound && /^[^-?]/.test(cells[LOCK] ?? '') && cells[roundOf(LOCK)] === '')
       throw new TextMistake('the round after its lock, as in "locked X in round 0"', progress.phrase);
-    return { cells };
+    return { cells, ...(firstIndex !== 1 && { numbers: { firstIndex } }) };
   });
 }
 
-function checkHeights({ rows }: SortedText): void {
+function findHeight({ rows, asides }: SortedText, remarks: Remarks): number {
   const heightOf = (phrase: Phrase): string | undefined =>
-    /\bheight[\s:=]+(\d+)/i.exec(withHeading(phrase).text)?.[1];
+    /\bheight(?: h)?[\s:=]+(\d{1,9})\b/i.exec(withHeading(phrase).text)?.[1];
   const [first, ...others] = rows.flat(2).filter(heightOf);
   const other = first && others.find((phrase) => heightOf(phrase) !== heightOf(first));
-  if (other !== undefined) throw new TextMistake('the same height for all replicas', other);
+  if (first && other)
+    throw new Contradiction('the same height for all replicas', withHeading(first), withHeading(other));
+  const source = first ?? asides.find(heightOf);
+  if (source === undefined) return 1;
+  if (isWhole(/(?:at )?height[\s:=]+\d+[:.]?/, source.text)) remarks.use(source);
+  remarks.explain(`The table is about your height ${heightOf(source)}.`);
+  return Number(heightOf(source));
 }
 
 /** A replica is locked on the last value that it precommitted. */
@@ -170,10 +181,13 @@ function setNext(progress: Progress, cell: string): void {
   else set(progress, cells[column] === '' || column === DECISION ? column : roundOf(column), cell);
 }
 
-function set({ cells, phrase }: Progress, column: number, cell: string): void {
-  if (cells[column] !== '' && cells[column] !== cell)
-    throw new TextMistake('only the last lock, valid value and decision of a replica', phrase);
+function set({ cells, sources, phrase }: Progress, column: number, cell: string): void {
+  const source = sources[column];
+  if (source !== undefined && cell === UNKNOWN) return;
+  if (source !== undefined && cells[column] !== cell)
+    throw new Contradiction('only the last lock, valid value and decision of a replica', source, phrase);
   cells[column] = cell;
+  if (cell !== UNKNOWN) sources[column] = phrase;
 }
 
 /**

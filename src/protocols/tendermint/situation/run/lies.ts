@@ -6,7 +6,7 @@ import { nil, type Vote } from '../../messages.ts';
 import { isPlanted } from '../../rules.ts';
 import type { Decision } from '../search/demands.ts';
 import type { Proposal } from '../search/paths.ts';
-import { leaderOf, slotOf } from '../table.ts';
+import { leaderOf } from '../table.ts';
 import type { Playback } from './network.ts';
 import { whoVotes } from './schedule.ts';
 
@@ -22,7 +22,7 @@ function requestName({ requests }: Playback, value: string): string {
 }
 
 function writeVote(run: Playback, type: Vote['type'], round: View, value: string | null): MessageContent {
-  return { type, slot: slotOf(run.table), round, digest: value === null ? nil : requestName(run, value) };
+  return { type, slot: 1, round, digest: value === null ? nil : requestName(run, value) };
 }
 
 /** All liars vote for the value, or for nil. */
@@ -37,7 +37,7 @@ export function sayVotes(
 }
 
 function writeProposal(run: Playback, round: View, { value, validRound }: Proposal): MessageContent {
-  return { type: 'PROPOSAL', slot: slotOf(run.table), round, validRound, request: requestName(run, value) };
+  return { type: 'PROPOSAL', slot: 1, round, validRound, request: requestName(run, value) };
 }
 
 export function sayProposal(run: Playback, proposal: Proposal, to: readonly ReplicaId[]): Commands {
@@ -50,7 +50,7 @@ export function sayPolka(run: Playback, { value, validRound }: Proposal, to: rea
   if (backing === undefined || isPlanted(run.table, 'polka-unchecked')) return [];
   const vote = writeVote(run, 'PREVOTE', validRound, value);
   const votes = whoVotes(backing, 'prevote', value).map((replica) => ({ ...vote, replica }));
-  const relay = { type: 'RELAY', slot: slotOf(run.table), round: validRound, proposals: [], votes };
+  const relay = { type: 'RELAY', slot: 1, round: validRound, proposals: [], votes };
   return [
     ...say(leaderOf(run.table, run.round), to, relay),
     ...sayVotes(run, 'PREVOTE', validRound, value, to),
@@ -69,5 +69,5 @@ export function sayProof(run: Playback, { replica, value, round }: Decision): Co
   const proposals = [{ ...writeProposal(run, round, proposal), replica: leaderOf(run.table, round) }];
   const vote = writeVote(run, 'PRECOMMIT', round, value);
   const votes = whoVotes(scheduled, 'precommit', value).map((voter) => ({ ...vote, replica: voter }));
-  return say(liar, [replica], { type: 'RELAY', slot: slotOf(run.table), round, proposals, votes });
+  return say(liar, [replica], { type: 'RELAY', slot: 1, round, proposals, votes });
 }

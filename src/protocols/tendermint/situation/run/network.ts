@@ -9,7 +9,7 @@ import type { TendermintMessage } from '../../messages.ts';
 import type { TendermintState } from '../../state.ts';
 import type { Decision } from '../search/demands.ts';
 import type { Plan } from '../search/plan.ts';
-import { decisionQuorum, slotOf, type Table } from '../table.ts';
+import { decisionQuorum, type Table } from '../table.ts';
 import { type ScheduledRound, whoVotes } from './schedule.ts';
 
 /** A plan while it is played. */
@@ -46,7 +46,7 @@ export function chooseFate(run: Playback, envelope: Envelope): Fate {
   const message = envelope.message as TendermintMessage; // the run has no other protocol
   if (typeof to !== 'number') return 'deliver';
   if (typeof from !== 'number' || message.type === 'REQUEST') return 'drop';
-  if (message.type === 'STATUS' || message.slot !== slotOf(run.table)) return 'drop';
+  if (message.type === 'STATUS' || message.slot !== 1) return 'drop';
   if (run.table.liars.includes(from)) return 'deliver';
   if (message.type === 'PROPOSAL' || message.type === 'RELAY') return chooseProposalFate(run, to);
   const scheduled = run.rounds[message.round];

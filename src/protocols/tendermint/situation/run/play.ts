@@ -15,7 +15,6 @@ import { type ScheduledRound, whoSeesLate, whoVotes } from './schedule.ts';
 import {
   describeCrashes,
   describeDecisions,
-  describeEarlierHeights,
   describeProposals,
   describeRequests,
   describeRestarts,
@@ -25,7 +24,6 @@ import {
 /** Plays these rounds, the decisions that the table shows, and the crashes. */
 export function playSituation(run: Playback, rounds: readonly ScheduledRound[]): void {
   const { table, plan, driver } = run;
-  playEarlierHeights(run);
   driver.give(...table.liars.map((replica) => ({ do: 'behave' as const, replica, as: 'silent' })));
   sendRequests(run);
   for (const scheduled of rounds) playRound(run, scheduled);
@@ -54,15 +52,6 @@ function findFirstRequest({ table, rounds, requests }: Playback, replica: Replic
 
 function submit(client: number): ScenarioCommandBody {
   return { do: 'submit', client, row: transfer(client + 1, client + 2, '10') };
-}
-
-/** Each height moves the first turn on by one replica. */
-function playEarlierHeights({ table, driver, requests }: Playback): void {
-  if (table.firstLeader > 0) driver.say(describeEarlierHeights(table));
-  for (let height = 0; height < table.firstLeader; height++) {
-    driver.give(submit(requests.length + height));
-    driver.settle(() => 'deliver');
-  }
 }
 
 function sendRequests(run: Playback): void {

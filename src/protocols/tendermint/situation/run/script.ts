@@ -1,4 +1,5 @@
 /** The script of a plan: the settings of its run, and the check that the replicas did what the table says. */
+
 import type { TraceEvent } from '../../../../core/kernel/trace.ts';
 import { UNKNOWN } from '../../../../core/situation/situation.ts';
 import type { RunScript } from '../../../../core/situation/solver.ts';
@@ -6,11 +7,11 @@ import { type Digest, type ReplicaId, type Request, requestDigest } from '../../
 import { id } from '../../messages.ts';
 import { isPlanted } from '../../rules.ts';
 import type { Decision, SavedRound, TendermintState } from '../../state.ts';
-import { findUnusedName } from '../rows.ts';
 import { listOldDecisions, type Plan } from '../search/plan.ts';
-import { fits, type Polka, slotOf, type Table } from '../table.ts';
+import { fits, type Polka, type Table } from '../table.ts';
 import type { Playback } from './network.ts';
 import { playSequel, playSituation } from './play.ts';
+import { renumber } from './renumber.ts';
 import { createSchedule } from './schedule.ts';
 
 /** Longer than any planned round, so that no timer runs out by itself. */
@@ -22,25 +23,30 @@ interface Holdings {
   readonly decision: string | null;
 }
 
-export function createScript(label: string, table: Table, plan: Plan): RunScript<TendermintState> {
+export function createScript(label: string, stated: Table, found: Plan): RunScript<TendermintState> {
+  const { table, plan } = renumber(stated, found);
   const { before, after } = createSchedule(table, plan);
   const rounds = [...before, ...after];
   const proposed = rounds.flatMap(({ proposals }) => proposals.map(({ value }) => value));
   const requests = proposed.length === 0 ? [table.newValue] : [...new Set(proposed)];
-  const timeoutMs = TIMEOUT_MS_PER_ROUND * (rounds.length + slotOf(table));
-  const clients = [...requests, ...nameEarlierRequests(table)];
-  const opening = clients.map((_, client) => ({ account: client + 1, asset: 'USD', amount: '100' }));
+  const timeoutMs = TIMEOUT_MS_PER_ROUND * (rounds.length + 1);
+  const opening = requests.map((_, client) => ({ account: client + 1, asset: 'USD', amount: '100' }));
   const laterValue = plan.laterRound?.proposal.value ?? plan.lateDecision?.value;
   /** The number of events until the situation is reached, if the run goes on from there. */
   let reachedAt: number | undefined;
   return {
     label,
+    names: {
+      replicas: stated.order.map((row) => stated.names([row])),
+      viewOffset: stated.firstRound,
+      slotOffset: stated.height - 1,
+    },
     options: {
       requestTimeoutMs: timeoutMs,
       clientRetryMs: timeoutMs,
       own: { timeoutProposeMs: timeoutMs, timeoutVotesMs: timeoutMs },
     },
-    scenario: { workload: { count: 0, clients: clients.length, opening, names: clients } },
+    scenario: { workload: { count: 0, clients: requests.length, opening, names: requests } },
     play(driver): void {
       const run: Playback = {
         table,
@@ -84,13 +90,6 @@ export function createScript(label: string, table: Table, plan: Plan): RunScript
   };
 }
 
-/** Each height before that of the situation decides a request of its own. */
-function nameEarlierRequests(table: Table): readonly string[] {
-  const names = [...table.values, table.newValue];
-  for (let slot = 1; slot < slotOf(table); slot++) names.push(findUnusedName(names));
-  return names.slice(table.values.length + 1);
-}
-
 function nameDigests(
   events: readonly TraceEvent[],
   requests: readonly string[],
@@ -121,13 +120,13 @@ function readHoldings(
       held = { lock: null, valid: null };
     for (const effect of event.effects) {
       if (effect.kind !== 'persist') continue;
-      if (effect.key === `decided/${slotOf(table)}`) {
+      if (effect.key === 'decided/1') {
         const { proposal } = effect.value as unknown as Decision; // `keepDecision` writes this record
         return { ...held, decision: names.get(id(proposal)) ?? '' };
       }
       if (effect.key !== 'round') continue;
       const saved = effect.value as unknown as SavedRound; // `saveRound` writes this record
-      if (saved.slot === slotOf(table)) held = { lock: toPolka(saved.locked), valid: toPolka(saved.valid) };
+      if (saved.slot === 1) held = { lock: toPolka(saved.locked), valid: toPolka(saved.valid) };
     }
   }
   return { ...held, decision: null };

@@ -1,30 +1,43 @@
 /** The sentences about a planned run. Its captions call the replicas what the picture calls them. */
-import { endpointNames, formatCount, joinWithAnd } from '../../../../core/text/names.ts';
+import { endpointNames, joinWithAnd } from '../../../../core/text/names.ts';
 import type { ReplicaId } from '../../../kit/index.ts';
 import { type Decision, groupDecisions } from '../search/demands.ts';
 import type { Plan } from '../search/plan.ts';
-import { hasLyingLeader, idsOf, leaderOf, slotOf, type Table } from '../table.ts';
-import { withVerb } from '../wording.ts';
-import { type ScheduledRound, whoSeesLate, whoVotes } from './schedule.ts';
+import { formatRound, hasLyingLeader, idsOf, leaderOf, type Table } from '../table.ts';
+import { withLiars, withVerb } from '../wording.ts';
+import { createSchedule, type ScheduledRound, whoSeesLate, whoVotes } from './schedule.ts';
 
 const picture = { names: endpointNames };
 
-export function describeEarlierHeights(table: Table): string {
-  const turn = `R${table.firstLeader} leads round 0 of slot ${slotOf(table)}`;
-  return `${turn}, so the replicas first decide ${formatCount(table.firstLeader, 'other request')}.`;
+/** Who leads each round, and with whose votes, in the user's names and numbers. */
+export function describeHistory(table: Table, plan: Plan): string {
+  if (plan.polkas.flat().length === 0) return 'No value needs a polka for this state.';
+  return createSchedule(table, plan)
+    .before.flatMap((scheduled) => describeRound(table, plan, scheduled))
+    .join(' ');
 }
 
-/** The answer's summary of a plan, with the user's names. */
-export function describeHistory(table: Table, { polkas, paths }: Plan): string {
-  const sentences = polkas.flatMap((proposals, round) =>
-    proposals.map(({ value }) => {
-      const lockers = idsOf(paths.filter(({ steps }) => steps[round]?.precommit === value));
-      const outcome = lockers.length === 0 ? 'nobody locks' : withVerb(table, lockers, 'locks', 'lock');
-      const leader = table.names([leaderOf(table, round)]);
-      return `In round ${round}, ${leader} proposes ${value}, a quorum prevotes for it, and ${outcome} it.`;
-    }),
-  );
-  return sentences.join(' ') || 'No value needs a polka for this state.';
+function describeRound(table: Table, plan: Plan, scheduled: ScheduledRound): readonly string[] {
+  const { round, proposals } = scheduled;
+  const leads = `${table.names([leaderOf(table, round)])} leads ${formatRound(table, round)}`;
+  if (proposals.length === 0) return [`${leads}, but no proposal arrives.`];
+  return proposals.flatMap(({ value }) => {
+    const lockers = whoVotes(scheduled, 'precommit', value);
+    const late = whoSeesLate(scheduled, value);
+    const honest = whoVotes(scheduled, 'prevote', value);
+    // Liars send their votes only to those who are to see the polka.
+    const voters = lockers.length + late.length > 0 ? withLiars(table, honest) : honest;
+    const deciders = idsOf(plan.decisions.filter((each) => each.round === round && each.value === value));
+    const outcome = lockers.length === 0 ? 'nobody locks' : withVerb(table, lockers, 'locks', 'lock');
+    const sentences = [
+      `${leads} and proposes ${value}.`,
+      `${withVerb(table, voters, 'prevotes', 'prevote')} for it, and ${outcome} it.`,
+    ];
+    if (late.length > 0) sentences.push(`${withVerb(table, late, 'sees', 'see')} the polka too late.`);
+    if (deciders.length === 0) return sentences;
+    const precommits = `the PRECOMMITs of ${table.names(withLiars(table, lockers))}`;
+    return [...sentences, `${withVerb(table, deciders, 'decides', 'decide')} it with ${precommits}.`];
+  });
 }
 
 export function describeRequests(requests: readonly string[]): string {

@@ -6,7 +6,6 @@
 import {
   countPolkasLeft,
   hasDecided,
-  knownPolka,
   listRounds,
   listValues,
   maxPolkas,
@@ -26,9 +25,10 @@ import {
   type Proposal,
 } from './paths.ts';
 
-/** Only tables with too many liars and many unknown cells come near it. */
+/** Only tables with many rounds, or too many liars and many unknown cells, come near it. */
 const MAX_PATHS = 300_000;
 const MAX_PATHS_OF_PROBE = 30_000;
+const MAX_SPARE_POLKAS = 2;
 
 export interface Search {
   readonly table: Table;
@@ -38,24 +38,45 @@ export interface Search {
   readonly isComplete: boolean;
 }
 
+interface Limits {
+  readonly histories: number;
+  readonly paths: number;
+  /** Allows only so many polkas beyond those that the table names, and none for a new value. */
+  readonly unnamedPolkas?: number;
+}
+
 /** The first rounds of a history. */
 type Beginning = Omit<History, 'decisions'>;
 
 /** A short search for one history, for the many variants of a table that explain a "no". */
 export function probe(table: Table): 'possible' | 'impossible' | 'unknown' {
-  const { histories, isComplete } = findHistories(table, { histories: 1, paths: MAX_PATHS_OF_PROBE });
+  const { histories, isComplete } = search(table, { histories: 1, paths: MAX_PATHS_OF_PROBE });
   if (histories.length > 0) return 'possible';
   return isComplete ? 'impossible' : 'unknown';
 }
 
-export function findHistories(table: Table, limits = { histories: MAX_PATHS, paths: MAX_PATHS }): Search {
+export function findHistories(table: Table): Search {
+  const all = search(table, { histories: MAX_PATHS, paths: MAX_PATHS });
+  return all.isComplete || all.histories.length > 0 ? all : findSimpleHistories(table);
+}
+
+/** Where there are too many histories to try them all, tries those with the fewest polkas. */
+export function findSimpleHistories(table: Table): Search {
+  for (let unnamedPolkas = 0; unnamedPolkas <= table.values.length + MAX_SPARE_POLKAS; unnamedPolkas++) {
+    const { histories, isComplete } = search(table, { histories: 1, paths: MAX_PATHS, unnamedPolkas });
+    if (histories.length > 0 || !isComplete) return { table, histories, isComplete: false };
+  }
+  return { table, histories: [], isComplete: false };
+}
+
+function search(table: Table, limits: Limits): Search {
   const start = table.rows.map(({ replica }) => [{ replica, steps: [], lock: null, valid: null }]);
   let beginnings: readonly Beginning[] = [{ polkas: [], options: start }];
   const histories: History[] = [];
   let paths = 0;
   for (const round of listRounds(table.maxRound)) {
     const longer: Beginning[] = [];
-    for (const beginning of addRound(table, beginnings)) {
+    for (const beginning of addRound(table, beginnings, limits)) {
       paths += beginning.options.reduce((sum, own) => sum + own.length, 1);
       if (paths > limits.paths || histories.length >= limits.histories)
         return { table, histories, isComplete: false };
@@ -69,18 +90,33 @@ export function findHistories(table: Table, limits = { histories: MAX_PATHS, pat
   return { table, histories, isComplete: precommitsNeeded(table) > 0 };
 }
 
-function* addRound(table: Table, beginnings: readonly Beginning[]): Generator<Beginning> {
+function* addRound(table: Table, beginnings: readonly Beginning[], limits: Limits): Generator<Beginning> {
   for (const { polkas, options } of beginnings) {
     for (const proposals of listOutcomes(table, polkas)) {
-      if (!leavesRoom(table, [...polkas, proposals])) continue;
+      const longer = [...polkas, proposals];
+      if (!leavesRoom(table, longer) || !isSimpleEnough(table, longer, limits)) continue;
       const extended = table.rows.map((row, index) =>
         (options[index] ?? [])
           .flatMap((path) => extendPath(table, path, proposals))
           .filter((path) => canEndIn(table, path, row)),
       );
-      yield { polkas: [...polkas, proposals], options: extended };
+      yield { polkas: longer, options: extended };
     }
   }
+}
+
+function isSimpleEnough(table: Table, polkas: Polkas, { unnamedPolkas }: Limits): boolean {
+  if (unnamedPolkas === undefined) return true;
+  const unnamed = polkas.flatMap((proposals, round) =>
+    proposals.filter(({ value }) => !isNamed(table, value, round)),
+  );
+  return unnamed.length <= unnamedPolkas && unnamed.every(({ value }) => value !== table.newValue);
+}
+
+function isNamed({ rows }: Table, value: string, round: number): boolean {
+  return rows.some(({ lock, valid }) =>
+    [lock, valid].some((cell) => cell?.value === value && cell.round === round),
+  );
 }
 
 /** Every value in the table needs a polka, so enough rounds must be left for those that have had none. */
@@ -92,14 +128,12 @@ function leavesRoom(table: Table, polkas: Polkas): boolean {
 /** The sets of proposals that may get a polka in the next round. Each has the polkas that the table names. */
 function listOutcomes(table: Table, earlier: Polkas): readonly (readonly Proposal[])[] {
   const round = earlier.length;
-  const named = table.rows.flatMap(({ lock, valid }) => [knownPolka(lock), knownPolka(valid)]);
   let outcomes: readonly (readonly Proposal[])[] = [[]];
   for (const value of [...table.values, table.newValue]) {
     const withValue = outcomes
       .filter((outcome) => outcome.length < maxPolkas(table, round))
       .flatMap((outcome) => listProposals(table, earlier, round, value).map((each) => [...outcome, each]));
-    const isNamed = named.some((polka) => polka?.value === value && polka.round === round);
-    outcomes = isNamed ? withValue : [...outcomes, ...withValue];
+    outcomes = isNamed(table, value, round) ? withValue : [...outcomes, ...withValue];
   }
   return outcomes.toSorted((a, b) => a.length - b.length);
 }

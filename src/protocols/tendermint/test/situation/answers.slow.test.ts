@@ -60,12 +60,15 @@ describe('whether a state can happen', () => {
     ['locks', 'X0, lies, X0, Y1'],
     ['valid-value', '-, X0, Y1, -'],
     ['round-decides', 'X0 X1, X0, X0, X0'],
-    ['too-many-values', 'X?, Y?, Z?, W?'],
     ['no-history', 'X0, X0, Y?, -'],
   ])('no: %s in %s', async (argument, text) => {
     const { reachable } = (await ask(text)).report;
     expect(reachable).toMatchObject({ answer: 'no', argument });
     expect(reachable.marks.clash.length).toBeGreaterThan(0);
+  });
+
+  it('does not say no if further rounds might help', async () => {
+    expect((await ask('X?, Y?, Z?, W?')).report.reachable.answer).toBe('unknown');
   });
 
   it('fills in the unknown cells with a table that can happen, too', async () => {
@@ -86,7 +89,7 @@ describe('whether a state can happen', () => {
   });
 
   it.each([
-    ['X3', 2],
+    ['X1.5', 2],
     ['X-', 2],
     ['-1', 2],
     ['X0 %0', 3],

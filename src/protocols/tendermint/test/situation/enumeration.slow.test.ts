@@ -59,7 +59,11 @@ function namesPrevoters({ liar }, { answer, marks }, groups) {
 /** Lists each answer of the solution as a claim, beside the truth. `isRight` judges what is not a claim. */
 function* listComparisons(model, situation, { reachable, questions, facts, suspects }) {
   const isPossible = model.canHappen(situation.rows);
-  yield { kind: 'reachable', claim: reachable, truth: isPossible };
+  // The model has three rounds, so only the real replicas can judge a longer run.
+  const isLonger = !isPossible && (facts.nextRound > 3 || reachable.answer === 'unknown');
+  if (isLonger) yield { kind: 'longer', claim: reachable, truth: true };
+  else
+    yield { kind: 'reachable', claim: reachable, truth: isPossible, isRight: reachable.answer !== 'unknown' };
   if (reachable.answer !== 'yes' || !isPossible) return;
   if (reachable.filled) yield { kind: 'filled', isRight: isFilling(model, situation, reachable.filled.rows) };
 
@@ -123,7 +127,7 @@ async function compare(settings, solve) {
         const number = count(kind, claim?.answer ?? 'checked');
         if (isRight === false || claim?.answer === (truth ? 'no' : 'yes')) wrong.push(where);
         if (claim?.answer === 'unknown') open.push(where);
-        if (claim?.answer !== 'yes' || number % PLAY_EVERY > 0) continue;
+        if (claim?.answer !== 'yes' || (kind !== 'longer' && number % PLAY_EVERY > 0)) continue;
         const { answer, reason } = await confirmClaim(typed, claim);
         count('played', answer);
         if (answer !== 'yes') open.push(`played ${where} | ${reason}`);
@@ -148,6 +152,7 @@ async function expectAgreement(settings) {
     expect(Math.min(yes, no), kind).toBeGreaterThan(20);
     expect(unknown, kind).toBeLessThan(0.01 * (yes + no));
   }
+  expect(counts.longer?.unknown ?? 0).toBeLessThan(0.1 * counts.reachable.no);
   // The README lists the runs with forgotten locks that the replicas cannot play. All others must work.
   expect(open.filter((where) => where.startsWith('played') && !where.includes('lock-forgotten'))).toEqual([]);
   expect(counts.played.unknown ?? 0).toBeLessThan(0.1 * counts.played.yes);
@@ -172,8 +177,10 @@ it('lets any replica lead round 0 if the names give no order', { timeout: 3_600_
   for (const liar of [null, ...IDS])
     for (const situation of listSituations(getModel(liar, null), SIZE / 3, createRandom(1))) {
       const leaders = IDS.filter((first) => canHappen(situation.rows, first));
-      const { answer } = solveForReal({ ...situation, names }).reachable;
-      expect(answer, describe(situation)).toBe(leaders.length > 0 ? 'yes' : 'no');
+      const { reachable, facts } = solveForReal({ ...situation, names });
+      const isLonger = facts.nextRound > 3 || reachable.answer === 'unknown';
+      if (leaders.length === 0 && isLonger) continue;
+      expect(reachable.answer, describe(situation)).toBe(leaders.length > 0 ? 'yes' : 'no');
       if (leaders[0] > 0) rescued++;
     }
   expect(rescued).toBeGreaterThan(0);

@@ -97,7 +97,7 @@ const nameOf = (digest) => (digest === nil ? '-' : `x${digest.slice(0, 6)}`);
 const roundOf = (round) => (round < 0 ? '-' : String(round));
 
 /** A replica clears its locks when it decides, so they are then read from its last record on disk. */
-function readReplica(driver, id) {
+export function readReplica(driver, id) {
   const state = driver.state(id);
   const decision = decisionOf({ ...state, h: 1 });
   if (decision === undefined) {
@@ -122,10 +122,10 @@ function toCells(locked, valid, decided) {
  * Plays until all honest replicas that are up have decided. It returns a moment for each step, with the round
  * and the cells of each replica, and all PREVOTEs for a value that honest replicas sent.
  */
-export async function playRun(seed, bugs) {
+export async function playRun(seed, bugs, sizes = [4, 4, 4, 4, 5, 6, 7]) {
   const random = createRandom(seed);
   const { pick, sample } = random;
-  const ids = [...Array(pick([4, 4, 4, 4, 5, 6, 7])).keys()];
+  const ids = [...Array(pick(sizes)).keys()];
   const liars = sample(ids, pick(ids.length === 7 ? [0, 0, 1, 1, 2, 2, 3] : [0, 0, 0, 0, 0, 1, 1, 1, 1, 2]));
   const honest = ids.filter((id) => !liars.includes(id));
   const driver = await createDriver(seed, ids, liars, bugs, random);

@@ -1,0 +1,57 @@
+/** Texts about real runs, with shifted rounds and named proposers. Every third one has a made-up row. */
+import {
+  DOWN,
+  LIES,
+  offsetOf,
+  rotateRows,
+  testStatedFacts,
+} from '../../../../../test/support/stated-facts.ts';
+import { loadPack } from '../../../../assembly/on-demand/load.ts';
+import { requestDigest } from '../../../kit/index.ts';
+import { playRun, readReplica } from './runs.ts';
+
+/** For the lock, the valid value and the decision: the true clauses about it, with and without the round. */
+function describeCells([, lock, lockRound, valid, validRound, decision], offset) {
+  const describe = (words, round) => [`${words} in round ${Number(round) + offset}`, words];
+  return [
+    lock === '-' ? ['no lock', 'lockedValue = nil'] : describe(`locked ${lock}`, lockRound),
+    valid === '-' ? ['no valid value', 'validRound = -1'] : describe(`valid ${valid}`, validRound),
+    decision === '-' ? ['undecided', 'has not decided'] : [`decided ${decision}`, `decision = ${decision}`],
+  ];
+}
+
+/** The same for a replica of the answer's run, in the user's names and numbers. */
+function describeReplica(driver, replica, run) {
+  const names = {};
+  for (const { client, sent } of driver.events.filter(({ kind }) => kind === 'client'))
+    for (const { message } of sent)
+      names[`x${requestDigest(message).slice(0, 6)}`] =
+        run.session.session.scenario.workload.names[client.slice(1)];
+  const cells = readReplica(driver, replica).cells.map((cell) => names[cell] ?? cell);
+  return describeCells(cells, offsetOf(run)).flat();
+}
+
+testStatedFacts(
+  'tendermint',
+  async (random, seed) => {
+    await loadPack('tendermint');
+    const { moments } = await playRun(seed, [], [4, 4, 4, 4, 5, 7, 10]);
+    const { replicas, down } = random.pick(moments.slice(moments.length >> 2));
+    const offset = random.pick([0, 1, 4, 97]);
+    const isReal = seed % 3 > 0;
+    const rows = replicas.map((replica, id) => {
+      if (replica === null) return [LIES];
+      const cells = isReal || id !== 2 ? replica.cells : ['', 'Q', '1', 'Q', '1', '-'];
+      const clauses = describeCells(cells, offset).flatMap(([full, other]) =>
+        random.pick([full, full, other, []]),
+      );
+      const facts = clauses.map((words) => ({
+        words,
+        holds: (...end) => describeReplica(...end).includes(words),
+      }));
+      return down.includes(id) ? [DOWN, ...facts] : random.pick([facts, facts, facts, []]);
+    });
+    return { rows: rotateRows(rows, 'round', random.below(2), offset, random), isReal };
+  },
+  20,
+);
