@@ -1,8 +1,9 @@
 /** A student brings an exam question about PBFT: the preview of its text, "Yes, if", and the fates. */
+import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
-import { button } from '../support/page.ts';
+import { button, fromMenu } from '../support/page.ts';
 import { visit } from '../support/screens.ts';
 import { cell, editor, expectAnswers, paste } from '../support/situation.ts';
 
@@ -13,6 +14,12 @@ const choice = (page: Page, name: string) => page.getByRole('combobox', { name, 
 const fate = (page: Page) => page.locator('main[aria-busy=false] [data-fate]');
 const line = (page: Page, kind: string) => fate(page).locator(`[data-kind=${kind}]`);
 
+async function save(page: Page): Promise<string> {
+  const downloading = page.waitForEvent('download');
+  await fromMenu(page, 'Save the situation as a file');
+  return readFile(await (await downloading).path(), 'utf8');
+}
+
 test(
   'an exam question about PBFT',
   journeyOnNewPage({
@@ -21,8 +28,29 @@ test(
       await page.getByRole('link', { name: /^Your own situation/ }).click();
       await expect(fate(page)).toBeVisible();
     },
-    'a text outlasts Cancel and a reload': async (page) => {
+    'a phone shows the table together with the three answers': async (page) => {
+      const size = page.viewportSize();
+      await page.setViewportSize({ width: 390, height: 664 });
+      const table = await page.getByRole('table').boundingBox();
+      const summary = page.locator('.situation-summary');
+      await expect(summary.getByRole('button')).toHaveCount(3);
+      await expect(summary).toBeInViewport({ ratio: 0.99 });
+      expect(table.y + table.height).toBeLessThanOrEqual((await summary.boundingBox()).y);
+      await page.setViewportSize(size);
+    },
+    'a history leads to the sandbox, and is still there afterwards': async (page) => {
+      const history = 'R0 -> R1: PRE-PREPARE';
       await button(page, 'Paste or edit text').click();
+      await editor(page).fill(history);
+      await button(page, 'Preview the table').click();
+      await expect(page.getByRole('alert')).toContainText('line 1');
+      await page.getByRole('link', { name: 'sandbox', exact: true }).click();
+      await expect(page.locator('.sandbox [data-replica]')).toHaveCount(4);
+      await page.goBack();
+      await expect(editor(page)).toHaveValue(history);
+      expect(await save(page)).toBe(`protocol: pbft\n${history}\n`);
+    },
+    'a text outlasts Cancel and a reload': async (page) => {
       await editor(page).fill(ONE_PREPARED);
       await button(page, 'Cancel').click();
       await page.reload();
@@ -35,6 +63,10 @@ test(
       await expect(page.getByRole('list', { name: 'Remarks' })).toContainText('Question 3');
       await expect(page.getByRole('region', { name: 'Answers' })).toHaveCount(0);
       await expectNoAxeViolations(page);
+      await cell(page, 'S2, view 0, value').fill('q');
+      await page.reload();
+      await expect(cell(page, 'S2, view 0, value')).toHaveValue('q');
+      expect(await save(page)).toContain('S2: prepared q');
       await button(page, 'Back to the text').click();
       await expect(editor(page)).toHaveValue(ONE_PREPARED);
       await button(page, 'Preview the table').click();

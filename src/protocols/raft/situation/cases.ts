@@ -20,6 +20,7 @@ import { conflicts, entriesOf, type Log, lastTerm, logOf, replicasWhere, startsW
 import { findRoleConflict } from './role-arguments.ts';
 import {
   ANY,
+  hasRoles,
   knownPart,
   listElections,
   mayHaveLeader,
@@ -31,6 +32,8 @@ import {
 
 /** The number of tables that one search examines. */
 const MAX_TABLES = 800;
+/** Planning for stated roles and votes is slow, so a search tries it for only this many tables. */
+const MAX_PLANS = 60;
 
 /** Remembers whether a search has covered everything, because a "no" counts only then. */
 export class Search {
@@ -39,6 +42,7 @@ export class Search {
   /** The first table that was ruled out. */
   firstFailure: { readonly table: Table; readonly obstacle: Explanation } | undefined;
   private remaining = MAX_TABLES;
+  private plans = 0;
 
   get isExhausted(): boolean {
     return this.remaining <= 0;
@@ -53,6 +57,10 @@ export class Search {
     if (obstacle?.answer !== 'no') return true;
     this.firstFailure ??= { table, obstacle };
     return false;
+  }
+
+  mayPlan(table: Table): boolean {
+    return !hasRoles(table) || this.plans++ < MAX_PLANS;
   }
 
   /** The cases that follow are complete only if this argument holds. */
@@ -243,6 +251,7 @@ export function* guessVoterTerms(table: Table): Generator<Table> {
   const voters = replicasWhere(table.logs, (_, id) => table.terms[id] === null && voteOf(table, id) !== null);
   if (voters.length === 0) return yield table;
   const latest = Math.max(...listNamedTerms(table));
+  const tried = new Set<string>();
   for (const first of [latest, latest + 1, latest + 2, 0]) {
     let guess = table;
     for (const id of voters) {
@@ -253,10 +262,11 @@ export function* guessVoterTerms(table: Table): Generator<Table> {
         latest + 1,
         latest + 2,
       ];
-      const options = terms.map((term) => ({ ...guess, terms: guess.terms.with(id, term) }));
+      const options = [...new Set(terms)].map((term) => ({ ...guess, terms: guess.terms.with(id, term) }));
       guess = options.find((option) => findObstacle(option) === undefined) ?? guess;
     }
-    if (voters.every((id) => guess.terms[id] !== null)) yield guess;
+    if (voters.every((id) => guess.terms[id] !== null) && !tried.has(`${guess.terms}`)) yield guess;
+    tried.add(`${guess.terms}`);
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { LEADS } from '../../../core/situation/leaders.ts';
 import type { Place } from '../../../core/situation/situation.ts';
-import { plural } from '../../../core/text/names.ts';
+import { joinWithAnd, plural } from '../../../core/text/names.ts';
 import { type Argument, besideMajority } from './arguments.ts';
 import { conflicts, entriesOf, type Log, lastTerm, logOf, startsWith } from './logs.ts';
 import {
@@ -36,13 +36,16 @@ export function findUncommitted(table: Table): Argument | undefined {
   return undefined;
 }
 
+function describeCommit({ commits, offset, name }: Table, row: number): string {
+  const commit = commits[row];
+  return `${name(row)} has ${commit ? `commit index ${commit + offset}` : 'committed nothing'}`;
+}
+
 function toArgument(table: Table, entry: Log, { clash, ...objection }: Objection): Argument {
   const claimants = [...table.logs.keys()].filter(
     (row) => (table.commits[row] ?? 0) >= entry.length && startsWith(logOf(table.logs, row), entry),
   );
-  const claims = claimants
-    .slice(0, 1)
-    .map((row) => `${table.name(row)} has commit index ${(table.commits[row] ?? 0) + table.offset}.`);
+  const claims = claimants.slice(0, 1).map((row) => `${describeCommit(table, row)}.`);
   return {
     ...objection,
     reason: [...claims, objection.reason].join(' '),
@@ -141,10 +144,11 @@ function findUnawareLeader(table: Table, entry: Log): Objection | undefined {
   const isUnaware = (id: number): boolean =>
     isUnchanged(id) && !mayHaveRestarted(id) && (commits[id] ?? entry.length) < entry.length;
   if (leaders.length === 0 || !leaders.every(isUnaware)) return undefined;
+  const stated = joinWithAnd(leaders.map((id) => describeCommit(table, id)));
   return {
     reason:
-      `Only ${name(...leaders)} can have led term ${term}. A leader that had committed ` +
-      `${entryName(table, entry)} would have a commit index of at least ${entry.length + table.offset}, ` +
+      `Only ${name(...leaders)} can have led term ${term}, but ${stated}. ` +
+      `After committing the entry, a leader would have an index of at least ${entry.length + table.offset}, ` +
       'unless a restart had cleared it and ended its leadership. The current terms show that it has heard ' +
       'from no later leader.',
     groups: [

@@ -74,6 +74,7 @@ export function findWitness(
     for (const row of rows) yield* extendLog(table, row, isWanted, search);
   }
   for (const candidate of listCandidates()) {
+    if (!search.mayPlan(candidate)) break;
     for (const closed of guessVoterTerms(closeLogs(candidate))) {
       const claim = attempt(closed);
       if (claim !== undefined) return { table: closed, claim };

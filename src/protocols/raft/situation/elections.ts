@@ -5,7 +5,7 @@ import { plural } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import type { RaftState } from '../state.ts';
 import { argue, besideMajority, findDroppedRule } from './arguments.ts';
-import { guessVoterTerms, mayCatchUp, type Search } from './cases.ts';
+import { mayCatchUp, Search } from './cases.ts';
 import { findHistory, type History } from './commit-plan.ts';
 import { decide, findWitness, nextTerm, type Problem } from './decide.ts';
 import { explainByCommit, explainNoMajorityUp } from './fate-arguments.ts';
@@ -48,13 +48,20 @@ export function electionQuestions(problem: Problem): readonly Question<RaftState
 }
 
 function answerElection(problem: Problem, row: ReplicaId): Claim<RaftState> {
-  const { table, cases } = problem;
+  const { table } = problem;
   if (hasUnknownCells(table)) return decideElection(problem, row);
-  const reached = cases.flatMap((supposed) => [...guessVoterTerms(supposed)]).find(findHistory);
-  return (
-    explainAbsence(table, row) ??
-    holdElection(reached ?? table, reached ? findHistory(reached) : null, row, table)
-  );
+  const absence = explainAbsence(table, row);
+  if (absence !== undefined) return absence;
+  function attempt(closed: Table): Claim<RaftState> | undefined {
+    const history = findHistory(closed);
+    return history === null ? undefined : holdElection(closed, history, row, table);
+  }
+  const search = new Search();
+  for (const supposed of problem.cases) {
+    const witness = findWitness(supposed, [], search, attempt);
+    if (witness !== undefined) return witness.claim;
+  }
+  return holdElection(table, null, row);
 }
 
 function decideElection(problem: Problem, row: ReplicaId): Claim<RaftState> {

@@ -40,6 +40,7 @@ export function findRoleConflict(table: Table): Explanation | undefined {
     ...elections.flatMap((election) => checkLeader(table, election) ?? []),
     ...table.logs.flatMap((_, row) => checkVote(table, row) ?? []),
     ...terms.flatMap((term) => checkStart(table, term) ?? checkMajority(table, term) ?? []),
+    checkLatestTerm(table) ?? undefined,
   ];
   return found && argue(table, found);
 }
@@ -180,6 +181,16 @@ function checkStart(table: Table, term: number): Argument | null {
   const facts = [citeTerm(table, table.terms.indexOf(term), ''), ...members.map((id) => citeVote(table, id))];
   const rule = 'A term begins when a candidate votes for itself, and no other replica has reached this one.';
   return contradict('one-vote', `nobody can have begun term ${term}`, facts, rule);
+}
+
+/** The same holds for the latest term, even if the table does not give its number. */
+function checkLatestTerm(table: Table): Argument | null {
+  const rows = [...table.logs.keys()];
+  const [entry] = entriesOf(table.logs.map(knownPart));
+  if (entry === undefined || rows.some((id) => (voteOf(table, id) ?? id) === id)) return null;
+  const facts = [citeEntry(table, entry), ...rows.map((id) => citeVote(table, id))];
+  const rule = 'Whoever began the latest term voted for itself, and remembers that even after a restart.';
+  return contradict('one-vote', 'nobody can have begun the latest term', facts, rule);
 }
 
 /** The replicas to which the stated terms and votes leave a majority in this term. */

@@ -1,9 +1,11 @@
 /** Answers questions about Raft logs that the user sets up. `history.ts` explains the method. */
+
 import type { Situation } from '../../../core/situation/situation.ts';
 import type { CellMistake, Claim, Solution, Solver } from '../../../core/situation/solver.ts';
 import type { RaftState } from '../state.ts';
+import { planCampaigns } from './campaigns.ts';
 import { findObstacle } from './cases.ts';
-import { findHistory } from './commit-plan.ts';
+import { findHistory, type History } from './commit-plan.ts';
 import { decide, explainCase, findWitness, type Problem, splitIntoCases } from './decide.ts';
 import { canBeElected, electionQuestions, noteOnElection } from './elections.ts';
 import { lossQuestions } from './fates.ts';
@@ -57,10 +59,7 @@ function showHistory(table: Table): Claim<RaftState> | undefined {
   if (history === null) return undefined;
   const start = table.terms.some(Boolean) ? 'before any leader is elected' : 'every run begins this way';
   const when = history.length === 0 ? start : `after ${inWords(history.length, 'election')}`;
-  const story = toSteps(history, [], table).map((step) => {
-    const win = `${name(step.leader)} wins term ${step.term} with ${describeVotes(step, name)}`;
-    return step.payments.length > 0 ? `${win}.` : `${win}, and adds no entry.`;
-  });
+  const story = tellElections(table, history);
   const outdated = history
     .slice(0, -1)
     .find(({ term, leader }) => roles[leader] === 'leader' && terms[leader] === term);
@@ -72,4 +71,20 @@ function showHistory(table: Table): Claim<RaftState> | undefined {
     reason: [`We built a run that ends ${goal}.`, ...story].join(' '),
     script: createScript('Watch it happen', table, history),
   };
+}
+
+/** One sentence for each election. The script's check compares the voters with those of the run. */
+function tellElections(table: Table, history: History): string[] {
+  const { name } = table;
+  const wins = toSteps(history, [], table).map((step) => {
+    const text = `${name(step.leader)} wins with ${describeVotes(step, name)}`;
+    return { term: step.term, text: step.payments.length > 0 ? text : `${text}, and adds no entry` };
+  });
+  const others = (planCampaigns(history, table) ?? []).map(({ term, candidate }) => ({
+    term,
+    text: `${name(candidate)} campaigns without winning`,
+  }));
+  return [...wins, ...others]
+    .sort((a, b) => a.term - b.term)
+    .map(({ term, text }) => `In term ${term}, ${text}.`);
 }

@@ -34,6 +34,10 @@ function read({ names = [], rows, asides }: SortedText, remarks: Remarks): reado
   const written = servers.map(({ entries }) => entries ?? []);
   const { logs, first = firstIndex } = readLogs(written, asides, remarks);
   if (first > 1) remarks.explain(`We assume that all servers agree on the entries before index ${first}.`);
+  for (const aside of asides.filter(({ text }) => isWhole(pattern`${words.GIVEN_COMMIT}\.?`, text))) {
+    remarks.use(aside);
+    remarks.warn(`The answers ignore the commit index in line ${aside.line}, so write it beside its server.`);
+  }
   const shared = readSharedTerm(asides, remarks);
   return servers.map(({ entries, details }, row) => {
     const values = Object.fromEntries([...details].map(([id, { value }]) => [id, value]));

@@ -14,6 +14,7 @@ import type { Entry } from './entries.ts';
 import * as words from './words.ts';
 
 const EXPECTED = 'the term of each entry, as in "1 1 2"';
+const APPLIED = 'last applied index';
 
 export interface Server {
   /** Null if the text says nothing about its log. */
@@ -44,7 +45,24 @@ export function readServer(
     if (earlier) throw new Contradiction(`one log for ${server.name}`, earlier.phrase, first.phrase);
     server.entries = entries;
   }
+  takeLastApplied(server, remarks);
   return server;
+}
+
+/** Our replicas apply an entry as soon as it is committed, so the table has one column for both. */
+function takeLastApplied({ details, name }: Server, remarks: Remarks): void {
+  const applied = details.get(APPLIED);
+  const commit = details.get('commit');
+  if (applied === undefined) return;
+  details.delete(APPLIED);
+  if (commit === undefined) {
+    details.set('commit', applied);
+    remarks.warn('We read the last applied index as the commit index, so state that if it is higher.');
+  } else if (Number(applied.value) > (Number(commit.value) || 0)) {
+    throw new Contradiction(`${name} to apply only committed entries`, commit, applied);
+  } else if (applied.value !== commit.value) {
+    remarks.skip(applied);
+  }
 }
 
 function readPhrase(phrase: Phrase, server: Server, remarks: Remarks): readonly Entry[] {
@@ -56,6 +74,10 @@ function readPhrase(phrase: Phrase, server: Server, remarks: Remarks): readonly 
   }
   if (text === '') return isWhole(words.LOG, heading) ? [{ phrase, form: 'none' }] : [];
   if (words.SECOND_LOG.test(text)) throw new TextMistake('one log for each server', phrase);
+  if (/\bvoted?\b[^,;]* in term/i.test(text))
+    remarks.warn(
+      `A server keeps only its latest vote, so we took its current term from line ${phrase.line}.`,
+    );
   if (heading === '') return scanEntries(takeCurrentTerm(phrase, server), server, remarks);
   const entries = scanEntries({ line: phrase.line, text: `${heading}: ${text}` }, server, remarks);
   if (entries.length > 0 && !isWhole(words.LOG, heading))
@@ -108,6 +130,7 @@ function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly
   const rules: readonly Rule[] = [
     [words.GIVEN_TERM, (text, term) => set('term', text, term)],
     [words.GIVEN_COMMIT, (text, index) => set('commit', text, index)],
+    [words.GIVEN_APPLIED, (text, index) => set(APPLIED, text, index)],
     [words.NO_COMMIT, (text) => set('commit', text, NOTHING)],
     [words.NO_VOTE, (text) => set('vote', text, NOTHING)],
     [words.GIVEN_VOTE, (text, name) => set('vote', text, findCandidate({ ...phrase, text: name }, server))],

@@ -28,6 +28,7 @@ export const NO_ONE = anyOf(NONE, /(?:nobody|no[ -]?one)\b/);
 export const NO_VOTE = pattern`${HAS}(?:not (?:yet )?voted|did not vote|no vote)\b(?! for)(?: yet)?`;
 const CANDIDATE = pattern`${NO_ONE}|${NOT_KNOWN}|\(\p{L}\)|(?:${NOUN} #?)?[\p{L}\d_]+`;
 export const GIVEN_VOTE = pattern`${HAS}${VOTE}${IS}(${CANDIDATE})`;
+export const GIVEN_APPLIED = pattern`last[ _]?applied${IS}(\d+)\b`;
 export const GIVEN_OTHER = pattern`${OTHER}${IS}(?:\[[^\]]*\]|[^\s,;)]*)`;
 /** "(term 3)" or "in term 3", which may be the term of the server or of an entry. */
 export const SOME_TERM =

@@ -95,7 +95,7 @@ test(
       await expect(cell(page, 'S3, entry 1')).toHaveValue('?');
       await page.keyboard.type('1');
       await expect(cell(page, 'S3, entry 1')).toHaveValue('1');
-      await button(page, 'Add current term and commit index').click();
+      await button(page, 'Add “current term” and more').click();
       await cell(page, 'S3, current term').fill('4');
       await page.getByRole('checkbox', { name: 'S1 down' }).check();
       await expect(page).toHaveURL(/down=0&detail\.term=,,4/);
@@ -120,7 +120,6 @@ test(
       await page
         .locator('.top-bar [type=file]')
         .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer });
-      await button(page, 'Use this table').click();
       await expect(page).toHaveURL(address);
       await page.goto('about:blank');
       await page.goto(`${address}&embed`);

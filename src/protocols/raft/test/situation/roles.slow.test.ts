@@ -1,0 +1,55 @@
+/** Stated leaders, roles, votes and indices, from the text to the answer. */
+import { expect, test } from 'vitest';
+import { askSituation, parseSituation } from '../../../../assembly/situation/ask.ts';
+import { readSituationLink, writeSituationHash } from '../../../../core/situation/link.ts';
+import { printSituation } from '../../../../core/situation/text.ts';
+import { solver } from '../../situation/solver.ts';
+
+/** The report for a text. Its situation must also survive a file and a link. */
+async function askText(text) {
+  const { value } = await parseSituation(text, 'raft');
+  expect((await parseSituation(printSituation(value, solver))).value).toEqual(value);
+  expect(readSituationLink(writeSituationHash(value)).value).toEqual(value);
+  return (await askSituation(value)).value.report;
+}
+
+const toText = (rows) =>
+  rows
+    .split('; ')
+    .map((row, at) => `S${at + 1}: ${row}`)
+    .join('\n');
+
+test.each([
+  ['leader, term 2, 1 2; leader, term 2, 1 2; 1', '1.leads 0.leads'],
+  ['leader, term 2, 1; 1 2; 1', '0.leads 1.1'],
+  ['leader, 1, voted for S2; 1; 1', '0.leads 0.vote'],
+  ['led term 3, 1, current term 2; 1; 1', '0.leads 0.term'],
+  ['candidate, term 2, 1 2; 1 2; 1', '0.role 0.1'],
+  ['1, term 2, voted for S2; 1, term 1; 1', '0.vote 1.term'],
+  ['1, candidate, term 2; 1 1, term 2, votedFor=1; 1, term 1', '1.vote 1.1'],
+  ['leader, term 2, 1; 1, term 2, votedFor=null; 1, term 1', '0.leads 1.vote 2.term'],
+  ['1, has not voted; 1, voted for nobody', '0.0 0.vote 1.vote'],
+  ['leader, term 1, 1, nothing committed; 1, commit index 1; 1, term 1', '1.commit 0.commit'],
+  ['leader, term 3, 1; 1 2, commit index 2; 1 2', '1.commit 1.1 2.1 0.leads'],
+  ['1 2, lastApplied=2; 1; 1', '0.commit 0.1'],
+])('"%s" is impossible because of %s', async (rows, facts) => {
+  const { answer, marks } = (await askText(toText(rows))).reachable;
+  const marked = marks?.clash.map(({ row, column, detail }) => `${row}.${detail ?? column}`);
+  expect([answer, marked?.join(' ')]).toEqual(['no', facts]);
+});
+
+test.each([
+  '1 2; 1 2, leader, commit index none; 1, voted for none',
+  '1, leader; 1 2, leader; 1 2, follower',
+  '1 3, led term 2; 1 2; 1 3; 1 3; 1 3, leader',
+  '1 2, leader, crashed; 1 2, candidate; 1, voted for S2',
+])('"%s" has a run', async (rows) => {
+  expect((await askText(toText(rows))).reachable.answer).toBe('yes');
+});
+
+test('the answers and the run keep the names and indices, and tell every election', async () => {
+  const { reachable, questions } = await askText('    20 21 22\nS1: 2\nS2: 2  2  3\nS3: 2  2  4');
+  expect(questions[0].label.match(/\d+/g)).toEqual(['22', '3']);
+  expect(reachable.reason.match(/S?\d/g).join(' ')).toBe('2 S2 3 S2 4 S3 S1');
+  expect(reachable.run.session.session.scenario.names).toMatchObject({ slotOffset: 19 });
+});
