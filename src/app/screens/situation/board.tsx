@@ -50,6 +50,7 @@ export function Board(props: BoardProps): ReactNode {
     <div
       className="table-scroll situation-board"
       data-list={form.isList}
+      data-folded={details.length < (form.details?.length ?? 0)}
       style={{
         '--columns': width,
         '--details': details.length,
@@ -212,7 +213,10 @@ function Row({ row, columns, details, onSelect, ...props }: RowProps): ReactNode
         );
       })}
       <td className="situation-note" data-outdated={props.isOutdated}>
-        <Note note={props.notes?.[row] ?? null} />
+        <Note
+          note={props.notes?.[row] ?? null}
+          isOnly={props.notes?.filter((note) => note?.canLead).length === 1}
+        />
       </td>
     </tr>
   );
@@ -261,13 +265,14 @@ function RowName({ name, mark, isLiar, questions, onAsk }: RowNameProps): ReactN
   );
 }
 
-function Note({ note }: { readonly note: RowNote | null }): ReactNode {
+/** The crown marks a leader, so it is left out while several replicas could become the next one. */
+function Note({ note, isOnly }: { readonly note: RowNote | null; readonly isOnly: boolean }): ReactNode {
   if (note === null) return null;
   return (
     <>
       {note.canLead ? (
         <strong className="flex-inline">
-          <Crown size={16} /> {note.text}
+          {isOnly && <Crown size={16} />} {note.text}
         </strong>
       ) : (
         <span>{note.text}</span>

@@ -148,7 +148,7 @@ function findUnawareLeader(table: Table, entry: Log): Objection | undefined {
   return {
     reason:
       `Only ${name(...leaders)} can have led term ${term}, but ${stated}. ` +
-      `After committing the entry, a leader would have an index of at least ${entry.length + table.offset}, ` +
+      `After that commit, the leader’s index would be at least ${entry.length + table.offset}, ` +
       'unless a restart had cleared it and ended its leadership. The current terms show that it has heard ' +
       'from no later leader.',
     groups: [
