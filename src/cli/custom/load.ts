@@ -5,9 +5,9 @@ import { runInThisContext } from 'node:vm';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import type { Demands } from '../../assembly/custom/demands.ts';
 import { limits } from '../../assembly/custom/limits.ts';
-import { manifestFrom, type ProtocolModule } from '../../assembly/custom/manifest.ts';
+import type { ProtocolModule } from '../../assembly/custom/manifest.ts';
 import { describeError, errorLine, isMistake, mistakeAt, scriptName } from '../../assembly/custom/watch.ts';
-import { setCustomProtocols } from '../../assembly/known.ts';
+import { loadCustomProtocol } from '../../assembly/known.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { accept, type Checked, refuse } from '../../core/scenario/problem.ts';
 import type { Cli } from '../cli.ts';
@@ -66,8 +66,7 @@ export function loadInThread(): void {
 
 /** Throws a mistake. */
 export function load(code: string): Manifest {
-  const manifest = manifestFrom(evaluateModule(code));
-  setCustomProtocols(manifest);
+  const manifest = loadCustomProtocol(evaluateModule(code));
   setEnvironmentData(scriptName, code);
   return manifest;
 }

@@ -1,4 +1,5 @@
 /** Makes the runs of one batch, in this thread. */
+import { reloadCustomProtocol } from '../../../assembly/known.ts';
 import { Reach } from '../../covered/reach.ts';
 import type { ViolatingRun } from '../harness.ts';
 import { limits } from '../limits.ts';
@@ -25,6 +26,8 @@ export async function runBatch(
   now = () => performance.now(),
 ): Promise<BatchResult> {
   const started = now();
+  // The result must not depend on which batches this thread has made before.
+  reloadCustomProtocol();
   const reach = new Reach();
   const searcher: Searcher = batch.isSimple
     ? { run: () => (batch.by === 'walk' ? forkInTwoViews(batch, reach) : trySimpleRuns(batch, reach)) }

@@ -1,0 +1,24 @@
+/** A batch gives one result whatever its thread did before, so the number of threads changes no answer. */
+import { afterAll, expect, it } from 'vitest';
+import { runBatch } from '../../src/explore/attack/driver/batch.ts';
+import { generateBatches } from '../../src/explore/attack/driver/plan.ts';
+import { loadFiles, unload } from '../support/cli/custom-protocols.ts';
+import { parseQuestion } from '../support/search/question.ts';
+import { singleShot } from '../support/slips/files.ts';
+
+afterAll(unload);
+
+const sent = 'q.broadcast(turn, commit);';
+
+it.each([
+  ['an exception', "if (calls.size >= 5) throw new Error('call ' + calls.size);"],
+  ['a step that differs when it is checked', 'if (calls.size === 5) return;'],
+])('reports %s from hidden state in a used thread as in a new one', { timeout: 120_000 }, async (_, slip) => {
+  const counting = singleShot.replace(sent, `calls.add(calls.size); ${slip} ${sent}`);
+  const { id } = await loadFiles({ 'mine.ts': `const calls = new Set();\n${counting}` });
+  const [batch] = generateBatches(parseQuestion(`protocol=${id}&method=walk&budget=30`));
+  const run = () => runBatch(batch, () => {}).catch((error) => ({ problem: error.message }));
+  const inNewThread = await run();
+  expect(inNewThread).toHaveProperty('problem');
+  expect(await run()).toEqual(inNewThread);
+});
