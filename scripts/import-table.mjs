@@ -175,7 +175,7 @@ export const IMPORT_TABLE = [
       'course/files',
       'course/path',
       'course/grading/ui/drop.ts',
-      'explore/attack/limits.ts',
+      'explore/page-search/worker-count.ts',
       'session/*/text',
       'app',
       ...PAGE_IMPORTS,

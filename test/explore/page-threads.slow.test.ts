@@ -39,15 +39,32 @@ it('gives no answer if a helper fails', async () => {
   await expect(search([], 400)).rejects.toThrow('broken');
 }, 300_000);
 
-it('goes on without a helper that does not load, but not without one that breaks', () => {
+function stubWorkers(cores) {
   const workers = [];
   class FakeWorker extends EventTarget {
     postMessage = () => workers.push(this);
     terminate = () => {};
   }
   vi.stubGlobal('Worker', FakeWorker);
-  vi.stubGlobal('navigator', { hardwareConcurrency: 3 });
+  vi.stubGlobal('navigator', { hardwareConcurrency: cores });
   onTestFinished(() => void vi.unstubAllGlobals());
+  return workers;
+}
+
+it.each([
+  { cores: 16, budget: 5_440, started: 3 },
+  { cores: 16, budget: 100_000, started: 2 },
+  { cores: 16, budget: null, started: 2 },
+  { cores: 1, budget: null, started: 1 },
+])('starts only the workers that fit into the memory and the cores: %j', ({ cores, budget, started }) => {
+  const workers = stubWorkers(cores);
+  startSearch({ ...createQuestion({ protocol: 'pbft', without: [], seed: 1 }), budget }, () => {});
+  workers[0].dispatchEvent(new MessageEvent('message', { data: { elapsedMs: 5_000 } }));
+  expect(workers).toHaveLength(started);
+});
+
+it('goes on without a helper that does not load, but not without one that breaks', () => {
+  const workers = stubWorkers(3);
   const news = [];
   startSearch({ protocol: 'pbft', without: [], seed: 1 }, (latest) => news.push(latest));
   workers[0].dispatchEvent(new MessageEvent('message', { data: { elapsedMs: 5_000 } }));

@@ -20,21 +20,22 @@ export type JudgeThread = (part: number | null, onProgress: OnProgress) => Promi
 export async function judgeOnThreads(
   request: JudgeRequest,
   first: JudgeThread,
-  startHelpers: () => readonly Promise<JudgeThread>[],
+  startHelpers: (budget: number) => readonly Promise<JudgeThread>[],
   onProgress: OnProgress,
 ): Promise<StageJudgement> {
   const { parts, ...stored } = await first(null, onProgress);
   if (!parts) return stored;
+  const stage = parseStage(request.stage, { isAssigned: true });
+  if (!stage.ok) return broken(stage.problem);
   function onRuns(runs: number): void {
     onProgress({ ...stored, status: 'running', summary: 'The search goes on.', runs });
   }
   onRuns(0);
-  const searched = await runParts(parts, [Promise.resolve(first), ...startHelpers()], onRuns);
+  const helpers = startHelpers(stage.value.budget);
+  const searched = await runParts(parts, [Promise.resolve(first), ...helpers], onRuns);
   if (searched.status === 'mistake') return { ...searched, runs: 0 };
   const checks = [...stored.checks.filter(({ kind }) => kind === 'stored'), ...searched.checks];
   if (searched.status !== 'passed') return { ...searched, checks };
-  const stage = parseStage(request.stage, { isAssigned: true });
-  if (!stage.ok) return broken(stage.problem);
   return { ...searched, checks, summary: describePass(stage.value, searched.runs) };
 }
 

@@ -8,9 +8,15 @@ export const limits = {
   seed: 1_000_000_000,
   minMb: 400,
   maxMb: 1_000_000,
-  /** The threads of a search on the page share this memory, which is enough for this many of them. */
+  /** The page and all workers of its search share this memory. */
   pageMb: 800,
-  pageThreads: 3,
+  /**
+   * Measured in Chromium with their garbage, and rounded up: the page itself, a worker of a search up to the
+   * usual budget, and a worker of a longer search.
+   */
+  tabMb: 200,
+  shortWorkerMb: 200,
+  longWorkerMb: 300,
   /** Most searches on the page end before a second thread would be ready, so the others start this late. */
   helperDelayMs: 1_000,
   /** Every message takes this long, unless the adversary interferes. */

@@ -2,6 +2,7 @@
 import { limits } from '../attack/limits.ts';
 import { mergeReached } from '../covered/reach.ts';
 import type { ReportNews, SearchNews, SearchRequest } from './types.ts';
+import { countWorkers } from './worker-count.ts';
 
 export const NO_NEWS: SearchNews = {
   exhaustive: null,
@@ -46,7 +47,8 @@ export function startSearch(request: SearchRequest, onNews: (news: SearchNews) =
   }
   // The exhaustive search alone is one batch, which gets all the memory.
   const isOneBatch = 'method' in request && request.method === 'exhaustive';
-  const threads = isOneBatch ? 1 : Math.min(navigator.hardwareConcurrency || 1, limits.pageThreads);
+  const budget = 'budget' in request ? request.budget : limits.usualBudget;
+  const threads = isOneBatch ? 1 : countWorkers(budget);
   const channels = Array.from({ length: threads - 1 }, () => new MessageChannel());
   report({});
   startWorker(

@@ -2,6 +2,7 @@
  * Spreads a search of the page over its workers. The first worker hands out the batches, and makes some
  * itself. Each of the others is a helper, which it reaches through a port.
  */
+import { reloadCustomProtocol } from '../../assembly/known.ts';
 import { type BatchResult, runBatch } from '../attack/driver/batch.ts';
 import type { SearchBatch } from '../attack/driver/plan.ts';
 import { limits } from '../attack/limits.ts';
@@ -30,13 +31,14 @@ export function createSharedSearch(ports: readonly MessagePort[]): typeof search
   const helpers = ports.map(connectHelper);
   return async (question, onProgress) => {
     // A thread's share does not depend on the number of cores, because it can decide what a batch sees.
-    const threads = question.method === 'exhaustive' ? 1 : limits.pageThreads;
-    const memory = Math.floor(question.memory / threads);
+    const memory = question.method === 'exhaustive' ? question.memory : limits.longWorkerMb;
     try {
       return await search({ ...question, memory }, onProgress, { runners: [own], helpers });
     } finally {
       own.stop();
       for (const helper of helpers) void helper.then((runner) => runner.stop());
+      // This thread shortens the attack next, and its last batch depends on the number of helpers.
+      reloadCustomProtocol();
     }
   };
 }

@@ -1,5 +1,5 @@
 /** Compiles and judges a draft. Its code runs without the network and without the page's storage (ADR 12). */
-import { limits as searchLimits } from '../../../../explore/attack/limits.ts';
+import { countWorkers } from '../../../../explore/page-search/worker-count.ts';
 import type { JudgeRequest, StageJudgement } from '../../model/judgement.ts';
 import { type JudgeThread, judgeOnThreads } from '../../schedule.ts';
 import { type JudgeTask, unjudged } from '../../workers/messages.ts';
@@ -32,8 +32,8 @@ export async function judgeDraft(
     const [compiled, port] = await Promise.all([compileDraft(source), openFrame(done.signal)]);
     if ('mistake' in compiled) return compiled.mistake;
     const toThread = (opened: MessagePort) => createThread(opened, compiled.code, request, done.signal);
-    const helpers = Math.min(navigator.hardwareConcurrency || 1, searchLimits.pageThreads) - 1;
-    const startHelpers = () => Array.from({ length: helpers }, () => openFrame(done.signal).then(toThread));
+    const startHelpers = (budget: number) =>
+      Array.from({ length: countWorkers(budget) - 1 }, () => openFrame(done.signal).then(toThread));
     return judgeOnThreads(request, toThread(port), startHelpers, onProgress);
   }
   return new Promise<StageJudgement | null>((resolve) => {
