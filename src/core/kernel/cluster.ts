@@ -1,6 +1,6 @@
 /** The cluster that a protocol is made for: its fault model, and the numbers that follow from its size. */
 
-import type { RuleId, TimeUs } from './ids.ts';
+import { fieldName, type RuleId, type TimeUs } from './ids.ts';
 import type { Members } from './members.ts';
 import {
   listSetThresholds,
@@ -93,7 +93,7 @@ export function clusterWith(
   if (set.length === 0) return usual;
   // More than f liars are tolerated only if all quorums have one size.
   const { decidesByQuorums: _decides, safeLiars: _liars, conditions, ...rest } = usual;
-  const values = set.map(({ name, value }) => `${name} to ${value}`).join(' and ');
+  const values = set.map(({ name, value }) => `the ${fieldName(name)} to ${value}`).join(' and ');
   const caveat = `These limits assume the usual thresholds, and this run sets ${values}.`;
   const withCaveat = (condition = ''): string => `${condition} ${caveat}`.trim();
   return {

@@ -80,3 +80,8 @@ export interface DisplayNames extends Numbering {
 /** The characters of a display name. */
 export const MAX_NAME_LENGTH = 12;
 export const MAX_REPLICA_NAME_LENGTH = 25;
+
+/** "prevSlot" becomes "prev slot". */
+export function fieldName(name: string): string {
+  return name.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+}

@@ -6,6 +6,8 @@
 import type { Digest, ReplicaId } from '../kernel/ids.ts';
 import type { Weighed } from '../kernel/members.ts';
 
+export { fieldName } from '../kernel/ids.ts';
+
 // Each is made at its first use, because a replica's worker seldom needs one.
 let lists: Intl.ListFormat | undefined;
 let numbers: Intl.NumberFormat | undefined;
@@ -94,9 +96,4 @@ export function timerName(timer: string): string {
     .replace(/\bovertime$/, 'mining')
     .replace(/\bagain$/, 'resend');
   return name.includes('timeout') ? name : `${name} timer`;
-}
-
-/** "prevSlot" becomes "prev slot". */
-export function fieldName(name: string): string {
-  return name.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
 }

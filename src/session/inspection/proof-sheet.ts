@@ -12,6 +12,7 @@ import { validateScenario } from '../../core/scenario/validate.ts';
 import { buildListing, type Listing } from '../../core/text/listing.ts';
 import { joinWithAnd } from '../../core/text/names.ts';
 import type { Problem } from '../open/call.ts';
+import { withSettingName } from '../run/problem.ts';
 import { evaluateConditions } from './conditions.ts';
 import { type DroppableRule, loadDroppableRules, loadProof } from './droppable-rules.ts';
 
@@ -41,7 +42,7 @@ export async function loadProofSheet(question: ProofQuestion): Promise<ProofShee
     return { problem: `The model does not cover the bug ${show(uncovered)}, only ${covered}.` };
   }
   const setting = resolveSetting(question);
-  if (!setting.ok) return { problem: `The address is not valid: ${setting.problem}.` };
+  if (!setting.ok) return { problem: `The address is not valid: ${withSettingName(setting.problem)}.` };
   const hasNumbers = (question.replicas ?? question.faults ?? question.own) !== undefined;
   const answer = findResult(proof, without, hasNumbers ? measureQuorums(proof, setting.value) : undefined);
   if (answer === undefined)

@@ -26,7 +26,7 @@ import {
 } from '../../core/scenario/validate.ts';
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
-import type { Problem } from './problem.ts';
+import { type Problem, withSettingName } from './problem.ts';
 import { changeOptions, longerLoad, withFewerReplicas } from './resize.ts';
 import type { RestartWith, RowsUpload, SessionSource } from './sources.ts';
 
@@ -144,7 +144,7 @@ export function restartSession(
     },
     known,
   );
-  if (!checked.ok) return { problem: checked.problem };
+  if (!checked.ok) return { problem: withSettingName(checked.problem) };
   // A session stores the seed beside the scenario, so another seed does not change a catalogue scenario.
   const same = isEqual({ ...checked.value, seed: scenario.seed }, withoutCommentary(scenario));
   const next = same ? scenario : withoutStaleExpectations(checked.value);

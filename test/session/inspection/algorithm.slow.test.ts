@@ -1,7 +1,10 @@
 /** A listing changes the open run, marks where a replica stands, and finds the next firing of a line. */
 import { expect, it } from 'vitest';
 import { findWaitingLine, listFiringRules, listUses } from '../../../src/app/algorithm/marks.ts';
+import { getManifest } from '../../../src/assembly/loaded.ts';
+import { clusterWith } from '../../../src/core/kernel/cluster.ts';
 import { listLines } from '../../../src/core/text/listing.ts';
+import { loadProofSheet } from '../../../src/session/inspection/proof-sheet.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
 const ownOf = ({ info }) => info.session.session.scenario.protocol.options.own;
@@ -14,6 +17,21 @@ it('a number goes into the scenario, keeps the user’s actions, and can be undo
   expect(changed.info.interventions).toHaveLength(1);
   expect(ownOf(await engine.restart(await engine.planThreshold('commitQuorum', 3)))).toBeUndefined();
   expect(good(await engine.undo()).info.thresholds.commitQuorum).toMatchObject({ value: 2, paper: 3 });
+});
+
+it('refusals and caveats name a threshold in words', async () => {
+  const { engine } = await openScenario('first-light');
+  const own = { commitQuorum: 4 };
+  good(await engine.restart({ own }));
+  const texts = [
+    (await engine.restart({ replicas: 3 })).problem,
+    (await loadProofSheet({ protocol: 'pbft', without: [], replicas: 3, own })).problem,
+    clusterWith(getManifest('pbft'), own).conditions.safety,
+  ];
+  for (const text of texts) {
+    expect(text).toContain('commit quorum');
+    expect(text).not.toMatch(/\/|commitQuorum/);
+  }
 });
 
 it.each([{ bugs: ['short-commit-quorum'] }, { own: { quorum: 2 } }])(

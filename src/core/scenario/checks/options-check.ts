@@ -1,4 +1,5 @@
 /** Checks the options of a scenario against those that its protocol declares, and against its replicas. */
+import { fieldName } from '../../kernel/ids.ts';
 import { listSetThresholds, type OwnOption, roleOfOption, type WrittenOption } from '../../kernel/options.ts';
 import { firstError, formatList, type InputError, type JsonPath, valueError } from '../problem.ts';
 import type { KnownProtocol, Scenario } from '../types.ts';
@@ -25,7 +26,11 @@ export function findOptionsError(
   }
   const [threshold] = listSetThresholds(declared, options.own);
   if (threshold !== undefined && weights !== undefined)
-    return valueError(['protocol', 'weights'], `no weights while ${threshold.name} is set`, weights);
+    return valueError(
+      ['protocol', 'weights'],
+      `no weights while the ${fieldName(threshold.name)} is set`,
+      weights,
+    );
   return findLengthError(options.requestTimeoutMs, replicas, ['protocol', 'options', 'requestTimeoutMs']);
 }
 

@@ -1,7 +1,7 @@
 /** Two runs side by side: what came of each, and what one protocol leaves out of the other one's script. */
 
 import { lieWords } from '../../../core/text/lies.ts';
-import { endpointNames, formatCount, joinWithAnd } from '../../../core/text/names.ts';
+import { endpointNames, fieldName, formatCount, joinWithAnd } from '../../../core/text/names.ts';
 import type { Frame } from '../../frames/frame.ts';
 import type { ReplacedLie, Unplayed } from '../../frames/unplayed.ts';
 import type { Outcomes } from '../../frames/way.ts';
@@ -33,7 +33,9 @@ export function unplayedWords(
     ...(losesWeights ? [`In ${protocol}, every replica begins with one vote.`] : []),
     ...(changes ? [`${protocol} cannot make ${formatCount(changes, 'change')} of members.`] : []),
     ...(thresholds
-      ? [`${protocol} keeps its usual thresholds, so it ignores ${joinWithAnd(thresholds)}.`]
+      ? [
+          `${protocol} keeps its usual thresholds, so it ignores the ${joinWithAnd(thresholds.map(fieldName))}.`,
+        ]
       : []),
     ...rules.map((rule) => `${protocol} keeps all its rules. Only the other protocol has the bug “${rule}”.`),
   ];
