@@ -12,7 +12,7 @@ import { runScenario } from '../../src/assembly/run.ts';
 import { workloadRows } from '../../src/assembly/workload.ts';
 import { dispatch } from '../../src/cli/dispatch.ts';
 import { createNodeCli } from '../../src/cli/main-thread.ts';
-import { parseFile, parseScenario } from '../../src/core/scenario/parse.ts';
+import { parseFile } from '../../src/core/scenario/parse.ts';
 import { getSchemas } from '../../src/core/scenario/schema.ts';
 import { isSession } from '../../src/core/scenario/validate.ts';
 import { createEngine } from '../../src/engine/engine.ts';
@@ -57,7 +57,7 @@ describe('files', () => {
   });
 
   test('the scenario ends as it expects', async () => {
-    const scenario = valueOrThrow(parseScenario(files[0] ?? '', known));
+    const scenario = valueOrThrow(parseFile(files[0] ?? '', known));
     const report = await runScenario(scenario, valueOrThrow(workloadRows(scenario, null)));
     expect(report.commits.filter(({ digest }) => digest !== null)).toHaveLength(20);
     expect(report.verdicts.filter(({ verdict }) => verdict === 'violated')).toEqual([]);

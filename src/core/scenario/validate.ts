@@ -11,7 +11,7 @@ import { resolveCommands, resolveScenario } from './resolve.ts';
 import { getSchemas, notesSchema } from './schema.ts';
 import type { Known, Note, Scenario, SessionFile } from './types.ts';
 
-export type Validated<T> = { readonly value: T } | { readonly fault: InputError };
+type Validated<T> = { readonly value: T } | { readonly fault: InputError };
 
 /** A scenario given as data. The problem names the place as a JSON pointer. */
 export function validateScenario(value: unknown, known: Known): Checked<Scenario> {

@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   asciiBytes,
-  canonicalBytes,
   canonicalLength,
   canonicalText,
   sortedKeys,
@@ -143,8 +142,7 @@ describe('the canonical encoding', () => {
     fc.assert(
       fc.property(plain, (value) => {
         const text = canonicalText(value);
-        expect(canonicalBytes(value)).toEqual(asciiBytes(text));
-        expect(canonicalBytes(value)).toEqual(new TextEncoder().encode(text));
+        expect(asciiBytes(text)).toHaveLength(text.length);
         if (typeof value !== 'object' || value === null) return;
         expect(fingerprint(value)).toEqual({ digest: digestValue(value), bytes: text.length });
         expect(fingerprint(value)).toBe(fingerprint(value));

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { crashCluster } from '../../../src/core/kernel/cluster.ts';
 import { limits } from '../../../src/core/scenario/limits.ts';
-import { parseFile, parseScenario, parseSession } from '../../../src/core/scenario/parse.ts';
+import { parseFile } from '../../../src/core/scenario/parse.ts';
 import { sessionScenario } from '../../../src/core/scenario/session.ts';
 import type { SessionFile } from '../../../src/core/scenario/types.ts';
 import { checkCommands, printFile, validateScenario } from '../../../src/core/scenario/validate.ts';
@@ -24,7 +24,7 @@ describe('text', () => {
     ['{"a": "x\n"}', 'expected the end of a string, found "\\"x", at line 1, column 7'],
     ['['.repeat(40), 'expected at most 32 levels of nesting, found more, at line 1, column 33'],
   ])('refuses %j by line and column', (text, problem) => {
-    expect(parseScenario(text, known)).toEqual({ ok: false, problem });
+    expect(parseFile(text, known)).toEqual({ ok: false, problem });
   });
 
   it.each([
@@ -37,14 +37,14 @@ describe('text', () => {
     ['a code fence', '```json\n{"version": 1, "id": "x", "protocol": {"id": "pbft", "replicas": 4}}\n```\n'],
   ])('may have %s', (_what, text) => {
     const plain = { version: 1, id: 'x', protocol: { id: 'pbft', replicas: 4 } };
-    expect(parseScenario(text, known)).toEqual(validateScenario(plain, known));
+    expect(parseFile(text, known)).toEqual(validateScenario(plain, known));
   });
 
   it('is placed as it was written, after comments and commas too many', () => {
     const text = `/* one\n two */ {"version": 1,\n "title": "//,]", "id": "x", "protocol": {"id": "pbft", "replicas": 0,},}`;
     const problem =
       'expected a whole number from 1 to 128, found 0, at /protocol/replicas (line 3, column 69)';
-    expect(parseScenario(text, known)).toEqual({ ok: false, problem });
+    expect(parseFile(text, known)).toEqual({ ok: false, problem });
   });
 
   it('adds line and column to the place of a value', () => {
@@ -52,7 +52,7 @@ describe('text', () => {
       '\ufeff{\r\n  "version": 1, "id": "x",\r\n  "protocol": { "id": "pbft", "replicas": 0 }\r\n}\r\n';
     const problem =
       'expected a whole number from 1 to 128, found 0, at /protocol/replicas (line 3, column 43)';
-    expect(parseScenario(text, known)).toEqual({ ok: false, problem });
+    expect(parseFile(text, known)).toEqual({ ok: false, problem });
   });
 
   it('has as few replicas as its protocol allows', () => {
@@ -64,21 +64,21 @@ describe('text', () => {
   it('places a missing key at the object that lacks it', () => {
     const text = '{"version": 1, "id": "x",\n\n "protocol": {"replicas": 4}}';
     const problem = 'expected the key "id", found nothing, at /protocol/id (line 3, column 14)';
-    expect(parseScenario(text, known)).toEqual({ ok: false, problem });
+    expect(parseFile(text, known)).toEqual({ ok: false, problem });
   });
 
   it('refuses a file that is too long', () => {
     const text = ' '.repeat(limits.scenarioCharacters + 1);
     const problem = 'expected at most 1048576 characters, found 1048577, at the end of the text';
-    expect(parseScenario(text, known)).toEqual({ ok: false, problem });
+    expect(parseFile(text, known)).toEqual({ ok: false, problem });
   });
 
   it('survives nesting that hides from the bracket count', () => {
-    expect(parseScenario(`/*"*/${'['.repeat(200_000)}`, known).ok).toBe(false);
+    expect(parseFile(`/*"*/${'['.repeat(200_000)}`, known).ok).toBe(false);
   });
 
   it('says everything on one line', () => {
-    const checked = parseScenario(JSON.stringify({ ...least, id: 'a\nb\u2028c\u0007' }), known);
+    const checked = parseFile(JSON.stringify({ ...least, id: 'a\nb\u2028c\u0007' }), known);
     expect(checked.ok ? '' : checked.problem).not.toMatch(/[\p{Cc}\p{Zl}\p{Zp}]/u);
   });
 });
@@ -98,8 +98,8 @@ describe('session', () => {
   });
 
   it('survives printing', () => {
-    const parsed = parseSession(JSON.stringify(session), known);
-    expect(parsed.ok && parseSession(printFile(parsed.value), known)).toEqual(parsed);
+    const parsed = parseFile(JSON.stringify(session), known);
+    expect(parsed.ok && parseFile(printFile(parsed.value), known)).toEqual(parsed);
   });
 
   it.each([
@@ -115,7 +115,7 @@ describe('session', () => {
       'expected a replica from 0 to 3, found 4, at /session/commands/0/replica',
     ],
   ])('refuses %j', (value, problem) => {
-    const parsed = parseSession(JSON.stringify({ version: 1, session: value }), known);
+    const parsed = parseFile(JSON.stringify({ version: 1, session: value }), known);
     expect(parsed.ok ? 'accepted' : parsed.problem.replace(/ \(line .*\)$/, '')).toBe(problem);
   });
 
@@ -123,7 +123,7 @@ describe('session', () => {
     const $schema = './scenario.schema.json';
     const plain = { version: 1, session: { scenario: least } };
     const named = { $schema, version: 1, session: { scenario: { ...least, $schema } } };
-    expect(parseSession(JSON.stringify(named), known)).toEqual(parseSession(JSON.stringify(plain), known));
+    expect(parseFile(JSON.stringify(named), known)).toEqual(parseFile(JSON.stringify(plain), known));
   });
 
   it('amounts to its scenario with its own seed and its commands behind', () => {

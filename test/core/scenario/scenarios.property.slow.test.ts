@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { workloadRows } from '../../../src/assembly/workload.ts';
 import { byzantineCluster, crashCluster } from '../../../src/core/kernel/cluster.ts';
-import { parseFile, parseScenario } from '../../../src/core/scenario/parse.ts';
+import { parseFile } from '../../../src/core/scenario/parse.ts';
 import { EXAMPLE } from '../../../src/core/scenario/rows/table.ts';
 import type { ScenarioCommand } from '../../../src/core/scenario/types.ts';
 import { printFile, validateScenario } from '../../../src/core/scenario/validate.ts';
@@ -155,7 +155,7 @@ describe('any value', () => {
         const checked = validateScenario(value, known);
         if (!checked.ok) throw new Error(checked.problem);
         expect(validateScenario(checked.value, known)).toEqual(checked);
-        expect(parseScenario(printFile(checked.value), known)).toEqual(checked);
+        expect(parseFile(printFile(checked.value), known)).toEqual(checked);
       }),
       { numRuns: 500 },
     );

@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { limits } from '../../../src/core/scenario/limits.ts';
-import { parseSession } from '../../../src/core/scenario/parse.ts';
+import { parseFile } from '../../../src/core/scenario/parse.ts';
 import { printFile, validateSession } from '../../../src/core/scenario/validate.ts';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import type { Moved, Problem } from '../../../src/session/open/call.ts';
@@ -108,12 +108,12 @@ describe('a session file with notes', () => {
     const checked = validateSession(file([late, early]), known);
     if (!checked.ok) throw new Error(checked.problem);
     expect(checked.value.session.notes).toEqual([early, late]);
-    expect(parseSession(printFile(checked.value), known)).toEqual(checked);
+    expect(parseFile(printFile(checked.value), known)).toEqual(checked);
   });
 
   it('says where a note is wrong', () => {
     const text = JSON.stringify(file([{ cursor: 1, text: 'x', colour: 'red' }]), null, 2);
-    expect(parseSession(text, known)).toEqual({
+    expect(parseFile(text, known)).toEqual({
       ok: false,
       problem: expect.stringMatching(/"colour".*line 9/),
     });

@@ -31,11 +31,6 @@ export function canonicalLength(value: unknown, depth = 0): number {
   return Math.max(2, length);
 }
 
-/** The bytes of {@link canonicalText}, which is ASCII: it escapes every character above U+007E. */
-export function canonicalBytes(value: unknown): Uint8Array {
-  return asciiBytes(canonicalText(value));
-}
-
 /** One byte per character. The caller guarantees that the text is ASCII. */
 export function asciiBytes(text: string): Uint8Array {
   return encoder.encode(text);

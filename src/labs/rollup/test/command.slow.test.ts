@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
 import { known } from '../../../assembly/known.ts';
-import { parseScenario } from '../../../core/scenario/parse.ts';
+import { parseFile } from '../../../core/scenario/parse.ts';
 
 it('prints what each lie costs, with the batch that was asked for', async () => {
   const { code, out, err } = await sim(['rollup', '--steps', '100', '--json']);
@@ -25,7 +25,7 @@ it('prints what each lie costs, with the batch that was asked for', async () => 
 it('writes a scenario file', async () => {
   const { code, out } = await sim(['rollup', 'silence']);
   expect(code).toBe(0);
-  const checked = parseScenario(out, known);
+  const checked = parseFile(out, known);
   expect(checked.ok && checked.value.workload.commands.map(({ kind }) => kind)).toContain('escape');
 });
 
