@@ -33,9 +33,7 @@ export function unplayedWords(
     ...(losesWeights ? [`In ${protocol}, every replica begins with one vote.`] : []),
     ...(changes ? [`${protocol} cannot make ${formatCount(changes, 'change')} of members.`] : []),
     ...(thresholds
-      ? [
-          `${protocol} keeps its usual thresholds, so it ignores the ${joinWithAnd(thresholds.map(fieldName))}.`,
-        ]
+      ? [`${protocol} keeps its usual thresholds and ignores the ${joinWithAnd(thresholds.map(fieldName))}.`]
       : []),
     ...rules.map((rule) => `${protocol} keeps all its rules. Only the other protocol has the bug “${rule}”.`),
   ];
