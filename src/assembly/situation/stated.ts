@@ -2,11 +2,10 @@
  * Compares the end of a run with the table as the user typed it. A script checks only what its solver
  * understood, so it cannot notice a fact that the solver has dropped.
  */
-import { nameOfRow } from '../../core/situation/cells.ts';
+import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
 import { LEADS, listLeaders } from '../../core/situation/leaders.ts';
-import type { Row } from '../../core/situation/notation.ts';
 import { NOTHING, type Situation, type SituationForm } from '../../core/situation/situation.ts';
-import type { RunScript, RunView } from '../../core/situation/solver.ts';
+import type { ObservedRow, RunScript, RunView } from '../../core/situation/solver.ts';
 
 const OPEN = /^(?:\?*|unknown)$/i;
 const NONE = /^(?:[-–—−_/⊥∅]*|[-−]1|none|nothing|never|no|null|nil|empty|n\/a|0+(?:\.0)?)$/i;
@@ -27,10 +26,9 @@ export function findBrokenFact(
     if (isDown !== (situation.down ?? []).includes(row)) return `whether ${name} is down`;
     const lies = form.hasLiars === true && cells[0]?.trim().toLowerCase() === 'lies';
     if (lies !== given.includes('behave')) return `whether ${name} lies`;
-    const found = script.observe?.(run, row);
-    if (found === undefined) continue;
+    const found = script.observe(run, replica);
     const title =
-      (lies ? undefined : findBrokenCell(cells, found, form)) ??
+      (lies ? undefined : findBrokenCell(cells, found, numberColumns(form, situation))) ??
       findBrokenDetail(situation, row, found, form);
     if (title !== undefined) return `${name}, at “${title}”`;
   }
@@ -38,22 +36,30 @@ export function findBrokenFact(
 }
 
 /** Returns the title of its column. A list must end where the user's does, unless that end is unknown. */
-function findBrokenCell(stated: readonly string[], { cells }: Row, form: SituationForm): string | undefined {
+function findBrokenCell(
+  stated: readonly string[],
+  { cells, implied = [] }: ObservedRow,
+  form: SituationForm,
+): string | undefined {
   const last = stated.findLastIndex((cell) => cell.trim() !== '');
   const isClosed = form.isList && !stated.some((cell) => cell.includes('?'));
-  return form.columns.find((_, at) => !fits(isClosed && at > last ? NOTHING : stated[at], cells[at]))?.title;
+  const broken = form.columns.find((_, at) => {
+    const wanted = isClosed && at > last ? NOTHING : stated[at];
+    return ![cells[at], ...(implied[at] ?? [])].some((cell) => fits(wanted, cell));
+  });
+  return broken?.title;
 }
 
 function findBrokenDetail(
   situation: Situation,
   row: number,
-  { details = {} }: Row,
+  { details = {}, leadsEvery }: ObservedRow,
   form: SituationForm,
 ): string | undefined {
   const led = details[LEADS]?.split(' ').filter(Boolean) ?? [];
-  const leads = listLeaders(situation).every(
-    (one) => one.row !== row || led.some((turn) => fits(one.turn, turn)),
-  );
+  const hasLed = (turn: string): boolean =>
+    led.some((own) => (leadsEvery ? (Number(turn) - Number(own)) % leadsEvery === 0 : fits(turn, own)));
+  const leads = listLeaders(situation).every((leader) => leader.row !== row || hasLed(leader.turn));
   return form.details?.find(({ id }) =>
     id === LEADS ? !leads : !fits(situation.details?.[id]?.[row], details[id]),
   )?.title;
@@ -69,6 +75,6 @@ function fits(typed = '', found = ''): boolean {
 /** A choice may be typed in any case, and the empty request has several names. */
 function normalise(cell: string): string {
   return cell
-    .replace(/^\S+\s+/, (choice) => `${choice.trim().toLowerCase()} `)
+    .replace(/^\S+\s+|^un\w+$/i, (choice) => `${choice.trim().toLowerCase()} `)
     .replace(/ (?:null|no-?op|⊥)$/i, ' null');
 }

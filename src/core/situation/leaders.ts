@@ -1,8 +1,8 @@
 /**
  * The leaders that a situation names. They are a detail of their rows, so links and the table hold them like
- * any other. A form that lists this detail promises that its solver obeys it.
+ * any other.
  */
-import type { Situation, SituationForm } from './situation.ts';
+import type { Situation } from './situation.ts';
 
 /** The id of the detail. It holds the user's numbers of views, rounds, terms or ballots, as in "2 6". */
 export const LEADS = 'leads';
@@ -21,8 +21,4 @@ export interface StatedLeader {
 export function listLeaders({ details }: Pick<Situation, 'details'>): readonly StatedLeader[] {
   const texts = details?.[LEADS] ?? [];
   return texts.flatMap((text, row) => (text.match(/[^\s?]+/g) ?? []).map((turn) => ({ row, turn })));
-}
-
-export function takesLeaders({ details = [] }: SituationForm): boolean {
-  return details.some(({ id }) => id === LEADS);
 }

@@ -86,11 +86,16 @@ export interface RunScript<S> {
   play(driver: RunDriver<S>): void;
   /** Checks the claim at the end of a fresh run of the recorded commands. */
   confirm(run: RunView<S>): boolean;
-  /**
-   * Reads a replica at the end of the run, in the user's numbers, to be compared with all that the user
-   * stated. The detail `LEADS` lists every turn that it led. Crashes and liars are checked without this.
-   */
-  observe?(run: RunView<S>, row: number): Row;
+  /** Reads a replica at the end of the run, to be compared with all that the user stated. */
+  observe(run: RunView<S>, replica: ReplicaId): ObservedRow;
+}
+
+/** A row in the user's numbers. Its detail `LEADS` lists the turns that the replica led. */
+export interface ObservedRow extends Row {
+  /** By column: further cells that are true as well, such as "uncommitted" for "prepared A". */
+  readonly implied?: readonly (readonly string[])[];
+  /** Where the replicas lead in turn: it leads again after this many turns. */
+  readonly leadsEvery?: number;
 }
 
 export interface RunView<S> {

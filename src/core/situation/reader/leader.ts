@@ -69,6 +69,18 @@ export function findTurns(roles: readonly (readonly Phrase[])[], context: Contex
   );
 }
 
+/** If the text names no leader, the usual order must not pick a replica that it calls a backup. */
+export function checkBackups(
+  backups: readonly (Phrase | undefined)[],
+  { names, text, notation }: Context,
+): void {
+  const [turn = 0, other] = listTurns(text, notation.turn);
+  const row = turn % names.length;
+  const backup = backups[row];
+  if (notation.rotates && backup && other === undefined)
+    throw new TextMistake(`the leader of ${notation.turn} ${turn}, which is otherwise ${names[row]}`, backup);
+}
+
 /** Of the turns that the text names, we prefer one that the usual order gives to this replica. */
 function inferTurn(role: Phrase, row: number, { names, text, notation, remarks }: Context): string | null {
   const isOld = /^(?:was|old|former)/i.test(role.text);
@@ -96,7 +108,7 @@ function inferTurn(role: Phrase, row: number, { names, text, notation, remarks }
 
 /** The views or rounds that a text describes, the latest one first. A question is about a later one. */
 export function listTurns({ mentions, asides }: Mentions, turn: string): readonly number[] {
-  const finder = new RegExp(`(?:${turn}(?:_p)?\\s*[=:]?|\\b${turn[0]}\\s*=|@)\\s*(\\d+)`, 'gi');
+  const finder = new RegExp(`(?:${turn}(?:_p| is)?\\s*[=:]?|\\b${turn[0]}\\s*=|@)\\s*(\\d+)`, 'gi');
   const texts = [
     ...asides.map(({ text }) => text).filter((text) => !OUTLOOK.test(text)),
     ...mentions.flatMap(({ phrases }) => phrases.map((phrase) => takeStatus(withHeading(phrase).text).rest)),

@@ -46,7 +46,13 @@ function splitList({ line, text }: Phrase): SplitSentence | null {
   if (list === null) return null;
   const rest = [...roles, bare.slice(list.end).trim()].filter((part) => /\w/.test(part)).join('; ');
   return {
-    opening: { line, text: bare.slice(0, list.end).trim() },
+    opening: {
+      line,
+      text: bare
+        .slice(0, list.end)
+        .replace(/,? (?:and )?$/, '')
+        .trim(),
+    },
     ...(rest && { rest: { line, text: rest } }),
   };
 }

@@ -1,9 +1,9 @@
 /** Gathers what a text says about each replica, and takes out who is down, who lies and who leads. */
 import { joinWithAnd } from '../../text/names.ts';
-import { ROLE, takesLeaders } from '../leaders.ts';
+import { ROLE } from '../leaders.ts';
 import { Contradiction, type Phrase, type Remarks, type Statement, TextMistake } from '../notation.ts';
 import type { Solver } from '../solver.ts';
-import { findTurns, listTurns, resolveLeader } from './leader.ts';
+import { checkBackups, findTurns, listTurns, resolveLeader } from './leader.ts';
 import { EVERYBODY, isPronoun, type Mention, type Mentions, THE_LEADER, THE_OTHERS } from './mention.ts';
 import { keyOfName, NOUN } from './names.ts';
 import { listNames } from './order.ts';
@@ -73,6 +73,7 @@ export function collectReplicas(
       name: { line: own[0]?.name.line ?? size?.line ?? 0, text: name },
       isDown: all.some(({ status }) => status.isDown),
       lies,
+      backup: all.find(({ status }) => status.roles.some((role) => /backup/i.test(role)))?.written,
       role: findRole(name, all, form, remarks),
       roles: all.flatMap(({ status, written }) => status.leads.map((role) => ({ ...written, text: role }))),
       isOpen: ownParts.flat().every(({ rest, written }) => rest === null && !/[:)]$/.test(written.text)),
@@ -80,8 +81,13 @@ export function collectReplicas(
     };
   });
   const roles = replicas.map((replica) => replica.roles);
-  if (!takesLeaders(form)) for (const role of roles.flat()) remarks.skip(role);
-  const turns = takesLeaders(form) ? findTurns(roles, { names, text, notation, remarks }) : [];
+  const context = { names, text, notation, remarks };
+  const turns = findTurns(roles, context);
+  if (!turns.some(Boolean))
+    checkBackups(
+      replicas.map(({ backup }) => backup),
+      context,
+    );
   return replicas.map((replica, row) => ({ ...replica, leads: turns[row] ?? '' }));
 }
 

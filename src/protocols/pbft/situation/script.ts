@@ -2,7 +2,8 @@
 
 import type { Effect } from '../../../core/kernel/effect.ts';
 import type { TraceEvent } from '../../../core/kernel/trace.ts';
-import type { RunScript } from '../../../core/situation/solver.ts';
+import { LEADS } from '../../../core/situation/leaders.ts';
+import type { ObservedRow, RunScript } from '../../../core/situation/solver.ts';
 import { type Digest, type Request, requestDigest } from '../../kit/index.ts';
 import { nullDigest, type Proposal } from '../messages.ts';
 import { isPlanted } from '../rules.ts';
@@ -11,7 +12,7 @@ import type { Plan } from './plan.ts';
 import { playPlan } from './play.ts';
 import { renumber } from './renumber.ts';
 import { listRequests, nameRequests } from './requests.ts';
-import { type Cell, type Column, isOpen, NULL, type Phase, type Table } from './table.ts';
+import { BELOW, type Cell, type Column, isOpen, MAX_VIEWS, NULL, type Phase, type Table } from './table.ts';
 
 /** A replica resends after half of its timeout, so this is over twice the length of a planned view. */
 const TIMEOUT_MS_PER_VIEW = 400;
@@ -38,6 +39,7 @@ export function createScript(
     play(driver): void {
       playPlan({ ...renumber(table, plan), driver, requests, submitted: new Set(), laterSlots: new Map() });
     },
+    observe: ({ events }, replica) => observeRow(table, readCells(events, requests), replica),
     confirm({ events }): boolean {
       const found = readCells(events, requests);
       const columns = [...table.columns, ...later];
@@ -47,6 +49,24 @@ export function createScript(
         ),
       );
     },
+  };
+}
+
+function observeRow(table: Table, found: ReadonlyMap<string, Cell>, replica: number): ObservedRow {
+  const cells = Array.from({ length: MAX_VIEWS }, (_, view) => found.get(`${replica}/${view}`) ?? 'nothing');
+  function listImplied(cell: Cell): readonly string[] {
+    if (typeof cell !== 'object') return BELOW;
+    const commitsAtOnce = cell.phase === 'prepared' && isPlanted(table, 'no-commit-phase');
+    return [
+      ...BELOW.filter((word) => isOpen(word, cell.phase)),
+      ...(commitsAtOnce ? [`committed ${cell.value}`] : []),
+    ];
+  }
+  return {
+    cells: ['', ...cells.map((cell) => (typeof cell === 'object' ? `${cell.phase} ${cell.value}` : cell))],
+    implied: [[], ...cells.map(listImplied)],
+    details: { [LEADS]: String(table.firstView + replica) },
+    leadsEvery: table.replicas,
   };
 }
 

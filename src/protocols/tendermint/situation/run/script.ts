@@ -1,8 +1,9 @@
 /** The script of a plan: the settings of its run, and the check that the replicas did what the table says. */
 
 import type { TraceEvent } from '../../../../core/kernel/trace.ts';
+import { LEADS } from '../../../../core/situation/leaders.ts';
 import { UNKNOWN } from '../../../../core/situation/situation.ts';
-import type { RunScript } from '../../../../core/situation/solver.ts';
+import type { ObservedRow, RunScript } from '../../../../core/situation/solver.ts';
 import { type Digest, type ReplicaId, type Request, requestDigest } from '../../../kit/index.ts';
 import { id } from '../../messages.ts';
 import { isPlanted } from '../../rules.ts';
@@ -69,6 +70,16 @@ export function createScript(label: string, stated: Table, found: Plan): RunScri
         playSequel(run, after);
       }
       driver.give({ do: 'lift' });
+    },
+    observe({ events }, replica): ObservedRow {
+      const { lock, valid, decision } = readHoldings(table, events, nameDigests(events, requests), replica);
+      const toCells = (polka: Polka | null): readonly string[] =>
+        polka === null ? ['', ''] : [polka.value, String(stated.firstRound + polka.round)];
+      return {
+        cells: ['', ...toCells(lock), ...toCells(valid), decision ?? ''],
+        details: { [LEADS]: String(stated.firstRound + replica) },
+        leadsEvery: table.replicas,
+      };
     },
     confirm({ events }): boolean {
       const names = nameDigests(events, requests);
