@@ -142,7 +142,8 @@ function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly
     [words.GROUP, (_, inner) => add({ form: 'group', inner })],
     [words.PAIR, (_, first, second) => add({ form: 'pair', inner: `${first},${second}` })],
     [words.ENTRY, (_, word, term, ...commands) => addTerm(word, term, commands)],
-    [words.EMPTY_CELL, () => add({ form: 'blank' })],
+    // A role or a term that was taken out leaves its comma before the log.
+    [words.EMPTY_CELL, (text) => (entries.length > 0 || !/[,;]/.test(text)) && add({ form: 'blank' })],
   ];
   scan(phrase, rules, EXPECTED);
   return entries.flatMap((entry) => {
