@@ -4,6 +4,7 @@ import { situationProtocols } from '../../../src/app/routes/protocols.ts';
 import { screenForHash } from '../../../src/app/routes/screens.ts';
 import { readAddress } from '../../../src/app/screens/situation/address.ts';
 import {
+  alignViews,
   clear,
   fitsIntoCells,
   isBlank,
@@ -148,4 +149,10 @@ describe('a fate', () => {
     const opened = [null, 'accept', 'commit'].map((chosen) => chooseAnswer(fate, chosen).kind);
     expect(opened).toEqual([kind, kind, 'commit']);
   });
+});
+
+it('puts a pasted row under the views of the table', () => {
+  const source = { rows: [['', 'prepared A', '', '']], firstView: 5 };
+  expect(alignViews(source, { rows: [], firstView: 4 }).rows).toEqual([['', '', 'prepared A', '']]);
+  expect(alignViews(source, { rows: [], firstView: 6 })).toBeNull();
 });

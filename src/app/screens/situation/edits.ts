@@ -56,6 +56,17 @@ export function setRow(situation: Situation, row: number, source: Situation): Si
   return { ...next, rows: next.rows.with(row, source.rows[0] ?? []) };
 }
 
+/** Moves the only row of `source` under the views of `target`. Null if a cell has no column there. */
+export function alignViews(source: Situation, target: Situation): Situation | null {
+  const shift = (source.firstView ?? 0) - (target.firstView ?? 0);
+  if (shift === 0) return source;
+  const [role = '', ...cells] = source.rows[0] ?? [];
+  const length = Math.max(cells.length, ...target.rows.map((row) => row.length - 1));
+  const moved = Array.from({ length }, (_, column) => cells[column - shift] ?? '');
+  const isWhole = moved.filter(Boolean).length === cells.filter(Boolean).length;
+  return isWhole ? { ...source, rows: [[role, ...moved]] } : null;
+}
+
 /** Keeps the replicas with their names, and the dropped rules. */
 export function clear(form: SituationForm, situation: Situation): Situation {
   return { ...situation, rows: situation.rows.map(() => unknownRow(form)), down: [], details: {} };

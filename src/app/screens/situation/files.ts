@@ -13,7 +13,7 @@ import type { Notice } from '../../store/state/state.ts';
 import { download } from '../../widgets/download.ts';
 import { readAddress } from './address.ts';
 import { type Draft, findDraft, moveDraft, replaceDraft } from './drafts.ts';
-import { setRow } from './edits.ts';
+import { alignViews, setRow } from './edits.ts';
 
 /**
  * Shows the table that was read from a text. A text with a mistake stays in the editor.
@@ -47,10 +47,16 @@ function combine(reading: FormReading, { text, row }: Draft, current: Situation)
   if (findNamedProtocol(text) !== undefined || situation.protocol !== current.protocol) return reading;
   const bugs = [...new Set([...current.bugs, ...situation.bugs])];
   if (row === undefined) return { ...reading, situation: { ...situation, bugs } };
+  // A row that names no view begins in the table's first column.
+  const source = /(?:\bv(?:iew)?|[@,])[\s=:]*\d/i.test(text) ? alignViews(situation, current) : situation;
+  if (source === null) {
+    const warning = 'The row names a view that this table lacks, so we left it out. Paste the whole text.';
+    return { ...reading, situation: current, remarks: [warning], warnings: [warning] };
+  }
   const remark = `The text describes one replica, so it replaces only the row of ${nameOfRow(current, row)}.`;
   return {
     ...reading,
-    situation: setRow({ ...current, bugs }, row, situation),
+    situation: setRow({ ...current, bugs }, row, source),
     remarks: [...remarks, remark],
   };
 }
