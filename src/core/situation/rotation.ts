@@ -1,3 +1,7 @@
+/**
+ * The order in which the replicas lead, where they do so in turn. A turn is a view or a round. In a run, R0
+ * always leads turn 0, so the run gets the rows in this order, and shows the user's names and numbers.
+ */
 import { nameOfRow, nameRows } from './cells.ts';
 import { LEADS, listLeaders } from './leaders.ts';
 import type { Explanation, Situation } from './situation.ts';
