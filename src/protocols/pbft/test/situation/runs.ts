@@ -1,3 +1,4 @@
+/** Random runs of the real replicas in the first slot, with lost messages and liars. */
 import { known } from '../../../../assembly/on-demand/known.ts';
 import { Driver } from '../../../../assembly/situation/driver.ts';
 import { drawAt, streamKey } from '../../../../core/kernel/random.ts';
