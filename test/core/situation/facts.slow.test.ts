@@ -21,6 +21,8 @@ it.each([
   ['raft', 'There are three servers. S2 has 1 2. The others have 1.', 'S1: 1; S2: 1 2; S3: 1'],
   ['raft', 'S1: 1\nS2 was the leader of term 2.', 'S1: 1\nS2 (led term 2): ?'],
   ['paxos', 'Acceptors: Ann, Bo, Cy\nBo has accepted (1, X).', 'Ann: ?\nBo: (1, X)\nCy: ?'],
+  ['paxos', 'n = 3\nA1: 1\n\u001b[31mA3: no promise\u001b[0m', 'A1: 1; A2: ?; A3: no promise'],
+  ['pbft', 'Nodes N0 to N3\nN1: lies', 'N0: ?; N1: lies; N2: ?; N3: ?'],
   ['paxos', 'State: A1: (3, u), A2: ⊥', 'A1: (3, u); A2: accepted nothing'],
   ['paxos', 'Current state: A: (3, u); B: (4, u)', 'A: (3, u)\nB: (4, u)'],
   ['paxos', 'Promised: A1 = 5, A2 = none\nAccepted: A1 = (3, X), A2 = none', 'A1: 5 3 X; A2: - - -'],

@@ -53,7 +53,7 @@ function readsAsRow({ line, text }: Phrase, notation: Notation): boolean {
   if (!hasSeveralNumbers && !notation.stateWord.test(rest) && !/^nothing\b/.test(rest)) return false;
   try {
     const [row] = notation.read({ rows: [[[{ line, text: rest }]]], asides: [] }, NO_REMARKS);
-    return row?.cells.some((cell) => /\w/.test(cell)) ?? false;
+    return row?.cells.some((cell) => /[\w-]/.test(cell)) ?? false;
   } catch (error) {
     if (error instanceof TextMistake) return false;
     throw error;

@@ -17,6 +17,7 @@ const SETTING = /^\s*"?(protocol|bugs)"?\s*[:=,;\t ]\s*(.*?)[,;\s]*$/i;
 const COMMENT = /(?:^|\s)(?:#+(?![\d#]|\s*[|\t])|\/\/)(.*)$/;
 /** A code fence, a lone bracket, an empty row, or a border of a table. */
 const DECORATION = /^(```\w*|[[\]{}][,;]?|[,;|\s]*|[|\s:+=─-╿-]*[-=─━═]{3}[|\s:+=─-╿-]*)$/;
+const TERMINAL_COLOUR = /\p{Cc}\[[\d;]*m/gu;
 const BULLET = /^\s*(?:[•·▪◦]|[-*–](?=\s+\p{L}{2}|\s+\p{L}[\d_:)]|\s+\p{L} \p{L}))/u;
 
 export function splitLines(text: string): SituationLines {
@@ -49,6 +50,7 @@ export function findProtocol(text: string): string | undefined {
 function clean(written: string): Omit<Line, 'line'> {
   const line = written
     .normalize('NFKC')
+    .replace(TERMINAL_COLOUR, '')
     .replace(/\p{Cf}|\*\*|\$|(?<!`)`(?!`)/gu, '')
     .replace(/[“”]/g, '"')
     .replace(/[│┃║]/g, '|')

@@ -28,7 +28,7 @@ const form: SituationForm = {
     { title: 'accepted ballot', input: 'number', unknown: UNKNOWN },
     { title: 'accepted value', input: 'name', unknown: UNKNOWN },
   ],
-  details: [{ id: LEADS, title: 'led ballot' }],
+  details: [{ id: LEADS, title: 'leads ballot' }],
   examples: [
     {
       id: 'not-chosen',

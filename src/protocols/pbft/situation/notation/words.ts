@@ -48,7 +48,7 @@ export const VALUE_LIKE_VIEW = pattern`(?<=${PHASE} +)v\d+${END}`;
 export const IN_VIEW = pattern`(?:(?:in|at|for|from|of) )?(?:${VIEW}|@ ?v?(\d+))`;
 export const IN_SLOT = pattern`(?:(?:at|for|with|in) )?${SLOT}\s*[=:]?\s*(\d+)`;
 /** In a title, a bare n is the number of replicas. */
-export const SLOT_IN_TITLE = pattern`\b(?!n\b)${SLOT}(?: n)?\s*[=:]?\s*(\d{1,9})\b`;
+export const SLOT_IN_TITLE = pattern`\b(?!n)${SLOT}(?: n)?\s*[=:]?\s*(\d{1,9})\b`;
 export const NULL_REQUEST = pattern`(?:the )?(?:null|no-?op)(?: request)?${END}`;
 const BEFORE_VALUE = pattern`(?:(?:for|on|with) )?(?:the )?(?:(?:${REQUEST}|[dm](?=\s*=))\s*[=: ]\s*)?`;
 export const VALUE = pattern`${BEFORE_VALUE}(?:D\((${NAME})\)|(${NAME}))`;
