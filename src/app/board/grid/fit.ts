@@ -4,7 +4,7 @@ import { formatCount } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
-import { asCellText } from '../../widgets/measured-names.ts';
+import { asCellText, asDisplayed } from '../../widgets/measured-names.ts';
 import type { LegendContent } from '../parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth, widestText } from '../parts/measure.ts';
 import { endHeads, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
@@ -48,6 +48,8 @@ const [TALL_BOX, LETTER_BOX] = [7.1, 3.3];
 /** The least width of a box in an overview. */
 const SLIM_BOX = 1.5;
 const NARROW_BELOW = 33;
+/** A longer name takes its room from the rows' ends, and not from the variables. */
+const SHORT_NAME = 4;
 const SLOTS_WISHED = 3;
 const SHRINKING = [1, 0.92, 0.85];
 
@@ -79,7 +81,9 @@ export function withoutColumns(board: GridBoard, unused: readonly string[]): Gri
  */
 export function withEndsFor(board: GridBoard, room: Room, focus: StepFocus | null): GridBoard {
   const slots = board.overview ? board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot) : [];
-  const wanted = [...(focus?.columns ?? []), ...slots.map(({ name }) => name)];
+  const hasLongNames = board.rows.some(({ replicas }) => asDisplayed(`R${replicas[0]}`).length > SHORT_NAME);
+  const variables = hasLongNames ? board.columns.filter(({ slot }) => slot === undefined) : [];
+  const wanted = [...(focus?.columns ?? variables.map(({ name }) => name)), ...slots.map(({ name }) => name)];
   if (wanted.length === 0) return board;
   const isNeeded = ({ end, replicas }: GridRow): boolean =>
     end?.differs !== 'no' || replicas.some((id) => focus?.marks[markKey.state(id)]);

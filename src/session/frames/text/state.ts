@@ -43,8 +43,8 @@ function phases(frame: Frame): string {
   const parts = [...groups].map(([word, replicas]) => {
     const ids = replicas.map(({ id }) => id);
     const isDown = replicas[0].glyph === null;
-    if (!ofBlocks || isDown) return `${span(ids)} ${are(ids)} ${word}`;
-    return `${word === 'waiting' ? 'awaited' : word} at ${span(ids)}`;
+    if (!ofBlocks || isDown) return `${span(ids, frame)} ${are(ids)} ${word}`;
+    return `${word === 'waiting' ? 'awaited' : word} at ${span(ids, frame)}`;
   });
   return ofBlocks ? `slot ${slot} is ${parts.join(', ')}` : `at slot ${slot} ${parts.join(', ')}`;
 }
@@ -56,9 +56,9 @@ function describePhase(glyph: ReplicaGlyph, slot: number): string {
   return word === glyph.mode ? `in ${word}` : word;
 }
 
-/** "R0 to R3" for three or more in a row, otherwise names. */
-function span(ids: readonly number[]): string {
+/** "R0 to R3" for three or more in a row, otherwise names. Display names may have no order. */
+function span(ids: readonly number[], { names }: Frame): string {
   const [first = 0] = ids;
-  const inRow = ids.every((id, index) => id === first + index);
+  const inRow = !names?.replicas?.[first] && ids.every((id, index) => id === first + index);
   return inRow && ids.length > 2 ? `R${first} to R${first + ids.length - 1}` : endpointNames(ids);
 }
