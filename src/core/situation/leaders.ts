@@ -9,7 +9,7 @@ export const LEADS = 'leads';
 /** In place of a number, where leaders are elected: the replica leads the term or ballot that it is in. */
 export const NOW = 'now';
 
-/** The id of the detail for the other roles, such as "follower". Its choices are the roles that bind. */
+/** The id of the detail for a role, such as "follower". In a form with it, "leader" replaces `NOW`. */
 export const ROLE = 'role';
 
 export interface StatedLeader {

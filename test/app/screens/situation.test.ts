@@ -33,12 +33,15 @@ describe('the address', () => {
   });
 
   it.each(situationProtocols)('holds every example of $id', async ({ id }) => {
-    const { situationForm, printSituation } = situationService();
+    const { situationForm, printSituation, readSituation } = situationService();
     for (const example of (await situationForm.full(id)).examples) {
       const hash = writeSituationHash(example);
       expect([screenForHash(hash), repairHash(hash)]).toEqual(['situation', hash]);
       const { situation } = readAddress(hash).value;
-      expect(await printSituation.full(situation)).toBe(await printSituation.full(example));
+      const saved = await printSituation.full(situation);
+      expect(saved).toBe(await printSituation.full(example));
+      // This is how the page recognises its own files.
+      expect(await printSituation.full((await readSituation.full(saved)).value.situation)).toBe(saved);
     }
   });
 

@@ -33,6 +33,8 @@ export function BoardKey(props: BoardKeyProps): ReactNode {
   const enterNothing = (): void => {
     if (column !== undefined) onChange(setNothing(form, situation, row, column));
   };
+  const hasEmptyCell =
+    !form.isList && situation.rows.some((cells) => form.columns.some(({ input }, at) => input && !cells[at]));
   const unused = form.details?.filter(({ id }) => !situation.details?.[id]?.some(Boolean)) ?? [];
   const [first, second] = unused.map(({ title }) => `“${title}”`);
   return (
@@ -42,6 +44,11 @@ export function BoardKey(props: BoardKeyProps): ReactNode {
           <Sign sign={UNKNOWN} word="unknown" onPress={selected && enterUnknown} />
           <Sign sign={NOTHING} word="nothing" onPress={column === undefined ? null : enterNothing} />
         </>
+      )}
+      {hasEmptyCell && (
+        <span className="flex-inline">
+          <kbd data-holds="empty">&nbsp;</kbd> not stated
+        </span>
       )}
       {first && (
         <Button look="quiet" onClick={() => onShowDetails(!showsDetails)}>

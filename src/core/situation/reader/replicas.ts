@@ -1,6 +1,6 @@
 /** Gathers what a text says about each replica, and takes out who is down, who lies and who leads. */
 import { joinWithAnd } from '../../text/names.ts';
-import { ROLE } from '../leaders.ts';
+import { NOW, ROLE } from '../leaders.ts';
 import { Contradiction, type Phrase, type Remarks, type Statement, TextMistake } from '../notation.ts';
 import type { Solver } from '../solver.ts';
 import { checkBackups, findTurns, listTurns, resolveLeader } from './leader.ts';
@@ -88,7 +88,12 @@ export function collectReplicas(
       replicas.map(({ backup }) => backup),
       context,
     );
-  return replicas.map((replica, row) => ({ ...replica, leads: turns[row] ?? '' }));
+  return replicas.map((replica, row) => {
+    const leads = turns[row] ?? '';
+    if (!leads.includes(NOW) || !form.details?.some(({ id }) => id === ROLE)) return { ...replica, leads };
+    const past = leads.split(' ').filter((word) => word !== NOW);
+    return { ...replica, role: 'leader', leads: past.join(' ') };
+  });
 }
 
 function checkStatus(name: string, all: readonly SplitPhrase[], hasLiars: boolean, remarks: Remarks): void {
@@ -118,7 +123,7 @@ function findRole(name: string, all: readonly SplitPhrase[], form: Solver['form'
   for (const phrase of list('roles')) if (!binds(phrase)) remarks.skip(phrase);
   const [first, ...others] = list('roles').filter(binds);
   if (first === undefined) return '';
-  const leading = list('leads').filter(({ text }) => isWhole(LEADER, text));
+  const leading = list('leads').filter(({ text }) => isWhole(pattern`(?:new |current )?${LEADER}`, text));
   const second = [...others, ...leading].find((other) => toRole(other) !== toRole(first));
   if (second) throw new Contradiction(`one role for ${name}`, first, second);
   return toRole(first);

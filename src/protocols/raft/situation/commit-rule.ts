@@ -2,7 +2,6 @@
  * Rules out that an entry was committed. By Figure 2, a leader commits only an entry of its own term that a
  * majority stores, and with it all entries before it.
  */
-import { LEADS } from '../../../core/situation/leaders.ts';
 import type { Place } from '../../../core/situation/situation.ts';
 import { joinWithAnd, plural } from '../../../core/text/names.ts';
 import { type Argument, besideMajority } from './arguments.ts';
@@ -16,6 +15,7 @@ import {
   mayHaveLeader,
   mayReach,
   otherReplicas,
+  placeOf,
   possibleHolders,
   type Table,
 } from './table.ts';
@@ -122,7 +122,7 @@ function findLaterLeader(table: Table, entry: Log): Objection | undefined {
       `${table.name(later.leader)} won term ${later.term}, but lacks ${entryName(table, entry)}. A leader ` +
       'has every entry that was committed in an earlier term (Leader Completeness).',
     groups: besideMajority(table, 'May store it now', holders, `Voted in term ${later.term}`),
-    clash: [...copies(table, entry), { row: later.leader, detail: LEADS }],
+    clash: [...copies(table, entry), placeOf(table, later)],
   };
 }
 

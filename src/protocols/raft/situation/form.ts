@@ -1,6 +1,6 @@
 /** The table in which the user sets up Raft's logs: its form, its examples, and the check of its cells. */
 import { nameOfRow } from '../../../core/situation/cells.ts';
-import { LEADS, listLeaders, NOW, ROLE } from '../../../core/situation/leaders.ts';
+import { LEADS, listLeaders, ROLE } from '../../../core/situation/leaders.ts';
 import { NOTHING, type Situation, type SituationForm, UNKNOWN } from '../../../core/situation/situation.ts';
 import type { CellMistake } from '../../../core/situation/solver.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
@@ -11,7 +11,7 @@ import { ANY, GAP, NOBODY, type Table } from './table.ts';
 export const MAX_ENTRIES = 12;
 /** A run needs one timeout for each term. */
 export const MAX_TERM = 999;
-const ROLES = ['follower', 'candidate'] as const;
+const ROLES = ['leader', 'follower', 'candidate'] as const;
 
 function example(id: string, title: string, logs: string): SituationForm['examples'][number] {
   const lines = logs.split(';').map((log, replica) => `R${replica}: ${log.trim()}`.trim());
@@ -41,8 +41,8 @@ export const form: SituationForm = {
     { id: 'term', title: 'current term' },
     { id: 'commit', title: 'commit index' },
     { id: 'vote', title: 'voted for', choices: 'replicas' },
-    { id: LEADS, title: 'leads term' },
     { id: ROLE, title: 'role', choices: ROLES },
+    { id: LEADS, title: 'led term' },
   ],
   examples: [
     example('five-logs', 'Five logs from Ongaro’s quiz', '1 1 2 2 2 2 4; 1 1 1 3; 1 1 2 2 2; 1; 1 1 2 2 2 2'),
@@ -81,19 +81,15 @@ export function parseTable(situation: Situation): Table | CellMistake {
   if (mistake !== undefined) return mistake;
   const terms = readDetail(situation, 'term').map((text) => parseCount(text, 0));
   const commits = readDetail(situation, 'commit').map((text) => parseCount(text, offset));
-  const leaders = listLeaders(situation);
-  const roles = readDetail(situation, ROLE).map((text, id) =>
-    leaders.some(({ row, turn }) => row === id && turn === NOW) ? 'leader' : parseRole(text),
-  );
   const parsed = rows.map((cells, row) => parseLog(cells, commits[row] ?? 0));
   return {
     logs: parsed.map(({ log }) => log),
     open: [...parsed.keys()].filter((row) => parsed[row]?.isOpen),
     terms,
     commits,
-    roles,
+    roles: readDetail(situation, ROLE).map(parseRole),
     votes: readDetail(situation, 'vote').map((text) => parseVote(situation, text)),
-    led: leaders.flatMap(({ row, turn }) => (turn === NOW ? [] : { leader: row, term: Number(turn) })),
+    led: listLeaders(situation).map(({ row, turn }) => ({ leader: row, term: Number(turn) })),
     offset,
     committed: [],
     voting: {
@@ -164,15 +160,13 @@ function findBadDetail(situation: Situation, offset: number): CellMistake | unde
   const highest = offset + MAX_ENTRIES;
   const isWithin = (least: number, most: number) => (text: string) =>
     text === NOTHING || isBetween(text, least, most);
-  const isTurn = (word: string): boolean => word === NOW || isBetween(word, 1, MAX_TERM);
-  const leads = readDetail(situation, LEADS);
+  const isTurn = (word: string): boolean => isBetween(word, 1, MAX_TERM);
   return (
     check('term', `a current term from 0 to ${MAX_TERM}`, isWithin(0, MAX_TERM)) ??
     check('commit', `a commit index from ${lowest} to ${highest}`, isWithin(lowest, highest)) ??
     check('vote', `the name of a replica or "${NOTHING}"`, (text) => parseVote(situation, text) !== null) ??
-    check(LEADS, `"${NOW}" or terms from 1 to ${MAX_TERM}`, (text) => text.split(/\s+/).every(isTurn)) ??
-    check(ROLE, '"follower" or "candidate"', (text) => parseRole(text) !== null) ??
-    check(ROLE, 'no second role for a replica that leads now', (_, row) => !leads[row]?.includes(NOW))
+    check(LEADS, `terms from 1 to ${MAX_TERM}`, (text) => text.split(/\s+/).every(isTurn)) ??
+    check(ROLE, '"leader", "follower" or "candidate"', (text) => parseRole(text) !== null)
   );
 }
 

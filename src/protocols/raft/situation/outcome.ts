@@ -1,5 +1,5 @@
 /** Reads the end of a run, and compares it with the table and with the plan. */
-import { LEADS, NOW } from '../../../core/situation/leaders.ts';
+import { LEADS } from '../../../core/situation/leaders.ts';
 import type { Row } from '../../../core/situation/notation.ts';
 import { NOTHING } from '../../../core/situation/situation.ts';
 import type { RunView } from '../../../core/situation/solver.ts';
@@ -14,7 +14,6 @@ import { NOBODY, type Table } from './table.ts';
 /** A replica as the user would enter it. Of the terms that it led, only the stated ones matter. */
 export function observe(run: RunView<RaftState>, id: ReplicaId, { led, voting, offset, name }: Table): Row {
   const state = run.state(id);
-  const role = roleOf(state);
   const won = led.map(({ term }) => term).filter((term) => findVoters(run, id, term).length >= voting.needed);
   return {
     cells: state.log.map(({ term }) => `${term}`),
@@ -22,8 +21,8 @@ export function observe(run: RunView<RaftState>, id: ReplicaId, { led, voting, o
       term: `${state.currentTerm || NOTHING}`,
       commit: state.commitIndex === 0 ? NOTHING : `${state.commitIndex + offset}`,
       vote: state.votedFor === null ? NOTHING : name(state.votedFor),
-      role,
-      [LEADS]: (role === 'leader' ? [...won, NOW] : won).join(' '),
+      role: roleOf(state),
+      [LEADS]: won.join(' '),
     },
   };
 }

@@ -1,5 +1,5 @@
 /** Finds stated leaders, candidates and votes that contradict another fact. Each reason names both facts. */
-import { LEADS } from '../../../core/situation/leaders.ts';
+import { ROLE } from '../../../core/situation/leaders.ts';
 import type { Explanation, Place } from '../../../core/situation/situation.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
@@ -16,6 +16,7 @@ import {
   listElections,
   mayHaveLeader,
   NOBODY,
+  placeOf,
   possibleHolders,
   type Table,
   voteIn,
@@ -61,7 +62,7 @@ function citeTerm({ terms, name }: Table, row: ReplicaId, word = 'only '): Fact 
 
 function citeRole({ roles, terms, name }: Table, row: ReplicaId): Fact {
   const text = `${name(row)} is a ${roles[row]}${terms[row] ? ` in term ${terms[row]}` : ''}`;
-  return { text, place: { row, detail: roles[row] === 'leader' ? LEADS : 'role' } };
+  return { text, place: { row, detail: ROLE } };
 }
 
 /** If the table states no vote, it follows from the role. */
@@ -74,8 +75,11 @@ function citeVote(table: Table, row: ReplicaId): Fact {
   return { text, place: { row, detail: 'vote' } };
 }
 
-function citeElection({ name }: Table, { term, leader }: Election): Fact {
-  return { text: `${name(leader)} is the leader of term ${term}`, place: { row: leader, detail: LEADS } };
+function citeElection(table: Table, { term, leader }: Election): Fact {
+  return {
+    text: `${table.name(leader)} is the leader of term ${term}`,
+    place: placeOf(table, { term, leader }),
+  };
 }
 
 function citeEntry(
@@ -120,7 +124,7 @@ function checkLeader(table: Table, election: Election): Argument | null {
     );
   const first = leaderOf(table, term) ?? leader;
   if (first !== leader) {
-    const rival = { text: `so is ${name(first)}`, place: { row: first, detail: LEADS } };
+    const rival = { text: `so is ${name(first)}`, place: placeOf(table, { term, leader: first }) };
     const rule = 'Each needs a majority, and nobody votes twice in one term (Election Safety).';
     return {
       ...object('election-safety', rival, rule),

@@ -1,4 +1,5 @@
 /** What the user has stated about the replicas, and what follows directly from it. */
+import { LEADS, ROLE } from '../../../core/situation/leaders.ts';
 import type { Place } from '../../../core/situation/situation.ts';
 import { numberWord } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
@@ -64,6 +65,12 @@ export function listElections({ led, roles, terms }: Table): readonly Election[]
     term && roles[leader] === 'leader' ? { term, leader } : [],
   );
   return [...led, ...current];
+}
+
+/** The cell that names the winner of this election. */
+export function placeOf({ led }: Table, { term, leader }: Election): Place {
+  const isPast = led.some((other) => other.term === term && other.leader === leader);
+  return { row: leader, detail: isPast ? LEADS : ROLE };
 }
 
 export function leaderOf(table: Table, term: number): ReplicaId | undefined {

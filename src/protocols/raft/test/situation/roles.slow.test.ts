@@ -20,17 +20,17 @@ const toText = (rows) =>
     .join('\n');
 
 test.each([
-  ['leader, term 2, 1 2; leader, term 2, 1 2; 1', '1.leads 0.leads'],
-  ['leader, term 2, 1; 1 2; 1', '0.leads 1.1'],
-  ['leader, 1, voted for S2; 1; 1', '0.leads 0.vote'],
+  ['leader, term 2, 1 2; leader, term 2, 1 2; 1', '1.role 0.role'],
+  ['leader, term 2, 1; 1 2; 1', '0.role 1.1'],
+  ['leader, 1, voted for S2; 1; 1', '0.role 0.vote'],
   ['led term 3, 1, current term 2; 1; 1', '0.leads 0.term'],
   ['candidate, term 2, 1 2; 1 2; 1', '0.role 0.1'],
   ['1, term 2, voted for S2; 1, term 1; 1', '0.vote 1.term'],
   ['1, candidate, term 2; 1 1, term 2, votedFor=1; 1, term 1', '1.vote 1.1'],
-  ['leader, term 2, 1; 1, term 2, votedFor=null; 1, term 1', '0.leads 1.vote 2.term'],
+  ['leader, term 2, 1; 1, term 2, votedFor=null; 1, term 1', '0.role 1.vote 2.term'],
   ['1, has not voted; 1, voted for nobody', '0.0 0.vote 1.vote'],
   ['leader, term 1, 1, nothing committed; 1, commit index 1; 1, term 1', '1.commit 0.commit'],
-  ['leader, term 3, 1; 1 2, commit index 2; 1 2', '1.commit 1.1 2.1 0.leads'],
+  ['leader, term 3, 1; 1 2, commit index 2; 1 2', '1.commit 1.1 2.1 0.role'],
   ['1 2, lastApplied=2; 1; 1', '0.commit 0.1'],
 ])('"%s" is impossible because of %s', async (rows, facts) => {
   const { answer, marks } = (await askText(toText(rows))).reachable;
