@@ -45,7 +45,7 @@ export function MarketPage(): ReactNode {
             textOf={(fault) => faultNames[fault]}
             onChange={(fault) => chosen.choose({ fault })}
           />
-          <p role="status">{end && describeReplicas(end)}</p>
+          <p>{end && describeReplicas(end)}</p>
         </div>
         {end && end.verdict !== 'agreed' && (
           <LabCard title={words.replicas} className="day-replicas">
@@ -63,6 +63,8 @@ function LossCard({ chosen }: { readonly chosen: ChosenDay }): ReactNode {
   const answer = played && end && (
     <>
       {describeJump(end, played.day)} <b>{describeEnd(end, played.withoutFault)}</b>
+      {/* A screen reader hears the result and the fault as one announcement. */}
+      {end.verdict !== 'agreed' && <span className="visually-hidden"> {describeReplicas(end)}</span>}
     </>
   );
   return (
