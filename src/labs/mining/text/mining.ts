@@ -17,6 +17,8 @@ export const miningWords = {
   attacker: 'The attacker’s share of the mining power',
   percent: (percent: number) => `${percent} %`,
   wait: 'Blocks to wait for',
+  waiting: 'Waiting',
+  trusted: 'Payment trusted',
   riskTitle: 'The risk that the payment is undone',
   races: 'Race to watch',
   running: 'Simulating the races …',

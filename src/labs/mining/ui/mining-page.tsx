@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useMemo } from 'react';
 import * as v from 'valibot';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabCard, LabPage, NoFigure } from '../../../app/lab/lab-page.tsx';
+import type { BarPhase } from '../../../app/player/phase-names.tsx';
 import { Player } from '../../../app/player/player.tsx';
 import { defineRoute, numberAmong } from '../../../app/routes/route.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
@@ -101,8 +102,18 @@ function PlayedRace({ race, blocks }: { readonly race: RaceResult; readonly bloc
   const { session, decidedAt } = race;
   useFinishRace(race);
   const at = useReducedMotion() ? decidedAt : undefined;
+  const paid = race.scores.find(({ isPaid }) => isPaid);
+  const phases: BarPhase[] = [{ name: words.waiting, from: 0 }];
+  if (paid) phases.push({ name: words.trusted, from: paid.cursor });
   return (
-    <Player source={{ kind: 'json', value: session }} at={at} from={0} to={decidedAt} autoplay>
+    <Player
+      source={{ kind: 'json', value: session }}
+      at={at}
+      from={0}
+      to={decidedAt}
+      phases={phases}
+      autoplay
+    >
       <Chains race={race} blocks={blocks} />
     </Player>
   );
