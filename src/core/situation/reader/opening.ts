@@ -1,7 +1,7 @@
 /** Separates what stands before the first replica of a sentence: a label, or a title that lists all names. */
 import type { Notation, Phrase } from '../notation.ts';
 import { ANY_NAME, NOUN, NUMBERED, OTHER_WORD } from './names.ts';
-import { isWhole, pattern } from './scan.ts';
+import { anyOf, isWhole, pattern } from './scan.ts';
 import { findNameList, listSizes } from './size.ts';
 import { DOWN, isStatus, LEADER, LIAR } from './status.ts';
 import { TURN } from './subjects.ts';
@@ -14,6 +14,10 @@ interface SplitSentence {
 
 const ROW = pattern`\{?(${NUMBERED}|(?:${NOUN} )?\p{L}+)(?: ?[:=([]|,? (?:and|is|has|\p{L}+ed)\b| \d)`;
 const LABEL = pattern`^\s*([^:]+?)(?::| [-–—=]|(?<=(?:marks|points)[)\]])|(?= ${NUMBERED}:))\s+(?=${ROW})\{?`;
+const ABOUT_REPLICA = anyOf(
+  pattern`^\W*(?:${ANY_NAME}|\d)(?:$|\W*[(\[,=\d]| and | has | is )`,
+  pattern`\b(?:${NUMBERED}|${DOWN}|${LIAR}|${LEADER})`,
+);
 
 export function splitOpening(sentence: Phrase, notation: Notation): SplitSentence {
   const { line, text } = sentence;
@@ -59,8 +63,7 @@ function splitList({ line, text }: Phrase): SplitSentence | null {
 
 /** In "Alice: Lock: X", the first word is the name. */
 function isLabel(label: string, name: string, { heading }: Notation): boolean {
-  const isAboutReplica = pattern`^\W*(?:${ANY_NAME}|\d)(?:$|\W*[(\[,=\d]| and | has | is )|\b(?:${NUMBERED}|${DOWN}|${LIAR}|${LEADER})`;
-  if ((isAboutReplica.test(label) && !/^Q\d/.test(label)) || isWhole(NOUN, name)) return false;
+  if ((ABOUT_REPLICA.test(label) && !/^Q\d/.test(label)) || isWhole(NOUN, name)) return false;
   if (isWhole(NUMBERED, name)) return /\p{L}/u.test(label);
   const isTitle = pattern`\b${OTHER_WORD}\b|^(?:situation|scenario|snapshot|initially|now)`.test(label);
   return (

@@ -18,7 +18,8 @@ const MEMBERS = pattern`(?:(?:raft|paxos|pbft|tendermint) )?(?!follower|backup)$
 const NO_LABEL = /(?<![+.] ?|f ?= ?|(?:figure|table|question|problem|view|round|term) )/;
 const COUNTED = pattern`\b(?:n ?= ?)?${NO_LABEL}(${NUMBER})[ -]${MEMBERS}(?! ?\d)`;
 const CLUSTER_OF = pattern`\bcluster of (?:size )?(${NUMBER})(?! ?\w)`;
-const SETTING = pattern`^(?:(?:number of )?(?=\w+s\b)${MEMBERS}|(?:cluster )?size) ?(?:[:=]|is) ?(${NUMBER})\.?$`;
+const SIZE_LABEL = pattern`(?:number of )?(?=\w+s\b)${MEMBERS}|(?:cluster )?size`;
+const SETTING = pattern`^${SIZE_LABEL} ?(?:[:=]|is) ?(${NUMBER})\.?$`;
 const N = /\bn ?[=:] ?(?:\df ?\+ ?1 ?= ?)?(\d+)\b/i;
 const F = /\bf ?[=:] ?(\d+)\b/i;
 const WHOLE = /(?:there are|(?:cluster|system|group|we) (?:has|have|of|with|consists of)|consider) $/i;

@@ -24,8 +24,9 @@ const THE_LEADER = pattern`^(?:the )?(${LEADER})(?=${ROW_START})`;
 /** "All servers have the following logs" and "Each acceptor stores (a, b, c)" say nothing about a state. */
 const INTRODUCTION = /(?:following|follows|below|shown)\b|:$|^(?:each|every) [^\d(]*\([^\d,]*,\D*$/i;
 
+const OF_TERM = / (?:of|in|for) term \d+/;
 /** "The primary of view 2 is" or "The primary," before a name. */
-const ROLE_FIRST = pattern`^(${TITLE}${LEADS}(?: (?:of|in|for) term \d+)?)( is | was |, | ?\(|: (?=\S+ ?\d?$))`;
+const ROLE_FIRST = pattern`^(${TITLE}${LEADS}${OF_TERM}?)( is | was |, | ?\(|: (?=\S+ ?\d?$))`;
 
 /** Turns "The primary, R0, is faulty" into "R0, the primary, is faulty". */
 function putNameFirst(text: string, name: RegExp): string {

@@ -85,7 +85,8 @@ function askReachable(context: Context): Answer {
   if (contradiction !== null) return contradiction;
   if (low !== undefined) {
     const reason =
-      `${table.names([low.id])} accepted ${table.ballotName(low.ballot)}, but ${describePromise(table, low.promised)}. ` +
+      `${table.names([low.id])} accepted ${table.ballotName(low.ballot)}, ` +
+      `but ${describePromise(table, low.promised)}. ` +
       'That is impossible if accepting also raises the promise, as it does here. The paper does not state ' +
       'this rule. Raise the promise, or drop the rule.';
     return { ...giveUp(reason), marks: { subject: [{ row: low.id, column: PROMISE }] } };
@@ -95,7 +96,8 @@ function askReachable(context: Context): Answer {
     const fact = promised < absent.ballot ? describePromise(table, promised) : 'only others have accepted it';
     const reason =
       `${table.names([absent.id])} leads ${table.ballotName(absent.ballot)}, but ${fact}. The paper allows ` +
-      'that, but our leaders are the first to promise and accept their own ballots. Try it without the leader.';
+      'that, but our leaders are the first to promise and accept their own ballots. ' +
+      'Try it without the leader.';
     return { ...giveUp(reason), marks: { subject: [{ row: absent.id }] } };
   }
   return inquire(context, {
