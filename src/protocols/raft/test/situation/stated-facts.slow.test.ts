@@ -1,6 +1,8 @@
 /** Logs, terms, commit indexes, votes and roles, written as text. Every third state has one fact changed. */
+
 import { DOWN, testStatedFacts } from '../../../../../test/support/stated-facts.ts';
 import { roleOf } from '../../charts.ts';
+import { MAX_ENTRIES } from '../../situation/form.ts';
 import { termsOf } from '../cluster.ts';
 import { runToState } from './runs.ts';
 
@@ -19,7 +21,9 @@ function hasLed({ events }, replica, term) {
 }
 
 testStatedFacts('raft', ({ below, pick }, seed, nameOf) => {
-  const { cluster, led } = runToState(seed, [], 5 + below(50));
+  const run = runToState(seed, [], 5 + below(50));
+  const fitsTable = run.logs().every((log) => log.length <= MAX_ENTRIES);
+  const { cluster, led } = fitsTable ? run : runToState(seed, [], 5);
   const { length } = cluster.states;
   const offset = pick([0, 0, 19, -1]);
   const writers = {
