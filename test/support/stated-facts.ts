@@ -136,7 +136,7 @@ function writeText({ rows, header = [] }: StatedCase, names: readonly string[], 
   const { length } = names;
   const lists = [`Replicas: ${names.join(', ')}`, `Our cluster has ${length} nodes: ${names.join(', ')}.`];
   const sizes = /\d/.test(names[0]) ? [`n = ${length}`, `There are ${length} servers.`] : [];
-  const title = random.pick(['', ...lists, ...sizes]);
+  const title = random.pick(['', ...(length > 1 ? lists : []), ...sizes]);
   const lines = rows.flatMap((facts, row) => {
     // A size alone does not say whether the names count from 0 or from 1.
     const isImplied = lists.includes(title) || (title !== '' && row > 0 && row < length - 1);
