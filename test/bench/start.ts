@@ -105,7 +105,7 @@ async function openLabs(): Promise<void> {
 
 /** Runs in the page: the times until a new title and a new figure are in a frame, or 0. */
 async function timeOpening({ hash, atMostMs }: { hash: string; atMostMs: number }): Promise<number[]> {
-  const sought = ['h1', 'svg:not(.lucide), canvas, table'];
+  const sought = ['h1', 'svg:not(.lucide), canvas, table, .waterfall'];
   const old = new Set(document.querySelectorAll(sought.join()));
   const times = [0, 0];
   const begun = performance.now();

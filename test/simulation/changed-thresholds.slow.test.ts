@@ -141,7 +141,7 @@ it('names a number that a copy of the protocol has changed in its code', () => {
 describe('bad input', () => {
   const leave = { do: 'members', set: [{ replica: 3, weight: 0 }] };
   const weights = [1, 1, 1, 0];
-  const refused = { problem: expect.stringContaining('electionQuorum') };
+  const refused = { problem: expect.stringContaining('election quorum') };
 
   it.each([
     [5, [], {}],
@@ -155,7 +155,8 @@ describe('bad input', () => {
     (value, commands, more) => {
       const check = (electionQuorum: unknown) =>
         validateScenario(createSource('raft', { electionQuorum }, commands, more), known);
-      expect(check(value)).toMatchObject(refused);
+      // A wrong number is named by its path in the file, and a conflict in words.
+      expect(check(value).problem).toContain(value === 2 ? 'election quorum' : '/electionQuorum');
       expect(check(0).ok).toBe(true);
     },
   );

@@ -142,7 +142,7 @@ describe('the canonical encoding', () => {
     fc.assert(
       fc.property(plain, (value) => {
         const text = canonicalText(value);
-        expect(asciiBytes(text)).toHaveLength(text.length);
+        expect(asciiBytes(text)).toEqual(new TextEncoder().encode(text));
         if (typeof value !== 'object' || value === null) return;
         expect(fingerprint(value)).toEqual({ digest: digestValue(value), bytes: text.length });
         expect(fingerprint(value)).toBe(fingerprint(value));

@@ -36,7 +36,7 @@ describe('a refusal', () => {
     const because = { type: 'PREPARE', view: 1, slot: 3, signer: 2 };
     const event = eventOf(
       change,
-      { kind: 'cite', rule: 'pbft/new-view', because: { self: 0, view: 1, primary: 1, slots: ['3'] } },
+      { kind: 'cite', rule: 'pbft/new-view', because: { self: 0, view: 1, primary: 1, slots: ['slot 3'] } },
       { kind: 'refuse', why: 'conflicting-vote', because, kept: prepare },
     );
     expect(sentenceOf(event)).toMatch(/NEW-VIEW.*refused.*PREPARE view 1, slot 3/);
