@@ -233,14 +233,9 @@ function columnWidth(board: GridBoard, { index, name, slot, longest = '' }: Colu
   const { font } = look;
   if (board.overview && slot !== undefined) return slimBox(board) * font;
   const texts = columnCells(board, index).flatMap(({ form, text }) => (form === 'plain' ? [text] : []));
-  const plain = Math.max(
-    textWidth(columnHeading(name), smallFont(font)) + 2,
-    widestText(
-      [longest, ...texts].map((text) => asCellText(name, text)),
-      font,
-    ) +
-      font / 4,
-  );
+  const shown = [longest, ...texts].map((text) => asCellText(name, text));
+  const headingWidth = textWidth(columnHeading(name), smallFont(font)) + 2;
+  const plain = Math.max(headingWidth, widestText(shown, font) + font / 4);
   return isBoxed(board, index) ? Math.max(plain, leastBox(look) * font) : plain;
 }
 

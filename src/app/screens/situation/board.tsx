@@ -61,9 +61,9 @@ export function Board(props: BoardProps): ReactNode {
       <table
         aria-label={form.title}
         onKeyDown={moveByKey}
-        onBlur={({ currentTarget, relatedTarget }) =>
-          currentTarget.contains(relatedTarget) || setSelected(null)
-        }
+        onBlur={({ currentTarget, relatedTarget }) => {
+          if (!currentTarget.contains(relatedTarget)) setSelected(null);
+        }}
       >
         <thead>
           <tr>

@@ -39,9 +39,12 @@ export function Header({ situation, form, draft, onOpen, onChange }: HeaderProps
           label={`Protocol: ${title}`}
           look=""
           items={situationProtocols.map((other) => other.title)}
-          onChoose={(index) =>
-            changeProtocol(situation.protocol, situationProtocols[index]?.id ?? protocol, draft)
-          }
+          onChoose={(index) => {
+            const chosen = situationProtocols[index]?.id ?? protocol;
+            // Opening the same text again would undo the corrections in its preview.
+            if (chosen === protocol && draft?.preview) return;
+            changeProtocol(situation.protocol, chosen, draft);
+          }}
         >
           {title} <ChevronDown size={16} />
         </ListMenu>

@@ -1,4 +1,5 @@
 /** Reads what a title says about the whole cluster: its size, or the list of its replicas. */
+import { byzantineCluster, crashCluster } from '../../kernel/cluster.ts';
 import { maxReplicasOf } from '../cells.ts';
 import { Contradiction, type Phrase, type Remarks, TextMistake } from '../notation.ts';
 import { SITUATION_LIMITS, type SituationForm } from '../situation.ts';
@@ -123,7 +124,7 @@ export function checkSize(aside: Phrase, replicas: number, form: SituationForm, 
   if (Number(number) > replicas)
     remarks.warn(`If “${n}” in line ${line} is the number of replicas, write “${number} replicas”.`);
   const faults = F.exec(text);
-  const tolerated = Math.floor((replicas - 1) / (form.hasLiars ? 3 : 2));
+  const tolerated = (form.hasLiars ? byzantineCluster : crashCluster).faultsOf(replicas);
   if (faults && Number(faults[1]) !== tolerated)
     remarks.warn(
       `Line ${line} says “${faults[0]}”, but our quorums for ${replicas} replicas have f = ${tolerated}.`,

@@ -38,6 +38,7 @@ export const Lane = memo(function Lane({ run, replay, end, most }: LaneProps) {
   const length = span.to - span.from;
   const phases = phasesWithin(replay, span).filter(({ from }) => from < end);
   const successor = run.script.fault === 'none' ? undefined : findSuccessor(replay, run.victim, span);
+  const takeover = (successor?.at ?? span.to) - span.from;
   const paid = compareWords.paid(length).find((text) => x(length) + 7 + letter * text.length < width);
   return (
     <div ref={box} className="compare-lane">
@@ -59,13 +60,11 @@ export const Lane = memo(function Lane({ run, replay, end, most }: LaneProps) {
             {wrapName(name, Math.floor((right - left - 2) / letter))}
           </text>
         ))}
-        {successor && successor.at - span.from < end && (
-          <g className="compare-successor" transform={`translate(${x(successor.at - span.from)})`}>
+        {successor && takeover < end && (
+          <g className="compare-successor" transform={`translate(${x(takeover)})`}>
             <path d={`M0 0V${base}`} />
             <text x={-4} y="0.9em">
-              {compareWords
-                .leads(successor.leader)
-                .find((text) => letter * text.length < x(successor.at - span.from))}
+              {compareWords.leads(successor.leader).find((text) => letter * text.length < x(takeover))}
             </text>
           </g>
         )}

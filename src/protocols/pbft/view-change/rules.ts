@@ -305,8 +305,8 @@ export const changeRules = {
       waitsFor: ['NEW-VIEW'],
     },
     sentence:
-      'R{primary}’s NEW-VIEW follows from its VIEW-CHANGEs: R{self} is in view {view}. It proposes ' +
-      'again: {slots}.',
+      'R{primary}’s NEW-VIEW follows from its VIEW-CHANGEs: R{self} is in view {view}. The leader ' +
+      'proposes {slots} again.',
     caption: {
       cases: {
         nothing: entersWithoutValue,

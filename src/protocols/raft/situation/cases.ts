@@ -274,7 +274,7 @@ function withLog(table: Table, row: ReplicaId, log: Log): Table {
   return { ...table, logs: table.logs.with(row, log) };
 }
 
-export function listNamedTerms({ logs, terms, led }: Table): readonly number[] {
+function listNamedTerms({ logs, terms, led }: Table): readonly number[] {
   return [...new Set([0, ...logs.flat(), ...terms, ...led.map(({ term }) => term)])]
     .filter((term) => term !== null)
     .filter((term) => term >= 0);

@@ -5,7 +5,7 @@ import { anyOf, NONE, NOT_KNOWN, pattern } from '../../../../core/situation/read
 export const INDEX = /(?:(?:log )?(?:index|idx|slot|entry|position|i) ?=?|log\[|#)? ?(\d+)\]?/;
 export const LOG =
   /(?:its |the |an? )?(?:logs?(?: entries| terms| contents)?|terms|entries)(?: (?:with|of) terms)?/;
-export const CURRENT_TERM = /cur(?:r|rent)?[ _]?term/;
+const CURRENT_TERM = /cur(?:r|rent)?[ _]?term/;
 const COMMIT = /commit[ _]?(?:index|idx|length)|committed(?: up to| through)?(?: index)?|commit|ci/;
 const VOTE = /voted[ _]?for|voted?\b/;
 export const FIRST_INDEX = /first index/;
