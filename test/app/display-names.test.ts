@@ -32,6 +32,7 @@ it.each([
 it('keeps a number with its noun', () => {
   const numbering = { ...names, viewOffset: -1, viewDecimals: 1 };
   expect(renumberAfter('Its ballot', ' 32 of R0', numbering)).toBe(' 3.1 of R0');
+  expect(renumberAfter('Round of its polka', 1, { viewOffset: 17 })).toBe('18');
   expect(renumberAfter('votes', 32, numbering)).toBe('32');
   expect(lineBreakOptions('in view 1 already')[1]).toContain('view 1');
 });

@@ -81,7 +81,9 @@ export function applyNames(text: string, names: DisplayNames | undefined): strin
 
 /** Renumbers the start of a text whose noun stands elsewhere, as "0" does below the heading "view". */
 export function renumberAfter(noun: string, text: string | number, names: DisplayNames | undefined): string {
-  const word = noun.split(' ').at(-1) ?? '';
+  // In "Round of its polka", the word that counts stands before "of".
+  const [head = ''] = noun.split(' of ');
+  const word = head.split(' ').at(-1) ?? '';
   return String(text).replace(/^(\s?)(\d+(?:(?:, | and | to |–)\d+)*)/, (found, space, numbers) => {
     const shown = applyNames(`${word} ${numbers}`, names);
     return shown.startsWith(`${word} `) ? space + shown.slice(word.length + 1) : found;

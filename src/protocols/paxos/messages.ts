@@ -136,7 +136,7 @@ const types = [
       small: true,
       says: 'The sender is behind the leader, and asks what is chosen from this slot on.',
       text: 'FETCH from slot {first} on',
-      card: { lines: { 'It asks about': 'all slots from slot {first} on' } },
+      card: { lines: { 'First slot': '{first}' } },
     },
   ),
   unsigned('SNAPSHOT', snapshot, {

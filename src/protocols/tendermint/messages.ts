@@ -32,7 +32,7 @@ export const proposal = signed('PROPOSAL', value, {
   hue: 'proposal',
   says: 'The leader of this round proposes a request. It names the earlier round that backed it.',
   text: 'PROPOSAL slot {slot}, round {round}, {value}, valid round {validRound}',
-  card: { lines: { 'It proposes': '{request} for slot {slot}', 'Its valid round': '{validRound}' } },
+  card: { lines: { 'It proposes': '{request} for slot {slot}', 'Round of its polka': '{validRound}' } },
   vote: true,
   value: (proposed) => requestDigest(proposed.request),
   covers: (proposed) => [proposed.slot, proposed.round, proposed.validRound, requestDigest(proposed.request)],
