@@ -5,14 +5,15 @@ import type { StoryScene } from '../game/story-scenes.ts';
 import { phaseNames, type waitingWords } from '../text/picture.ts';
 
 /**
- * A spectator starts the story with Play. With reduced motion, a player goes straight to the next decision.
+ * A spectator starts the story with Play. With reduced motion, so does a player, and each decision then
+ * leads straight to the next one.
  * @param first the scene at which a new list of scenes starts to play
  */
 export function usePlayback(scenes: readonly StoryScene[], first: number, isPlayer: boolean): StoryPlayback {
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   return useStory(scenes, {
-    first: isStill && isPlayer ? scenes.length - 1 : first,
-    autoplay: isPlayer,
+    first: isStill && first > 0 ? scenes.length - 1 : first,
+    autoplay: isPlayer && !isStill,
     durationMs: (at) => durationMs(scenes, at),
   });
 }
