@@ -14,12 +14,13 @@ import {
   type SituationResult,
   type TextResult,
 } from '../../core/situation/situation.ts';
-import type { CellMistake, Solution, Solver } from '../../core/situation/solver.ts';
+import type { Amendment, CellMistake, Solution, Solver } from '../../core/situation/solver.ts';
 import { loaded } from '../loaded.ts';
 import { known } from '../on-demand/known.ts';
 import { loadEverything, loadPack } from '../on-demand/load.ts';
 import { confirmClaim } from './confirm.ts';
 import { findFate, type Solved } from './fate.ts';
+import { findFalseOutcome } from './outcomes.ts';
 
 export interface AskedSituation {
   /** What the answers are about. Its empty cells are unknown if the report has `asWritten`. */
@@ -58,7 +59,10 @@ export async function readSituation(text: string, fallback?: string): Promise<Te
   const solver = await loadSolver(protocol);
   if (!solver.ok) return solver;
   const { readText } = await import('../../core/situation/reader/read.ts');
-  return readText(text, protocol, solver.value);
+  const reading = readText(text, protocol, solver.value);
+  if (!reading.ok || findProblem(reading.value.situation, solver.value) !== null) return reading;
+  const problem = findFalseOutcome(reading.value, solver.value);
+  return problem === null ? reading : refuse(problem);
 }
 
 export async function askSituation(
@@ -79,6 +83,11 @@ export async function askSituation(
   if ('expected' in written)
     return { ...refuse(formatMistake(written, situation, solver.value)), place: written.place };
   const reachable = await confirmClaim(situation, written.solution.reachable, solver.value.form);
+  const { amendment } = written.solution;
+  if (reachable.answer === 'unknown' && amendment !== undefined) {
+    const amended = await askAmended(amendment, onProgress);
+    if (amended !== null) return accept(amended);
+  }
   if (reachable.answer !== 'no') return accept(prepareAnswers(written, { reachable }, solve));
   const opened = solve(openEmptyCells(situation, solver.value.form));
   if ('expected' in opened) return accept(prepareAnswers(written, { reachable }, solve));
@@ -90,6 +99,24 @@ export async function askSituation(
   // An argument about an empty cell would suggest that filling it in helps.
   const isBetter = second.answer === 'no' && blamesEmptyCell(reachable, situation);
   return accept(prepareAnswers(written, { reachable: isBetter ? second : reachable }, solve));
+}
+
+/** Each amendment removes an obstacle and adds none, so this recursion ends. */
+async function askAmended(
+  { situation, condition, reason }: Amendment,
+  onProgress: (tried: number) => void,
+): Promise<AskedSituation | null> {
+  const asked = await askSituation(situation, onProgress);
+  if (!asked.ok) return null;
+  const { report } = asked.value;
+  if (report.reachable.answer !== 'yes') return null;
+  const further = /^Yes, (if .*)\.$/.exec(report.reachable.headline)?.[1];
+  const reachable = {
+    ...report.reachable,
+    headline: `Yes, if ${condition}${further ? `, and ${further}` : ''}.`,
+    reason: `${reason} ${report.reachable.reason}`,
+  };
+  return { ...asked.value, report: { ...report, reachable } };
 }
 
 function declineBug(protocol: string, bug: string): Solution<unknown> {

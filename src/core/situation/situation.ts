@@ -32,6 +32,14 @@ export interface Reading {
   readonly remarks: readonly string[];
   /** Those remarks that are about words which could also mean something else. */
   readonly warnings?: readonly string[];
+  readonly outcomes?: readonly StatedOutcome[];
+}
+
+/** A sentence such as "Y was chosen". Its subject is a value, or an entry such as "entry 2". */
+export interface StatedOutcome {
+  readonly line: number;
+  readonly text: string;
+  readonly subject: string;
 }
 
 /** `isHistory`: the text tells events and not a state, so the sandbox is the place to play it. */

@@ -35,6 +35,16 @@ export interface Solution<S> extends Pick<SituationReport, 'notes' | 'facts'> {
   readonly questions: readonly Question<S>[];
   /** The rows that may lie without being named, and how many of them at most. Absent: none. */
   readonly suspects?: { readonly rows: readonly ReplicaId[]; readonly max: number };
+  /** It is tried if `reachable` is unknown. */
+  readonly amendment?: Amendment | undefined;
+}
+
+/** The closest state that our replicas can reach. */
+export interface Amendment {
+  readonly situation: Situation;
+  /** Continues "Yes, if", and says how it differs from the user's state. */
+  readonly condition: string;
+  readonly reason: string;
 }
 
 export interface Question<S> extends FollowUp {

@@ -26,6 +26,13 @@ it.each([
   ['paxos', 'State: A1: (3, u), A2: ⊥', 'A1: (3, u); A2: accepted nothing'],
   ['paxos', 'Current state: A: (3, u); B: (4, u)', 'A: (3, u)\nB: (4, u)'],
   ['paxos', 'Promised: A1 = 5, A2 = none\nAccepted: A1 = (3, X), A2 = none', 'A1: 5 3 X; A2: - - -'],
+  ['paxos', 'A1 (leader): -\nA2: 1', 'A1: leader, nothing\nA2: 1'],
+  ['pbft', 'R0 (primary): -\nR1: ?', 'R0: primary, nothing\nR1: ?'],
+  ['tendermint', 'R0 (honest): -\nR1: ?', 'R0: -\nR1: ?'],
+  ['raft', 'S1 (follower): []\nS2 (down): -', 'S1: follower, empty\nS2: down, empty'],
+  ['raft', '    21 22\nS1: 3  4\nS2: 3', 'first index: 21\nS1: 3 4\nS2: 3'],
+  ['raft', '21 22\n21', 'R0: 21 22\nR1: 21'],
+  ['raft', 'index 41 42\nAnn 3 4\nBob 3', 'first index: 41\nAnn: 3 4\nBob: 3'],
 ])('reads %s, %j', async (protocol, text, means) => {
   const meant = await parseSituation(means, protocol);
   expect(meant.ok).toBe(true);
@@ -62,13 +69,26 @@ it.each([
   expect((await confirmClaim(await parse(other), reachable, solver.form)).answer).toBe('unknown');
 });
 
+it.each([
+  ['paxos', 'A: 4 4 X; B: 4 4 X; C: -', 'X was chosen.', 'Y was chosen.'],
+  ['paxos', 'A: 4 4 X; B: 4 4 X; C: 1 1 Y', 'Chosen value: X', 'The learner has learned Y.'],
+  ['paxos', 'A: 4 4 X; B: 4 4 X; C: -', 'Y was not chosen.', 'No value has been chosen.'],
+  ['paxos', 'A: 4 4 X; B: ?', 'X was chosen.', 'C: accepted 4, chosen'],
+  ['raft', 'S1: 1 2; S2: 1; S3: -', 'Entry 1 is committed.', 'Entry 2 is committed.'],
+  ['pbft', 'R0, R1 and R2 have prepared A. R3: -', 'Request A is committed.', 'Request B is committed.'],
+  ['tendermint', 'V1, V2 and V3 locked X in round 0. V4: -', 'X was decided.', 'Y was decided.'],
+])('checks a stated outcome of %s against %j', async (protocol, rows, possible, impossible) => {
+  expect((await readSituation(`${rows}\n${possible}`, protocol)).problem).toBeUndefined();
+  expect((await readSituation(`${rows}\n${impossible}`, protocol)).problem).toMatch(/line 2$/);
+});
+
 it('asks for the leader if the usual one is called a backup', async () => {
   expect((await readSituation('n = 4\nR0 is a backup.', 'pbft')).problem).toMatch(/line 2$/);
 });
 
 it('does not take a fact without a replica for a title', async () => {
   expect((await readSituation('n = 4\nTwo replicas are faulty.\nR0: ?', 'pbft')).problem).toMatch(/line 2$/);
-  const { value } = await readSituation('A1: (1, X)\nThe value Y was chosen.', 'paxos');
+  const { value } = await readSituation('A1: (1, Y)\nThe value Y was chosen.', 'paxos');
   expect(value.warnings).toEqual([expect.stringContaining('Y was chosen')]);
 });
 

@@ -18,11 +18,11 @@ export function isQuestion(text: string): boolean {
   return /^\p{L}{2,} .*[\p{L}\d)]\?$/u.test(text) && !text.includes(':');
 }
 
-/** A line such as "index 1 2 3", which numbers the columns below it. */
+/** A line such as "index 1 2 3", which numbers the columns below it. A bare "1 2" is more likely a log. */
 export function isIndexLine(text: string): boolean {
   if (!isWhole(pattern`${INDEX_LABEL}[\d\s,;:|]+`, text)) return false;
   const numbers = text.match(/\d+/g) ?? [];
-  return numbers.length > (/\p{L}/u.test(text) ? 1 : 2) && countsUp(numbers);
+  return numbers.length > (/\p{L}|^\s*\d\d/u.test(text) ? 1 : 2) && countsUp(numbers);
 }
 
 export function countsUp(numbers: readonly string[]): boolean {

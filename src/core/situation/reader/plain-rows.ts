@@ -23,6 +23,7 @@ interface NamedRow extends Line {
 const ROWS = [
   pattern`^(${NUMBERED})\s*[:=,|\s](.*)$`,
   exactPattern`^(${LEADER}|\p{L}|\p{Lu}[\p{L}\d ]{0,24}?)\s*[:|](.*)$`,
+  /^(\p{Lu}\p{Ll}+)\s+(\d[\d\s]*)$/u,
 ];
 /** "Server | contents". A heading such as "last entry" announces only a part of the state. */
 const TWO_HEADINGS = pattern`${NOUN}\s*[|\t](?!.*(?:last|length|index))[\p{L} ]+`;

@@ -16,7 +16,7 @@ import type { Solver } from '../solver.ts';
 import { printSituation } from '../text.ts';
 import { findSureEvent, HistoryMistake, listEvents } from './history.ts';
 import { type Line, type SituationLines, splitLines } from './lines.ts';
-import { checkLooseFact } from './loose-facts.ts';
+import { checkLooseFact, readOutcome } from './loose-facts.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { checkKinds } from './names.ts';
 import { findPlainRows } from './plain-rows.ts';
@@ -151,10 +151,12 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     ),
   };
   const unused = [...asides.filter((aside) => !used.has(aside)), ...skipped];
+  const outcomes = titles.flatMap((title) => readOutcome(title) ?? []);
   return {
     situation,
     remarks: [...warnings, ...explained, ...describeSkipped(unused)],
     warnings: [...warnings],
+    ...(outcomes.length > 0 && { outcomes }),
   };
 }
 

@@ -166,7 +166,8 @@ function splitStatus(written: Phrase, remarks: Remarks): SplitPhrase {
   if (isWhole(FLAG_HEADING, heading))
     return { written, status: takeStatus(readFlag(written)).status, rest: null };
   const { status, rest } = takeStatus(text);
-  const isGone = rest !== text && !/[\p{L}\d?]/u.test(rest.replace(/\band\b/g, ''));
+  const endsWithNone = pattern`(?:${NONE}|\[ ?\])\.?\s*$`.test(text);
+  const isGone = rest !== text && !endsWithNone && !/[\p{L}\d?]/u.test(rest.replace(/\band\b/g, ''));
   if (isGone) return { written, status, rest: null };
   if (!isWhole(STATUS_HEADING, heading)) return { written, status, rest: { ...written, text: rest.trim() } };
   const isNote = /^(?:note|comment|remark)/i.test(heading) && !pattern`\b(?:${DOWN}|${LIAR})`.test(rest);

@@ -2,6 +2,7 @@
 import type { Notation, Phrase } from '../notation.ts';
 import { checkAside, isQuestion } from './asides.ts';
 import { takeLeader } from './leader.ts';
+import { readOutcome } from './loose-facts.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { findNamePattern, NOUN, NUMBERED } from './names.ts';
 import { splitOpening } from './opening.ts';
@@ -20,6 +21,8 @@ const FRAME = /(?<=^\s*)(?:\||\{(?=\s*\w+:))\s*|\|\s*$/g;
 const PLURAL = new RegExp(pattern`\b(${NOUN})(?<!s)s (\d(?:(?:, ?|,? and | to |[–-])1?\d)+)\b`, 'giu');
 /** "The log of S3 is empty" says the same as "S3 is empty". */
 const OWNER = /\b(?:the )?(?:log|state) (?:of|at|on) (?=\p{L}+ ?\d|\p{L} is )/giu;
+/** "B is committed" may be about a replica, but "B is chosen" and "Block B is committed" are not. */
+const ABOUT_VALUE = /\b(?:chosen|value|block|request)\b/i;
 const ROLE = /(?:[Tt]he )?(?:(?:[Pp]rimary|[Ll]eader|[Pp]roposer) )?/;
 
 /** @param known the names in the text's tables */
@@ -28,9 +31,11 @@ export function readSentences(
   known: readonly string[],
   notation: Notation,
 ): Mentions {
-  const split = lines.flatMap(splitSentences).map((sentence) => splitOpening(sentence, notation));
+  const all = lines.flatMap(splitSentences);
+  const outcomes = all.filter((one) => ABOUT_VALUE.test(one.text) && readOutcome(one) !== null);
+  const split = all.filter((one) => !outcomes.includes(one)).map((one) => splitOpening(one, notation));
   const sentences = split.flatMap(({ rest }) => rest ?? []).map(spellOutPlural);
-  const asides = split.flatMap(({ opening }) => opening ?? []);
+  const asides = [...outcomes, ...split.flatMap(({ opening }) => opening ?? [])];
   const hasBareNumbers = sentences.some(({ text }) => /^\s*\d:/.test(text));
   const listed = hasBareNumbers ? [] : asides.flatMap(({ text }) => findNameList(text)?.names ?? []);
   const starts = sentences.map(({ text }) => skipToSubject(text.trim(), notation));

@@ -5,6 +5,7 @@ import type { Solver } from '../../../core/situation/solver.ts';
 import { numberWord, plural } from '../../../core/text/names.ts';
 import type { PaxosState } from '../state.ts';
 import { ANY_PROMISE, type Cluster, findAbsentLeader, findLowPromise } from './acceptors.ts';
+import { findAmendment } from './amendment.ts';
 import { findContradiction } from './arguments.ts';
 import { listFollowUps } from './follow-ups.ts';
 import { type Answer, type Context, giveUp, inquire, type Proof } from './inquiry.ts';
@@ -72,7 +73,8 @@ export const solver: Solver<PaxosState> = {
       planner: createPlanner(onProgress),
     };
     const reachable = askReachable(context);
-    if (reachable.answer !== 'no') return { reachable, ...listFollowUps(context) };
+    if (reachable.answer !== 'no')
+      return { reachable, amendment: findAmendment(situation, table), ...listFollowUps(context) };
     return { reachable, notes: [], facts: { proposable: [], newValue: false, safe: [] }, questions: [] };
   },
 };
@@ -130,15 +132,14 @@ function proveReachable(context: Context, cluster: Cluster): Proof | null {
   const count = `${numberWord(history.length).toLowerCase()} ${plural(history.length, 'ballot')}`;
   const omitsPromises = !isOpen && cluster.acceptors.some(({ promised }) => promised === ANY_PROMISE);
   const sentences = [
-    isOpen ? 'We built a run that fits this table.' : 'We built a run that ends in exactly this state.',
-    omitsPromises && 'We chose the missing promises.',
+    omitsPromises ? 'We chose the missing promises, and built this run.' : 'We built this run.',
     ...history.map((planned) => describeBallot(cluster, planned)),
   ];
   const isStart = history.length === 0;
   const start = isOpen ? 'Yes, for example before the first ballot.' : 'Yes, every run starts like this.';
   return {
     headline: isStart ? start : `Yes, after ${count}.`,
-    reason: sentences.filter(Boolean).join(' '),
+    reason: isStart ? 'No acceptor needs to have received a message.' : sentences.join(' '),
     label: 'Watch it happen',
     cluster,
     history,

@@ -64,7 +64,7 @@ function showHistory(table: Table): Claim<RaftState> | undefined {
     .slice(0, -1)
     .find(({ term, leader }) => roles[leader] === 'leader' && terms[leader] === term);
   if (outdated) story.push(`${name(outdated.leader)} has not heard of any term after its own.`);
-  const goal = hasDetails(table) ? 'in exactly this state' : 'with exactly these logs';
+  const goal = hasDetails(table) ? 'with exactly this table' : 'with exactly these logs';
   return {
     answer: 'yes',
     headline: outdated ? `Yes, with ${name(outdated.leader)} as an outdated leader.` : `Yes, ${when}.`,

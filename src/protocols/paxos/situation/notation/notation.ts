@@ -1,4 +1,5 @@
 /** Reads an acceptor's state in the notations of papers and lecture notes, and writes it back as text. */
+import { show } from '../../../../core/scenario/problem.ts';
 import {
   Contradiction,
   type Notation,
@@ -63,12 +64,27 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
       'A bare “⊥” or “none” beside accepted pairs means “accepted nothing”, whatever was promised.',
     );
   const hasPromises = others.some(([promise]) => promise !== '');
-  return rows.map((phrases) => {
+  const table = rows.map((phrases) => {
     if (!hasPairs || !phrases.some(isBareNone)) return { cells: readRow(phrases, remarks) };
     const labelled = phrases.map((one) => (isBareNone(one) ? { ...one, heading: 'accepted' } : one));
     const [promise, ...accepted] = readRow(labelled, remarks);
     return { cells: [promise || (hasPromises ? UNKNOWN : ''), ...accepted] };
   });
+  for (const aside of sorted.asides) checkNotChosen(aside, table);
+  return table;
+}
+
+function checkNotChosen(aside: Phrase, table: readonly Row[]): void {
+  const denial = words.NOT_CHOSEN.exec(aside.text);
+  if (denial === null) return;
+  for (const { cells } of table) {
+    const [, ballot, value] = cells;
+    const holders = table.filter((row) => row.cells[BALLOT] === ballot);
+    if (Number(ballot) > 0 && holders.length > table.length / 2 && (denial[1] ?? value) === value) {
+      const found = `${show(aside.text)} although a majority has accepted ${value} in ballot ${ballot}`;
+      throw new TextMistake('an outcome that fits the table', aside, found);
+    }
+  }
 }
 
 /** "⊥", or the pair "(0, ⊥)". */
@@ -129,7 +145,11 @@ function readLabelled(progress: Progress): void {
     label(BALLOT);
   };
   const lacksPromise = (): boolean => progress.column === PROMISE && progress.cells[PROMISE] === '';
+  const refuseOutcome = (): never => {
+    throw new TextMistake('only what the acceptor has promised and accepted', progress.phrase);
+  };
   const rules: readonly Rule[] = [
+    [words.LEARNED, refuseOutcome],
     [words.NO_MESSAGES, () => fill(NOTHING, PROMISE, BALLOT)],
     [words.NO_PROMISE, () => fill(NOTHING, PROMISE)],
     [words.NOTHING_ACCEPTED, () => fill(NOTHING, BALLOT)],

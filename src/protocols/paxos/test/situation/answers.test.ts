@@ -31,7 +31,6 @@ it.each([
   ['(3, u); (6, w); - - -', 'no'],
   ['(3, u); (6, w); ⊥', 'yes'],
   ['(3, u); 6 6 w; (0, ⊥)', 'yes'],
-  ['- 1 X; 1; 1', 'unknown'],
   ['- ? X; 1; 1', 'unknown'],
   ['0 0 X; 0 0 X; -', 'yes'],
   ['A: 2 2 X\nB (leader): 2 2 X\nC (led ballot 1): 1', 'yes'],
@@ -69,6 +68,14 @@ it.each([
   ['bugs: lowest-ballot\n3 2 X; 4 3 X; 4 4 Y', 'yes'],
 ])('asked whether X can be lost in %j, says %s', async (text, expected) => {
   expect((await (await ask(text)).value.answer('lose-X')).answer).toBe(expected);
+});
+
+it.each([
+  ['- 1 X; 1; 1', /^Yes, if R0 /],
+  ['A: 2 2 X\nB: 2 2 X\nC (proposer): -', /^Yes, if C /],
+  ['A: - 2 X\nB: 2\nC (leader): 2 - -', /^Yes, if A .* if C /],
+])('names the condition under which our stricter replicas reach %j', async (text, headline) => {
+  expect((await ask(text)).value.report.reachable.headline).toMatch(headline);
 });
 
 it('gives each listed ballot to its proposer, and the higher ones to the replicas in turn', () => {

@@ -29,9 +29,10 @@ function describeRound(table: Table, plan: Plan, scheduled: ScheduledRound): rea
     const voters = lockers.length + late.length > 0 ? withLiars(table, honest) : honest;
     const deciders = idsOf(plan.decisions.filter((each) => each.round === round && each.value === value));
     const outcome = lockers.length === 0 ? 'nobody locks' : withVerb(table, lockers, 'locks', 'lock');
+    const locks = `${lockers}` === `${voters}` ? ' and lock' : `, and ${outcome}`;
     const sentences = [
       `${leads} and proposes ${value}.`,
-      `${withVerb(table, voters, 'prevotes', 'prevote')} for it, and ${outcome} it.`,
+      `${withVerb(table, voters, 'prevotes', 'prevote')} for it${locks} it.`,
     ];
     if (late.length > 0) sentences.push(`${withVerb(table, late, 'sees', 'see')} the polka too late.`);
     if (deciders.length === 0) return sentences;
