@@ -21,8 +21,6 @@ const FRAME = /(?<=^\s*)(?:\||\{(?=\s*\w+:))\s*|\|\s*$/g;
 const PLURAL = new RegExp(pattern`\b(${NOUN})(?<!s)s (\d(?:(?:, ?|,? and | to |[–-])1?\d)+)\b`, 'giu');
 /** "The log of S3 is empty" says the same as "S3 is empty". */
 const OWNER = /\b(?:the )?(?:log|state) (?:of|at|on) (?=\p{L}+ ?\d|\p{L} is )/giu;
-/** "B is committed" may be about a replica, but "B is chosen" and "Block B is committed" are not. */
-const ABOUT_VALUE = /\b(?:chosen|value|block|request)\b/i;
 const ROLE = /(?:[Tt]he )?(?:(?:[Pp]rimary|[Ll]eader|[Pp]roposer) )?/;
 
 /** @param known the names in the text's tables */
@@ -32,7 +30,7 @@ export function readSentences(
   notation: Notation,
 ): Mentions {
   const all = lines.flatMap(splitSentences);
-  const outcomes = all.filter((one) => ABOUT_VALUE.test(one.text) && readOutcome(one) !== null);
+  const outcomes = all.filter(isAboutValue);
   const split = all.filter((one) => !outcomes.includes(one)).map((one) => splitOpening(one, notation));
   const sentences = split.flatMap(({ rest }) => rest ?? []).map(spellOutPlural);
   const asides = [...outcomes, ...split.flatMap(({ opening }) => opening ?? [])];
@@ -66,6 +64,12 @@ export function readSentences(
     }
   }
   return { mentions, asides };
+}
+
+/** "B is committed" may be about a replica, but "B is not chosen" and "Block B is committed" are not. */
+function isAboutValue({ line, text }: Phrase): boolean {
+  const affirmed = { line, text: text.replace(/ (?:not|never)(?: yet)?\b/, '') };
+  return /\b(?:chosen|value|block|request)\b/i.test(text) && readOutcome(affirmed) !== null;
 }
 
 /** The first sentence of a line keeps its indent. */

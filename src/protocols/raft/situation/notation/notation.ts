@@ -47,7 +47,7 @@ function read({ names = [], rows, asides }: SortedText, remarks: Remarks): reado
       );
       values.commit = NOTHING;
     }
-    const isMentioned = rows[row]?.flat().some(({ text }) => text !== '');
+    const isMentioned = rows[row]?.flat().some(({ text }) => /[^\s,;]/.test(text));
     const cells = entries === null ? (isMentioned ? [UNKNOWN] : []) : (logs[row] ?? []);
     return {
       cells,
