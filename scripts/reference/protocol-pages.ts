@@ -113,9 +113,7 @@ function writePlantedBugs({ definition, plantedBugs }: Pack): string {
   const rows = Object.entries(definition.bugs).map(([name, bug]) => {
     const run = plantedBugs.find(({ protocol }) => protocol.bugs?.includes(name));
     const [id = ''] = bug.title.split(':');
-    // A story begins by saying what the bug changes. The variable f must not become a capital.
-    const story = (run?.story ?? [bug.instead, bug.why]).join(' ');
-    const effect = story.replace(/^With this bug, (?!f )(.)/, (_, first: string) => first.toUpperCase());
+    const effect = `${bug.instead} ${bug.why}`;
     const violated = run ? writeViolations(violations[run.id]) : 'no prepared run';
     return [id, code(name), effect, violated] as const;
   });

@@ -1,4 +1,4 @@
-/** Which rule takes which input. README.md leads from each line of Figure 2 to its function. */
+/** Which rule takes which input. README.md leads from each part of Figure 2 to its file. */
 import {
   type Applied,
   type Done,

@@ -1,4 +1,4 @@
-/** One scenario for each planted bug of Paxos. planted-bugs.md tells their runs. */
+/** One scenario for each planted bug of Paxos. */
 
 import { crash, drop, recover } from '../../../core/scenario/builders.ts';
 import { plantedBugScenario } from '../../../core/scenario/planted.ts';
