@@ -376,6 +376,8 @@ async function openLab(visitor: Visitor, id: string): Promise<void> {
   await openCard(visitor, 'Labs', `#/${id}`);
   await visitor.see('.lab-conclusion');
   await visitor.settle();
+  // With fewer liars there is no attack, so the search would use its whole budget.
+  if (id === 'attack') await go(visitor, '#/attack?seconds=5', '.lab-conclusion');
   await tryControls(visitor, '.lab-first', 'select, [type=radio]', 1);
   if (!(await visitor.texts('button')).some((text) => text.startsWith('Deliver'))) return;
   await visitor.evaluate(watchPlayhead);
