@@ -1,6 +1,11 @@
 /** Sizes, names, leaders and labels are read. Contradictions and histories are refused. */
 import { expect, it } from 'vitest';
-import { loadSolver, parseSituation, readSituation } from '../../../src/assembly/situation/ask.ts';
+import {
+  askSituation,
+  loadSolver,
+  parseSituation,
+  readSituation,
+} from '../../../src/assembly/situation/ask.ts';
 import { confirmClaim } from '../../../src/assembly/situation/confirm.ts';
 
 it.each([
@@ -132,4 +137,15 @@ it.each([
   expect([isHistory, problem]).toEqual([true, expect.stringMatching(`at line ${line}$`)]);
   const [, example] = problem.split('"');
   expect((await readSituation(example, protocol)).ok).toBe(true);
+});
+
+it.each([
+  ['pbft', 'Replicas: A, B, C, D\nB: prepared X in view 0'],
+  ['paxos', 'A: (1, X)\nB: promised 1\nC: nothing'],
+])('%s gives a new value no replica’s name', async (protocol, text) => {
+  const { value: situation } = await parseSituation(text, protocol);
+  const { run } = await (await askSituation(situation)).value.answer('lose-X');
+  const values = run.session.session.scenario.workload.names;
+  expect(values.length).toBeGreaterThan(1);
+  expect(values.filter((value) => situation.names.includes(value))).toEqual([]);
 });

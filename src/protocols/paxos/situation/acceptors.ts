@@ -90,8 +90,10 @@ export function valuesOf(accepted: readonly Pick<Accepted, 'value'>[]): readonly
 }
 
 /** The name of a value that the table does not show. */
-export function unusedValue({ values }: Cluster): string {
-  return letterOfNumber(values.length, values);
+export function unusedValue({ values, acceptors, names }: Cluster): string {
+  const letters = acceptors.map(({ id }) => names([id])).filter(({ length }) => length === 1);
+  const taken = [...values, ...letters];
+  return letterOfNumber(taken.length, taken);
 }
 
 /** The table's other values, and one that stands for all those that it does not show. */

@@ -17,6 +17,7 @@ import {
   listCandidates,
   listReplicas,
   type Table,
+  unusedName,
 } from './table.ts';
 import { refuteValue } from './view-arguments.ts';
 
@@ -35,7 +36,8 @@ export function listFollowUps(table: Table): Omit<Solution<PbftState>, 'reachabl
     fate: listFateQuestions(table, value),
   }));
   const proposals = candidates.map((value) => ({
-    id: `propose-${value}`,
+    // Links store this id, so it does not depend on the names of the replicas.
+    id: `propose-${value === table.newValue ? unusedName(table.values) : value}`,
     topic: 'leader' as const,
     text: `May ${table.names([leader])} propose ${nameOf(value)} in ${formatView(table, view)}?`,
     label: value === table.newValue ? 'a new request' : value,

@@ -6,7 +6,7 @@ import type { RunDriver } from '../../../core/situation/solver.ts';
 import type { ReplicaId, View } from '../../kit/index.ts';
 import type { PbftState } from '../state.ts';
 import type { Plan } from './plan.ts';
-import { NULL, type Table, unusedName } from './table.ts';
+import { listReplicas, NULL, type Table, unusedName } from './table.ts';
 
 /** A request that only starts timers. The user's names have no spaces, so they differ from it. */
 export const TIMER_REQUEST = 'for timers';
@@ -38,9 +38,11 @@ export function listRequests(table: Table, plan: Plan): readonly string[] {
 }
 
 /** The names that the run shows. A request that only serves the plan gets an unused letter. */
-export function nameRequests(requests: readonly string[]): string[] {
+export function nameRequests(table: Table, requests: readonly string[]): string[] {
+  const replicas = listReplicas(table).map((id) => table.names([id]));
   const names: string[] = [];
-  for (const request of requests) names.push(request.includes(' ') ? unusedName(names) : request);
+  for (const request of requests)
+    names.push(request.includes(' ') ? unusedName([...names, ...replicas]) : request);
   return names;
 }
 

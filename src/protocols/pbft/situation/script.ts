@@ -35,7 +35,9 @@ export function createScript(
       slotOffset: table.slot - 1,
     },
     options: { requestTimeoutMs: timeoutMs, clientRetryMs: timeoutMs },
-    scenario: { workload: { count: 0, clients: requests.length, opening, names: nameRequests(requests) } },
+    scenario: {
+      workload: { count: 0, clients: requests.length, opening, names: nameRequests(table, requests) },
+    },
     play(driver): void {
       playPlan({ ...renumber(table, plan), driver, requests, submitted: new Set(), laterSlots: new Map() });
     },

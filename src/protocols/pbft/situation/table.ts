@@ -84,7 +84,7 @@ export function createTable(
     pastViews: columns.length,
     columns,
     values,
-    newValue: unusedName(values),
+    newValue: unusedName([...values, ...(situation.names ?? [])]),
     names: (some) => nameRows(situation, some),
   };
 }
