@@ -78,4 +78,6 @@ export const RELEASED_IDS: ReadonlyMap<string, string> = new Map([
   ['own-edccb30cfd', 'name-the-liar'],
   ['own-e4dc14d661', 'break-with-one'],
   ['own-a9bba421c7', 'deliver-alone'],
+  // Edition 7
+  ['own-215d9baf7c', 'heal-in-time'],
 ]);
