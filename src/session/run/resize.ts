@@ -80,8 +80,10 @@ export function changeOptions(
     );
   const allOwn = { ...before, ...own, ...(inputs && { inputs: inputs.join() }) };
   const kept = Object.entries(allOwn).filter(([, value]) => value !== null);
+  // A scenario that was written with an empty `own` would differ without it.
+  const hasOwn = kept.length > 0 || (before !== undefined && own === undefined);
   return {
     ...resized({ ...shared, ...options }),
-    ...(kept.length > 0 && { own: resized(Object.fromEntries(kept)) }),
+    ...(hasOwn && { own: resized(Object.fromEntries(kept)) }),
   };
 }
