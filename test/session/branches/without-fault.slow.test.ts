@@ -50,7 +50,7 @@ describe.each(sampleScenarios)('%s', (id) => {
     for (let left = 10; one && left > 0 && page.now().frame.inFlight.length === 0; left--)
       for (const run of [page, never]) await run.play(1);
     await page.use(tool, one ? page.now().frame.inFlight[0].id : 1);
-    const payments = commandsOf(page).filter((command) => command.do === 'submit');
+    const payments = commandsOf(page).filter((command) => ['submit', 'retry'].includes(command.do));
     if (payments.length > 0) await apply(never, ...payments.map(({ joins, ...payment }) => payment));
     const { info, frame } = page.now();
     const later = frame.at + 8000 * info.delayMs.max;
