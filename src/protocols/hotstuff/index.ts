@@ -75,7 +75,7 @@ export const hotstuff = defineProtocol({
       'about 2n² messages. The paper’s NEW-VIEW goes only to the next leader.',
     'A lost PROPOSE or VOTE is not sent again, so heavy loss can stop all payments.',
     'There are no dummy blocks. The commit rule requires consecutive views instead.',
-    'Each replica leads two views in a row. The option “viewsPerLeader” changes that.',
+    'Each replica leads two views in a row. A scenario file can change that.',
     'While no request waits, the next leader keeps the last votes and proposes nothing.',
     'There are no checkpoints, so a replica fetches the blocks that it lacks one by one. A restart ' +
       'repairs a damaged state.',

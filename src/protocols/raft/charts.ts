@@ -24,7 +24,7 @@ const deposed = {
 } as const;
 const led = {
   target: 'follower.loyal',
-  description: 'Heard a leader, with the option checkQuorum or preVoteAfter.',
+  description: 'Heard a leader, with CheckQuorum or the thesis’s pre-vote.',
 } as const;
 
 const machine = setup({
@@ -66,7 +66,7 @@ const machine = setup({
         },
         loyal: {
           meta: { label: 'in lease' },
-          description: 'Has heard its leader within T. It refuses pre-votes, and with checkQuorum votes too.',
+          description: 'Has heard its leader within T. It refuses pre-votes, and with CheckQuorum votes too.',
           after: { lease: { target: 'open', meta: { label: 'the lease ends' } } },
         },
       },
@@ -95,7 +95,7 @@ const machine = setup({
       states: {
         'pre-candidate': {
           meta: { label: 'pre-candidate' },
-          description: 'Asks whether it could win. Without the option preVote, it goes on at once.',
+          description: 'Asks whether it could win. Without pre-votes, it goes on at once.',
           on: {
             cleared: {
               target: 'candidate',

@@ -53,7 +53,7 @@ export const ownOptions = {
     default: false,
     says:
       'Ask whether an election can be won before a term begins. A follower refuses until its own timeout ' +
-      'runs out. With checkQuorum, or preVoteAfter set to "baseline", it agrees after T, as in the thesis.',
+      'runs out. With CheckQuorum, or if the scenario asks for it, it agrees after T, as in the thesis.',
   },
   preVoteAfter: {
     kind: 'choice',

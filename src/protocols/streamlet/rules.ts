@@ -123,7 +123,7 @@ export const rules = defineRules('streamlet', {
     line: {
       action:
         'I keep a proposal only if it is from the leader of its epoch, who is chosen in turn or by a ' +
-        'public hash (option “leaders”). With the option “everyEpoch”, leaders propose even if no ' +
+        'public hash (option “leaders”). A switch in Settings lets leaders propose even if no ' +
         'request waits, as in the paper.',
     },
     sentence: 'R{leader}, the leader of epoch {epoch}, proposed block {digest} with {requests:request}.',

@@ -105,7 +105,9 @@ function Rules({ title, rules }: { readonly title: string; readonly rules: reado
               </dl>
             )}
             <WhyRule rule={rule} />
-            <p className="mono insp-hex">{rule.id}</p>
+            <p className="hint">
+              Lesson files call this rule <code>{rule.id}</code>.
+            </p>
           </li>
         ))}
       </ul>

@@ -89,7 +89,7 @@ export const raftPartialCuts: readonly ScenarioSource[] = withDefaults(shared, [
     id: 'raft-check-quorum',
     title: 'Raft: CheckQuorum, a leader that hears nobody steps down',
     story: [
-      'The links to the leader break for good. The option checkQuorum is on.',
+      'The links to the leader break for good. The extension CheckQuorum is on.',
       'No majority answers its heartbeats for an election timeout, so it steps down.',
       'The other two elect a leader, and commit the payment. They ignore R0 until it is switched off.',
     ],
@@ -101,9 +101,9 @@ export const raftPartialCuts: readonly ScenarioSource[] = withDefaults(shared, [
     id: 'raft-pre-vote',
     title: 'Raft: pre-vote, a replica returns and disturbs nobody',
     story: [
-      'R2 is cut off, and its timer runs out again and again. The option preVote is on.',
+      'R2 is cut off, and its timer runs out again and again. Each election now needs a pre-vote.',
       'R2 only asks whether it could win. No majority says yes, so it stays in its term.',
-      'It returns, and the leader stays. Without the option, its higher term would depose the leader.',
+      'It returns, and the leader stays. Without a pre-vote, its higher term would depose the leader.',
     ],
     protocol: protocol({ preVote: true }),
     commands: [partition(700, [0, 1], [2]), { atMs: 2000, do: 'heal' }, laterTransfer(2200)],

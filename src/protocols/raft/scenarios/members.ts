@@ -36,7 +36,7 @@ export const raftMembers: readonly ScenarioSource[] = [
     story: [
       'R3 is removed. No message reaches it any more, so it never learns that.',
       'It hears from no leader and asks for votes. Its higher term deposes a healthy leader.',
-      'The members lose time until R3 is switched off. The option preVote prevents this.',
+      'The members lose time until R3 is switched off. A pre-vote would prevent this.',
     ],
     protocol: { id: 'raft', replicas: 4, options },
     workload: payments(4, 1, 500),

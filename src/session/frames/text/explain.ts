@@ -109,7 +109,7 @@ function replicaLine(event: ReplicaEvent, wording: Wording): Line {
   const refusal = findRefusal(effects);
   if (refusal !== undefined) {
     const sentence = refusedWords(event, refusal, wording);
-    const rule = { id: refusal.why, title: refusal.why, source: '' };
+    const rule = { id: refusal.why, title: 'refused', source: '' };
     return { weight: 'normal', sentence, rule, message };
   }
   const cites = effects.filter((effect) => effect.kind === 'cite');

@@ -54,6 +54,6 @@ export const members: Commentaries = {
     ],
     conclusion:
       'A removed replica can disrupt the others until it is switched off. ' +
-      'With the option preVote, it would first ask whether it could win.',
+      'With a pre-vote, it would first ask whether it could win.',
   },
 };

@@ -36,7 +36,7 @@ export const thesis: Commentaries = {
     ],
     conclusion:
       'A working majority had to wait for a leader that received no messages. ' +
-      'The option checkQuorum makes such a leader step down.',
+      'The extension CheckQuorum makes such a leader step down.',
   },
   'raft-check-quorum': {
     captions: [
