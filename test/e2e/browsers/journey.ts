@@ -188,7 +188,8 @@ const JOURNEY: Readonly<Record<string, Step>> = {
     await visitor.press(MAIN_BUTTON, 'Check');
     await visitor.see('.practice-feedback *');
     await visitor.hear();
-    await visitor.press(MAIN_BUTTON);
+    // WebKit would count a second click here as a double click, which practice ignores.
+    await visitor.key('Enter');
     await visitor.see('.practice-feedback:empty');
   },
 
