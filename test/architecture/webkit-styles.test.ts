@@ -5,7 +5,7 @@ import { fromRoot } from '../../scripts/run.mjs';
 import { filesBelow } from './source.ts';
 
 const rules = filesBelow('src', ['.css']).flatMap((path) =>
-  [...readFileSync(fromRoot(path), 'utf8').matchAll(/([^{}]+)\{([^{}]*)\}/g)].map(
+  [...readFileSync(fromRoot(path), 'utf8').matchAll(/([^{};]+)\{(?=([^{}]*))/g)].map(
     ([, selector = '', body = '']) => ({
       selector: selector.replace(/\/\*[\s\S]*?\*\//g, '').trim(),
       body,
