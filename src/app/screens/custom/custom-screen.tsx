@@ -22,7 +22,7 @@ export function CustomScreen() {
       )}
       {news?.nothing !== undefined && (
         <div className="surface box">
-          <CoveredTable {...news.nothing} />
+          <CoveredTable {...news.nothing} showsIds />
         </div>
       )}
       {news && (

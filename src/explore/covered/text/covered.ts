@@ -4,7 +4,7 @@ import type { ClusterRules } from '../../../core/kernel/cluster.ts';
 import { hasTrait } from '../../../core/kernel/commands/traits.ts';
 import type { CommandName } from '../../../core/kernel/commands/types.ts';
 import type { Spec } from '../../../core/kernel/spec.ts';
-import { joinWithAnd } from '../../../core/text/names.ts';
+import { formatCount, joinWithAnd } from '../../../core/text/names.ts';
 import type { SearchReach } from './reached.ts';
 
 /** Why a verdict was not tested. */
@@ -27,6 +27,8 @@ export interface Covered
 }
 
 export interface CoveredRow {
+  /** If the text lists ids from the code, this counts them for a reader who does not know it. */
+  readonly summary?: string;
   readonly name: string;
   readonly text: string;
   /** The search says nothing about this part. */
@@ -89,12 +91,21 @@ export function coveredRows(covered: Covered): readonly CoveredRow[] {
   );
   const off = Object.entries(notPromised).map(([verdict, why]) => `${verdict} (${why})`);
   const assumed = [...(model === 'crash' ? ['no liars'] : []), ...assumes];
+  const neverCounts = Object.entries(neverReached).flatMap(([kind, { length }]) =>
+    length === 0 ? [] : formatCount(length, kind.slice(0, -1)),
+  );
+  const count = (verdicts: object): string => formatCount(Object.keys(verdicts).length, 'verdict');
   const rows = [
     { name: 'Warning', text: covered.warnings[0] ?? '', isGap: true },
-    { name: 'Not judged', text: describeNotJudged(covered), isGap: true },
-    { name: 'Never reached', text: never.join('; ') || allReached, isGap: never.length > 0 },
-    { name: 'Switched off', text: off.join('; '), isGap: true },
-    { name: 'Judged', text: judged.join(', ') || 'nothing' },
+    { name: 'Not judged', text: describeNotJudged(covered), summary: count(covered.notJudged), isGap: true },
+    {
+      name: 'Never reached',
+      text: never.join('; ') || allReached,
+      summary: neverCounts.join(', '),
+      isGap: never.length > 0,
+    },
+    { name: 'Switched off', text: off.join('; '), summary: count(notPromised), isGap: true },
+    { name: 'Judged', text: judged.join(', ') || 'nothing', summary: count(judged) },
     { name: 'Assumed', text: assumed.join(', ') },
     { name: 'Replicas', text: joinWithAnd(replicas.map(String)) },
     { name: 'Faults', text: namesOfTried(faults, false).join(', ') || 'none' },
