@@ -23,7 +23,7 @@ const HEADINGS: Readonly<Record<FigureName, readonly [question: string, answer: 
   ],
   time: [
     'When does liveness return?',
-    'It returns after the global stabilisation time (GST), once the timeout is long enough for a vote.',
+    'It must return after the global stabilisation time (GST), once the timeout is long enough for a vote.',
   ],
   possible: [
     'How many replicas tolerate f faults?',

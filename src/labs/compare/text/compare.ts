@@ -71,7 +71,7 @@ export const compareWords = {
   }),
   // A lane takes the first wording that fits.
   paid: (latency: TimeUs) => [`paid after ${timeText(latency)}`, 'paid'],
-  leads: (leader: number | null) => [`R${leader} becomes the leader`, `R${leader} leads`],
+  leads: (leader: number | null) => [`the others turn to R${leader}`, `R${leader} leads`],
   clock: 'The clock of all runs',
   back: 'Back to the comparison',
   growth: 'How the costs grow with the number of replicas',

@@ -33,7 +33,7 @@ export const cutWords = {
   nextSeed: 'Next seed',
   running: 'Simulating the protocols …',
   absent: (why: string) => `This lab cannot run the protocol in the address: ${why}.`,
-  sides: ['Left side', 'Right side'],
+  sides: ['With client c0', 'With client c1'],
   lane: (client: number, payee: number) => `c${client} pays account ${payee}`,
   states: {
     waits: 'waiting',
@@ -57,8 +57,8 @@ export const cutWords = {
   mining: 'A miner can also undo a payment without a cut. How many blocks are enough?',
   why: 'Why no protocol can be both consistent and available',
   reasons: [
-    'No message gets across the cut, so the right side cannot know whether the bitcoin has already been ' +
-      'spent on the left.',
+    'No message gets across the cut, so one side cannot know whether the bitcoin has already been ' +
+      'spent on the other.',
     'If it answers anyway, it has to guess. Both sides may confirm a payment, and one must later ' +
       'take it back. The answers are then not consistent.',
     'If it waits until it knows, its answer is correct. But the client hears nothing during the cut, so ' +
@@ -134,7 +134,7 @@ export function availabilityWords(story: CutSummary): string {
   if (isOnlyTentative(story))
     return `During the cut, both payments were tentative, and ${final} became final.`;
   if (waited.every(Boolean)) return 'Neither side got an answer during the cut.';
-  return `The ${waited[0] ? 'left' : 'right'} side got no answer during the cut.`;
+  return `The side of client c${waited[0] ? 0 : 1} got no answer during the cut.`;
 }
 
 /** Who was promised a bitcoin and has none. */

@@ -56,6 +56,7 @@ export const withdrawalWords = {
   tick: (tick: number | undefined) => (tick === undefined ? '' : ` in tick ${tick}`),
   real: (time: string) => `In real rollups, this happens ${time}.`,
   question: 'Why does a withdrawal take a week?',
+  lieQuestion: 'Which design protects Alice’s money?',
   why:
     'The main ledger cannot take back money that it has paid out. The wait must be long enough ' +
     'even if a thief blocks the challengers for days.',

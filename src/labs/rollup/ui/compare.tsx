@@ -25,7 +25,7 @@ export function Compare({ asked }: { readonly asked: string }) {
   const { says, why, isBroken } = words.answer(played);
   return (
     <LabPage
-      entry={{ ...entry, title: withdrawalWords.question }}
+      entry={{ ...entry, title: what === 'honest' ? withdrawalWords.question : withdrawalWords.lieQuestion }}
       link={<Links here="compare" />}
       conclusion={
         <Conclusion says={problem ?? says} isBroken={isBroken} isBusy={loading}>
