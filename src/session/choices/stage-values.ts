@@ -38,7 +38,8 @@ export class StageValues {
   letterOf(digest: Digest): string | null {
     const { board } = this.frame;
     const blocks = board?.kind === 'tree' || board?.kind === 'graph' ? board.blocks : [];
-    const letter = this.letters.get(digest) ?? blocks.find(({ id }) => id === digest)?.letter;
+    // A block that takes up an older payment has that payment's letter, even if it has a rival.
+    const letter = blocks.find(({ id }) => id === digest)?.letter ?? this.letters.get(digest);
     return letter ?? letterOf(this.source, digest);
   }
 
