@@ -8,13 +8,11 @@ export const limits = {
   seed: 1_000_000_000,
   minMb: 400,
   maxMb: 1_000_000,
-  /** The page and all workers of its search share this memory. */
+  /** All workers of a search on the page share this memory. */
   pageMb: 800,
-  /**
-   * Measured in Chromium with their garbage, and rounded up: the page itself, a worker of a search up to the
-   * usual budget, and a worker of a longer search.
-   */
-  tabMb: 200,
+  /** The part of it that is kept free, because a browser may collect garbage late. */
+  reserveMb: 200,
+  /** What a worker usually takes in Chromium, in a search up to the usual budget and in a longer one. */
   shortWorkerMb: 200,
   longWorkerMb: 300,
   /** Most searches on the page end before a second thread would be ready, so the others start this late. */

@@ -9,6 +9,6 @@ import { limits } from '../attack/limits.ts';
 export function countWorkers(budget: number | null): number {
   const isShort = budget !== null && budget <= limits.usualBudget;
   const workerMb = isShort ? limits.shortWorkerMb : limits.longWorkerMb;
-  const fitting = Math.floor((limits.pageMb - limits.tabMb) / workerMb);
+  const fitting = Math.floor((limits.pageMb - limits.reserveMb) / workerMb);
   return Math.min(navigator.hardwareConcurrency || 1, fitting);
 }
