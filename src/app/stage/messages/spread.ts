@@ -129,13 +129,16 @@ function moveToFreePlace(
   { circles, boxes }: Obstacles,
   layout: Layout,
 ): void {
-  const half = mark.size / 2;
-  const isFree = (at: Point): boolean =>
+  const isFree = (at: Point, half: number): boolean =>
     Math.min(at.x, at.y, layout.width - at.x, layout.height - at.y) >= half &&
     placed.every((other) => distance(at, other) >= half + other.size / 2 + 1) &&
     circles.every((circle) => distance(at, circle) >= half + circle.radius - 1) &&
     boxes.every((box) => gapTo(box, at) >= half - STILL);
-  const step = SPIRAL.find(({ x, y }) => isFree({ x: mark.x + x, y: mark.y + y }));
+  const findStep = (half: number): Point | undefined =>
+    SPIRAL.find(({ x, y }) => isFree({ x: mark.x + x, y: mark.y + y }, half));
+  // The result on a reply needs room too, if there is any.
+  const roomy = layout.showsReplies && mark.chips ? findStep(markRadius(mark)) : undefined;
+  const step = roomy ?? findStep(mark.size / 2);
   mark.x += step?.x ?? 0;
   mark.y += step?.y ?? 0;
 }
