@@ -74,8 +74,7 @@ export const streamlet = defineProtocol({
     'All replicas read the same clock, so an epoch begins everywhere at the same instant.',
     'Leaders take turns. The option “leaders” chooses them by a public hash of the epoch, ' +
       'as the paper does.',
-    'Leaders propose only while a request waits. A switch in Settings lets them propose in every ' +
-      'epoch.',
+    'Leaders propose only while a request waits. A switch in Settings lets them propose in every epoch.',
     'Clients send requests to all replicas, and replicas do not pass them on.',
     'Lost messages are not sent again. Instead, a replica gets the blocks that it lacks by ' +
       'STATUS and FETCH-BLOCK.',

@@ -51,6 +51,7 @@ function words(text: string) {
     arrows: new ArrowStore(),
     marks,
     story: [],
+    values: {},
     axis: timeAxis(timeMap(busy, DELAY, 100_000), DELAY, 100_000),
     lanes: createLanes(1, 4),
     geometry,
