@@ -22,7 +22,7 @@ test('more replicas need more messages, and a number opens its run', async ({ pa
   });
   await page.getByLabel('Fault', { exact: true }).selectOption('crash');
   await expect(race.getByRole('img', { name: /VIEW-CHANGE/ })).toBeVisible();
-  await expect(race.getByRole('img')).toContainText(/VIEW-CHANGE.*R1 .*paid/);
+  await expect(race.getByRole('img')).toContainText(/VIEW-CHANGE.*R1.*paid/);
   expect((await answers.jsonValue())[0]).toMatch(/crashes.*1\.3 s/);
   await expectNoAxeViolations(page);
   await race.getByRole('link', { name: /^Slowest payment of PBFT at n = 5: 1\.3 s/ }).click();
