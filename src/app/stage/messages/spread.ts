@@ -134,11 +134,15 @@ function moveToFreePlace(
     placed.every((other) => distance(at, other) >= half + other.size / 2 + 1) &&
     circles.every((circle) => distance(at, circle) >= half + circle.radius - 1) &&
     boxes.every((box) => gapTo(box, at) >= half - STILL);
-  const findStep = (half: number): Point | undefined =>
-    SPIRAL.find(({ x, y }) => isFree({ x: mark.x + x, y: mark.y + y }, half));
-  // The result on a reply needs room too, if there is any.
-  const roomy = layout.showsReplies && mark.chips ? findStep(markRadius(mark)) : undefined;
-  const step = roomy ?? findStep(mark.size / 2);
+  const findStep = (fits: (at: Point) => boolean): Point | undefined =>
+    SPIRAL.find(({ x, y }) => fits({ x: mark.x + x, y: mark.y + y }));
+  // The result on a reply needs room too, if there is any. It stays above the client's own row.
+  const reach = mark.size / 2 + chipReach(mark);
+  const bottom = (layout.replyRow ?? layout.dock ?? layout.foot).top;
+  const fitsResult = ({ x, y }: Point): boolean =>
+    y + reach <= bottom && [-1, 0, 1].every((side) => isFree({ x: x + side * chipOverhang(mark), y }, reach));
+  const roomy = layout.showsReplies && mark.chips ? findStep(fitsResult) : undefined;
+  const step = roomy ?? findStep((at) => isFree(at, mark.size / 2));
   mark.x += step?.x ?? 0;
   mark.y += step?.y ?? 0;
 }
