@@ -14,7 +14,7 @@ import {
   scan,
   withHeading,
 } from '../../../../core/situation/reader/scan.ts';
-import type { Phase } from '../table.ts';
+import { PHASES, type Phase } from '../table.ts';
 import * as words from './words.ts';
 
 export interface Fact {
@@ -29,6 +29,11 @@ export interface Fact {
 }
 
 const EXPECTED = '"lies", or a phase, a value and a view, such as "prepared A in view 0"';
+
+/** The index of its phase, or -1 if it has none. */
+export function rank({ state }: Fact): number {
+  return PHASES.findIndex((phase) => phase === state);
+}
 
 /** In a table, the cells under "view" and "request" apply to the other cells of their row. */
 export function readStatement(statement: Statement, remarks: Remarks): readonly Fact[] {
@@ -113,6 +118,8 @@ function scanFacts(phrase: Phrase, remarks: Remarks): readonly Fact[] {
     [words.VALUE, (_, digest, value) => add({ value: digest || value })],
   ];
   scan(phrase, rules, EXPECTED);
+  if (/\bproposed\b/i.test(phrase.text))
+    remarks.explain('We read “proposed” as “pre-prepared”. It does not make a replica the primary.');
   return facts.filter((fact) => Object.keys(fact).length > 1);
 }
 

@@ -10,8 +10,8 @@ import {
 } from '../../../../core/situation/notation.ts';
 import { applyLegend } from '../../../../core/situation/reader/legend.ts';
 import { isWhole, pattern, withHeading } from '../../../../core/situation/reader/scan.ts';
-import { BELOW, PHASES } from '../table.ts';
-import { type Fact, readStatement } from './facts.ts';
+import { BELOW } from '../table.ts';
+import { type Fact, rank, readStatement } from './facts.ts';
 import { addViews, findColumns, findUsualView, SAVED } from './views.ts';
 import { HEADING, PHASE, SLOT_IN_TITLE } from './words.ts';
 
@@ -50,12 +50,39 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
     remarks.explain('A phase without a view belongs to view 0, unless a title names one.');
   const [firstView = 0] = views;
   for (const aside of asides) if (isWhole(pattern`${SAVED}|${SLOT_IN_TITLE}`, aside.text)) remarks.use(aside);
-  const isAbout = (view: number) => (fact: Fact) =>
-    fact.view === undefined ? view <= last || fact.state === 'unknown' : fact.view === view;
-  return placed.map((facts) => ({
-    cells: ['', ...views.map((view) => toCell(facts.filter(isAbout(view)), values, remarks))],
-    numbers: { ...(firstIndex !== 1 && { firstIndex }), ...(firstView !== 0 && { firstView }) },
-  }));
+  const numbers = { ...(firstIndex !== 1 && { firstIndex }), ...(firstView !== 0 && { firstView }) };
+  return placed.map((own, row) => {
+    const facts = own.map((fact) => limitDenial(fact, own, usual, remarks));
+    const lasting = (statements[row] ?? []).flat().filter((fact) => deniesEarlierViews(fact, values));
+    const cells = views.map((view) => {
+      const stated = facts.filter((fact) =>
+        fact.view === undefined ? view <= last || fact.state === 'unknown' : fact.view === view,
+      );
+      const isGap = stated.length === 0 && facts.some((fact) => (fact.view ?? 0) > view);
+      return toCell(isGap ? lasting : stated, values, remarks);
+    });
+    return { cells: ['', ...cells], numbers };
+  });
+}
+
+/** A "nothing" without a view cannot hold in all views if the replica got further after view 0. */
+function limitDenial(fact: Fact, own: readonly Fact[], usual: number | null, remarks: Remarks): Fact {
+  if (usual !== 0 || fact.view !== undefined || fact.state === 'unknown') return fact;
+  const later = own.find((other) => other.view && !other.isDenied && rank(other) >= Math.max(0, rank(fact)));
+  if (later === undefined) return fact;
+  remarks.warn(
+    `Line ${fact.phrase.line} contradicts line ${later.phrase.line}, so we took it for view 0 only.`,
+  );
+  return { ...fact, view: 0 };
+}
+
+/** "Has not committed" and "never prepared" also cover the earlier views that a row leaves out. */
+function deniesEarlierViews(
+  { isDenied, state, value, view, phrase }: Fact,
+  values: readonly string[],
+): boolean {
+  if (!isDenied || view !== undefined || (value !== undefined && values.length > 1)) return false;
+  return state === 'committed' || (state === 'prepared' && /never prepared(?! it)/i.test(phrase.text));
 }
 
 function findSlot(facts: readonly Fact[], asides: readonly Phrase[], remarks: Remarks): number | undefined {
@@ -64,8 +91,11 @@ function findSlot(facts: readonly Fact[], asides: readonly Phrase[], remarks: Re
   if (first && other) throw new Contradiction('only one sequence number', first.phrase, other.phrase);
   if (first && !/^\d{1,9}$/.test(String(first.slot)))
     throw new TextMistake('a sequence number of up to nine digits', first.phrase);
-  const slot =
-    first?.slot ?? asides.flatMap(({ text }) => SLOT_IN_TITLE.exec(text)?.[1] ?? []).map(Number)[0];
+  const titled = asides.flatMap(({ text }) => SLOT_IN_TITLE.exec(text)?.[1] ?? []).map(Number);
+  const slot = first?.slot ?? titled[0];
+  const second = titled.find((number) => number !== slot);
+  if (second !== undefined)
+    remarks.warn(`The text also names sequence number ${second}, but we took all rows for number ${slot}.`);
   if (slot !== undefined)
     remarks.explain(`The table is about one slot, which is your sequence number ${slot}.`);
   return slot;
@@ -73,7 +103,6 @@ function findSlot(facts: readonly Fact[], asides: readonly Phrase[], remarks: Re
 
 /** Of several phases in one view, the last one counts. */
 function toCell(facts: readonly Fact[], values: readonly string[], remarks: Remarks): string {
-  const rank = ({ state }: Fact): number => PHASES.findIndex((phase) => phase === state);
   const reached = facts.filter((fact) => rank(fact) >= 0 && !fact.isDenied).sort((a, b) => rank(b) - rank(a));
   const denied = facts.filter(({ isDenied }) => isDenied).sort((a, b) => rank(a) - rank(b));
   const [best] = reached;
@@ -96,12 +125,10 @@ function toCell(facts: readonly Fact[], values: readonly string[], remarks: Rema
   }
   const conflict =
     nothing ?? denied.find((fact) => rank(fact) <= rank(best) && (fact.value ?? value) === value);
-  if (conflict !== undefined)
-    throw new Contradiction(
-      `facts that agree about view ${best.view}`,
-      withHeading(best.phrase),
-      withHeading(conflict.phrase),
-    );
+  if (conflict !== undefined) {
+    const expected = `facts that agree about view ${best.view}`;
+    throw new Contradiction(expected, withHeading(best.phrase), withHeading(conflict.phrase));
+  }
   if (values.length === 0) remarks.explain(`The text does not name the request, so we call it ${UNNAMED}.`);
   return `${best.state} ${value}`;
 }

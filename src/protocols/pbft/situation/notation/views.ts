@@ -8,8 +8,8 @@ import {
 } from '../../../../core/situation/notation.ts';
 import { isWhole, pattern } from '../../../../core/situation/reader/scan.ts';
 import { TURN_NUMBER } from '../../../../core/situation/rotation.ts';
-import { MAX_VIEWS, MIN_VIEWS, NULL, PHASES } from '../table.ts';
-import type { Fact } from './facts.ts';
+import { MAX_VIEWS, MIN_VIEWS, NULL } from '../table.ts';
+import { type Fact, rank } from './facts.ts';
 import { SLOT_IN_TITLE } from './words.ts';
 
 const EXPECTED = 'a view for each phase, as in "prepared A in view 0"';
@@ -38,10 +38,8 @@ export function findColumns(
   const last = Math.max(...numbers);
   // A null request fills a gap that an earlier view has left.
   const causes = facts.flatMap(({ value, view }) => (value === NULL && view ? view - 1 : []));
-  const first = Math.max(
-    0,
-    Math.min(saved ?? (last < MIN_VIEWS ? 0 : Math.min(last, ...causes)), ...numbers),
-  );
+  const usualFirst = last < MIN_VIEWS ? 0 : Math.min(last, ...causes);
+  const first = Math.max(0, Math.min(saved ?? usualFirst, ...numbers));
   const outside = facts.find(
     ({ view = first }) => !TURN_NUMBER.test(String(view)) || view >= first + MAX_VIEWS,
   );
@@ -92,8 +90,8 @@ export function addViews(
 /** A table has a column for each phase, or one value goes through its phases and no tab separates them. */
 function isOneView(facts: readonly Fact[]): boolean {
   const values = new Set(facts.flatMap(({ value }) => value ?? []));
-  const ranks = facts.map(({ state }) => PHASES.findIndex((phase) => phase === state));
-  const isInOrder = ranks.every((rank, at) => facts[at]?.isDenied || rank > (ranks[at - 1] ?? -1));
+  const ranks = facts.map(rank);
+  const isInOrder = ranks.every((own, at) => facts[at]?.isDenied || own > (ranks[at - 1] ?? -1));
   const hasTab = facts.some(({ phrase }) => phrase.text.includes('\t'));
   const isInTable = facts.some(({ phrase }) => phrase.heading !== undefined);
   return facts.length === 1 || isInTable || (values.size <= 1 && isInOrder && !hasTab);

@@ -1,6 +1,7 @@
 /** The ways in which people write how far a replica got. */
 import { expect, it } from 'vitest';
 import { readRow } from '../../../../../test/support/situation-text.ts';
+import { readSituation } from '../../../../assembly/situation/ask.ts';
 
 it.each([
   ['Byzantine (primary)', 'lies|||'],
@@ -21,6 +22,10 @@ it.each([
   ['prepared view in view 0', '|prepared view||'],
   ['not prepared A', '|unprepared||'],
   ['prepared A v3, not committed in view 6', '|prepared A|||uncommitted'],
+  ['prepared A in view 1, has not executed', '|uncommitted|prepared A|'],
+  ['pre-prepared A in view 1, never prepared', '|unprepared|pre-prepared A|'],
+  ['pre-prepared A in view 1, not prepared', '||pre-prepared A|'],
+  ['nothing\nR0: prepared A in view 1', '|nothing|prepared A|'],
   ['?', '|unknown|unknown|unknown'],
   ['sent PREPARE for A', '|pre-prepared A||'],
   ['sent COMMIT for A in view 1', '||prepared A|'],
@@ -45,4 +50,13 @@ it.each([
   'prepared A at seq 1, committed A at seq 2',
 ])('refuses "%s"', async (text) => {
   expect((await readRow('pbft', text)).problem).toMatch(/^expected .+, found .+, at line 1$/);
+});
+
+it.each([
+  ['warnings', 'Sequence number 5\nR0: prepared A\nSequence number 6\nR1: prepared B'],
+  ['warnings', 'Sequence number 5\nR0: prepared A\nR1: prepared B at seq 6'],
+  ['warnings', 'R0: nothing\nR0: prepared A in view 1'],
+  ['remarks', 'R0: nothing\nR1: proposed A'],
+])('says in its %s what the table loses of %j', async (kind, text) => {
+  expect((await readSituation(text, 'pbft')).value[kind]).toHaveLength(1);
 });
