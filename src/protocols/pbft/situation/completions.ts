@@ -22,11 +22,8 @@ const MAX_COMPLETIONS = 500;
 export function listCompletions(table: Table, view: View): readonly Column[] {
   const given = table.columns[view] ?? [];
   let columns: readonly Column[] = [given];
-  for (const value of listValues([
-    ...given,
-    ...table.columns.flat(),
-    { phase: 'prepared', value: table.newValue },
-  ])) {
+  const named = listValues([...given, ...table.columns.flat()]);
+  for (const value of new Set([...named, table.newValue])) {
     const extended = columns.flatMap((column) => addValue(table, view, column, value));
     const distinct = new Map(extended.map((column) => [JSON.stringify(column), column]));
     columns = [...distinct.values()].slice(0, MAX_COMPLETIONS);

@@ -78,10 +78,7 @@ export function toAnswer(table: Table, decision: Decision, subject: string, head
 
 /** The decision's reason as one possible future, with the views that fail before it. */
 export function describeFuture(table: Table, { view, reason }: Decision): string {
-  const failed = Array.from(
-    { length: view - table.pastViews },
-    (_, i) => `${formatView(table, table.pastViews + i)}`,
-  );
+  const failed = Array.from({ length: view }, (_, at) => formatView(table, at)).slice(table.pastViews);
   const skipped = failed.length === 0 ? '' : `nothing is proposed in ${joinWithAnd(failed)}, and that `;
   return `Suppose that ${skipped}${reason}`;
 }

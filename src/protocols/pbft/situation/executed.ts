@@ -2,13 +2,14 @@
  * Whether an honest replica may already have executed a value. It does so as soon as it commits the value, so
  * the question is whether a cell says that, or whether an unknown cell could.
  */
-import type { ReplicaId, View } from '../../kit/index.ts';
+import type { ReplicaId } from '../../kit/index.ts';
 import { isPlanted } from '../rules.ts';
 import { type Answer, UNDECIDED } from './decisions.ts';
 import { describeAdditions } from './filled.ts';
 import { findPlan } from './plan.ts';
 import { createScript } from './script.ts';
 import {
+  type Column,
   findPlaces,
   findRows,
   formatHave,
@@ -23,13 +24,6 @@ import { refuteTable } from './view-arguments.ts';
 
 const LABEL = 'Watch it get executed';
 
-/** The table with one unknown cell replaced by a commit. */
-interface Guess {
-  readonly table: Table;
-  readonly view: View;
-  readonly replica: ReplicaId;
-}
-
 /** The replicas whose cells say that they have executed the value. */
 export function listExecutors(table: Table, value: string): readonly ReplicaId[] {
   return findRows(table, value, finalPhase(table));
@@ -38,7 +32,7 @@ export function listExecutors(table: Table, value: string): readonly ReplicaId[]
 /** True if no history that fits the table has an honest replica execute the value. */
 export function isUnexecuted(table: Table, value: string): boolean {
   if (listExecutors(table, value).length > 0) return false;
-  return listGuesses(table, value).every((guess) => refuteTable(guess.table) !== null);
+  return listGuesses(table, value).every((guess) => refuteTable(guess) !== null);
 }
 
 export function answerExecuted(table: Table, value: string): Answer {
@@ -47,7 +41,7 @@ export function answerExecuted(table: Table, value: string): Answer {
   const rule = `A replica executes ${formatValue(value)} as soon as it has ${phase} it.`;
   const marks = { subject: findPlaces(table, value) };
   const executors = listExecutors(table, value);
-  const histories = executors.length > 0 ? [table] : listGuesses(table, value).map((guess) => guess.table);
+  const histories = executors.length > 0 ? [table] : listGuesses(table, value);
   for (const history of histories) {
     const plan = refuteTable(history) ? null : findPlan(history);
     if (plan === null) continue;
@@ -67,32 +61,30 @@ function finalPhase(table: Table): Phase {
   return isPlanted(table, 'no-commit-phase') ? 'prepared' : 'committed';
 }
 
-/** Begins with the views in which the table has the value. */
-function listGuesses(table: Table, value: string): readonly Guess[] {
+/** Each has a commit in place of one unknown cell. The views in which the table has the value come first. */
+function listGuesses(table: Table, value: string): readonly Table[] {
   const cell = { phase: finalPhase(table), value };
-  const guesses = table.columns.flatMap((column, view) =>
-    listUnknown(column, cell.phase).map((replica) => {
-      const columns = table.columns.with(view, column.with(replica, cell));
-      return { table: { ...table, columns }, view, replica };
-    }),
+  const hasValue = (column: Column): number => Number(listValues(column).includes(value));
+  const views = [...table.columns.entries()].sort(([, a], [, b]) => hasValue(b) - hasValue(a));
+  return views.flatMap(([view, column]) =>
+    listUnknown(column, cell.phase).map((replica) => ({
+      ...table,
+      columns: table.columns.with(view, column.with(replica, cell)),
+    })),
   );
-  const hasValue = ({ view }: Guess): boolean => listValues(table.columns[view] ?? []).includes(value);
-  return [...guesses.filter(hasValue), ...guesses.filter((guess) => !hasValue(guess))];
 }
 
 function explainUnexecuted(table: Table, value: string): Answer {
   const phase = finalPhase(table);
   const name = formatValue(value);
   const [guess] = listGuesses(table, value);
-  const refutation = guess && refuteTable(guess.table);
+  const refutation = guess && refuteTable(guess);
   const sentences = [`A replica executes ${name} only after it has ${phase} it, and no cell says that.`];
   if (guess && refutation)
     sentences.push(
       'An unknown cell cannot hide it either.',
-      `Suppose, for example, that ${table.names([guess.replica])} ${phase} it`,
-      `in ${formatView(table, guess.view)}.`,
-      'The table would then be impossible.',
-      refutation.reason,
+      `Suppose, for example, that ${table.names(listExecutors(guess, value))} ${phase} it.`,
+      `The table would then say that ${refutation.reason}`,
     );
   if (table.firstView > 0)
     sentences.push(`This assumes that the slot was first used in ${formatView(table, 0)}.`);

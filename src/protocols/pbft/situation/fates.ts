@@ -111,10 +111,8 @@ function answerLossWith(table: Table, value: string, liars: readonly ReplicaId[]
 function answerCommit(table: Table, value: string): Answer {
   const executors = listExecutors(table, value);
   if (executors.length > 0) {
-    return retitleYes(
-      answerExecuted(table, value),
-      `Yes, ${formatHave(table, executors)} already committed it.`,
-    );
+    const headline = `Yes, ${formatHave(table, executors)} already committed it.`;
+    return retitleYes(answerExecuted(table, value), headline);
   }
   const obstacle = refuteForGood(table, [value]);
   const decision = obstacle ? null : findDecision(table, [value], 'Watch it get committed');
@@ -126,11 +124,8 @@ function answerCommit(table: Table, value: string): Answer {
   if (executed.answer === 'yes') return retitleYes(executed, 'Yes, it may already have been committed.');
   if (obstacle === null || executed.answer === 'unknown') return UNDECIDED;
   const { clash, ...argument } = obstacle;
-  const no = {
-    answer: 'no',
-    ...argument,
-    marks: { subject: findPlaces(table, value), rival: clash },
-  } as const;
+  const marks = { subject: findPlaces(table, value), rival: clash };
+  const no = { answer: 'no', ...argument, marks } as const;
   if (!hasQuorumUp(table)) return { ...no, headline: 'No, because no quorum is up.' };
   const reason = `${obstacle.reason} ${describeConclusion(table, value)}`;
   return { ...no, headline: 'No, no later view can propose it.', reason };

@@ -48,6 +48,6 @@ function describeView(table: Table, plan: Plan, view: View): readonly string[] {
   );
 }
 
-function formatCell(cell: Cell = 'nothing'): string {
+export function formatCell(cell: Cell = 'nothing'): string {
   return typeof cell === 'object' ? `${cell.phase} ${cell.value}` : cell;
 }

@@ -32,17 +32,11 @@ export function parseTable(situation: Situation): Table | CellMistake {
     if (isLiar) liars.push(row);
     rows.push(cells);
   }
-  if (liars.length === rows.length)
-    return {
-      expected: 'at least one honest replica',
-      found: 'lies',
-      place: { row: rows.length - 1, column: 0 },
-    };
+  const honestRows = rows.filter((_, id) => !liars.includes(id));
+  const place = { row: rows.length - 1, column: 0 };
+  if (honestRows.length === 0) return { expected: 'at least one honest replica', found: 'lies', place };
   const views = listViews(situation.rows);
-  const count = countViews(
-    rows.filter((_, id) => !liars.includes(id)),
-    views,
-  );
+  const count = countViews(honestRows, views);
   const columns = views.slice(0, count).map((view) => rows.map((row) => readCell(row, view)));
   return checkLeaders(situation, 'view') ?? createTable(columns, liars, situation);
 }

@@ -8,6 +8,7 @@ import { type Digest, type Request, requestDigest } from '../../kit/index.ts';
 import { nullDigest, type Proposal } from '../messages.ts';
 import { isPlanted } from '../rules.ts';
 import type { PbftState } from '../state.ts';
+import { formatCell } from './filled.ts';
 import type { Plan } from './plan.ts';
 import { playPlan } from './play.ts';
 import { renumber } from './renumber.ts';
@@ -47,7 +48,9 @@ export function createScript(
       const columns = [...table.columns, ...later];
       return table.honest.every((id) =>
         columns.every((column, view) =>
-          matches(table, column[id], found.get(`${table.order.indexOf(id)}/${view}`)),
+          listTrueCells(table, found.get(`${table.order.indexOf(id)}/${view}`)).includes(
+            formatCell(column[id]),
+          ),
         ),
       );
     },
@@ -56,27 +59,20 @@ export function createScript(
 
 function observeRow(table: Table, found: ReadonlyMap<string, Cell>, replica: number): ObservedRow {
   const cells = Array.from({ length: MAX_VIEWS }, (_, view) => found.get(`${replica}/${view}`) ?? 'nothing');
-  function listImplied(cell: Cell): readonly string[] {
-    if (typeof cell !== 'object') return BELOW;
-    const commitsAtOnce = cell.phase === 'prepared' && isPlanted(table, 'no-commit-phase');
-    return [
-      ...BELOW.filter((word) => isOpen(word, cell.phase)),
-      ...(commitsAtOnce ? [`committed ${cell.value}`] : []),
-    ];
-  }
   return {
-    cells: ['', ...cells.map((cell) => (typeof cell === 'object' ? `${cell.phase} ${cell.value}` : cell))],
-    implied: [[], ...cells.map(listImplied)],
+    cells: ['', ...cells.map(formatCell)],
+    implied: [[], ...cells.map((cell) => listTrueCells(table, cell))],
     details: { [LEADS]: String(table.firstView + replica) },
     leadsEvery: table.replicas,
   };
 }
 
-function matches(table: Table, wanted: Cell | undefined, found: Cell = 'nothing'): boolean {
-  if (typeof found !== 'object') return typeof wanted !== 'object';
-  if (typeof wanted !== 'object') return isOpen(wanted, found.phase);
-  const commitsAtOnce = wanted.phase === 'committed' && isPlanted(table, 'no-commit-phase');
-  return found.value === wanted.value && found.phase === (commitsAtOnce ? 'prepared' : wanted.phase);
+/** All that a table may say about a replica that got exactly this far. */
+function listTrueCells(table: Table, found: Cell = 'nothing'): readonly string[] {
+  if (typeof found !== 'object') return BELOW;
+  const cells = [formatCell(found), ...BELOW.filter((word) => isOpen(word, found.phase))];
+  const commitsAtOnce = found.phase === 'prepared' && isPlanted(table, 'no-commit-phase');
+  return commitsAtOnce ? [...cells, `committed ${found.value}`] : cells;
 }
 
 /** The cells of slot 1, by "replica/view". A replica forgets earlier views, so they come from the trace. */

@@ -25,6 +25,8 @@ import { describeHistory } from './story.ts';
 import { formatView, leaderOf, liarsTolerated, listValues, type Table } from './table.ts';
 import { refuteTable } from './view-arguments.ts';
 
+const NO_FOLLOW_UPS = { notes: [], facts: {}, questions: [] };
+
 export const solver: Solver<PbftState> = {
   form,
   notation,
@@ -36,30 +38,30 @@ function solve(situation: Situation): Solution<PbftState> | CellMistake {
   const table = parseTable(situation);
   if ('expected' in table) return table;
   const conflict = refuteLeaders(situation, 'view');
-  if (conflict !== null) return { reachable: conflict, notes: [], facts: {}, questions: [] };
+  if (conflict !== null) return { reachable: conflict, ...NO_FOLLOW_UPS };
   const refutation = refuteTable(table);
   if (refutation === null) return { reachable: planTable(situation, table), ...listFollowUps(table) };
-  const other = findOtherOrder(situation, table);
+  const others = listUnrefutedOrders(situation, table);
+  const other = others.find((each) => findPlan(each) !== null);
   const hasViewZero = table.firstView === 0 && listValues(table.columns[0] ?? []).length > 0;
-  if (other !== undefined && isOrderOpen(situation, hasViewZero))
-    return {
-      reachable: addCondition(planTable(situation, other), describeLeader(other)),
-      ...listFollowUps(other),
-    };
+  if (others.length > 0 && isOrderOpen(situation, hasViewZero)) {
+    if (other === undefined) return { reachable: UNDECIDED, ...NO_FOLLOW_UPS };
+    const reachable = addCondition(planTable(situation, other), describeLeader(other));
+    return { reachable, ...listFollowUps(other) };
+  }
   const { clash, ...argument } = refutation;
   const order = other
     ? `The state can happen if ${describeLeader(other)}.`
     : describeOrder(situation, table.order, table.firstView, 'view');
-  const reason = `${argument.reason} ${order}`.trim();
-  const reachable = { answer: 'no', ...argument, reason, marks: { clash } } as const;
-  return { reachable, notes: [], facts: {}, questions: [] };
+  const reason = `The table says that ${argument.reason} ${order}`.trim();
+  return { reachable: { answer: 'no', ...argument, reason, marks: { clash } }, ...NO_FOLLOW_UPS };
 }
 
-/** The table with other leaders, if that lets it happen. For R0, R1 and so on, the paper fixes the order. */
-function findOtherOrder(situation: Situation, table: Table): Table | undefined {
-  if (situation.names === undefined) return undefined;
+/** The table with other leaders. For R0, R1 and so on, the paper fixes the order. */
+function listUnrefutedOrders(situation: Situation, table: Table): readonly Table[] {
+  if (situation.names === undefined) return [];
   const others = listOtherOrders(situation, table.order).map((order) => ({ ...table, order }));
-  return others.find((other) => refuteTable(other) === null && findPlan(other) !== null);
+  return others.filter((other) => refuteTable(other) === null);
 }
 
 function describeLeader(table: Table): string {

@@ -74,7 +74,7 @@ function describeVotes(table: Table, view: View, column: Column, value: string):
   );
   const describe = (replicas: readonly ReplicaId[], verb: string, voters: readonly ReplicaId[]): string =>
     `${table.names(replicas)} ${plural(replicas.length, `${verb}s`, verb)} ${formatValue(value)} ` +
-    (verb === 'prepare' ? 'with this proposal and ' : 'with ') +
+    (verb === 'prepare' && !isPlanted(table, 'no-pre-prepare') ? 'with this proposal and ' : 'with ') +
     `the ${plural(voters.length, verb.toUpperCase())} of ${table.names(voters.toSorted())}.`;
   if (prepared.length === 0) return [];
   const voters = [...accepted, ...table.liars].filter((row) =>

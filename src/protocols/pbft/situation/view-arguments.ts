@@ -172,17 +172,14 @@ function refuteByCommit(table: Table, up: readonly ReplicaId[], view: View): Obs
   const backers = [...whoReached(column, 'prepared', value), ...unknown].slice(0, Math.max(0, count)).sort();
   if (backers.filter((id) => up.includes(id)).length <= up.length - table.quorum) return null;
   const committed = whoReached(column, 'committed', value);
+  const group = { label: `Any ${count} that prepared ${value}`, value, rows: backers };
   return {
     argument: 'commit-survives',
     reason:
       `${table.names(committed)} committed ${formatValue(value)} in ${formatView(table, view)}, ` +
       `so at least ${count} honest replicas prepared it. ${describeOverlap(table, up, backers)}`,
     clash: toPlaces(committed, view),
-    groups: compareWithQuorum(
-      table,
-      { label: `Any ${count} that prepared ${value}`, value, rows: backers },
-      up,
-    ),
+    groups: compareWithQuorum(table, group, up),
   };
 }
 

@@ -25,7 +25,7 @@ import {
   whoReached,
 } from './table.ts';
 
-/** Why something cannot happen. */
+/** Why something cannot happen. The reason against a whole table begins with `describeReached`. */
 export interface Refutation {
   readonly argument: string;
   readonly headline: string;
@@ -69,7 +69,7 @@ export function hasEnoughVotes(
   return missing.reduce((sum, count) => sum + Math.max(0, count), 0) <= unknown.length;
 }
 
-/** The stated facts that an argument refutes. */
+/** The facts that an argument refutes. They continue "The table says that". */
 export function describeReached(table: Table, view: View, phase: Phase, values: readonly string[]): string {
   const column = table.columns[view] ?? [];
   const facts = values.map((value) => {
@@ -77,7 +77,7 @@ export function describeReached(table: Table, view: View, phase: Phase, values: 
     const common = PHASES.findLast((each) => whoReached(column, each, value).length === replicas.length);
     return `${formatHave(table, replicas)} ${common} ${formatValue(value)}`;
   });
-  return `The table says that in ${formatView(table, view)}, ${facts.join(', and ')}.`;
+  return `in ${formatView(table, view)}, ${facts.join(', and ')}.`;
 }
 
 function refuteTwoPrepared(table: Table, view: View): Refutation | null {
@@ -137,6 +137,8 @@ function refuteCount(table: Table, view: View, phase: VotedPhase): Refutation | 
   const others = table.honest.filter((id) => !voters.includes(id));
   const needed = formatCount(minHonestVotes(table, view, phase), 'honest replica');
   const names = joinWithAnd(values.map(formatValue));
+  const lacking = { label: `Have not ${before} ${names}`, rows: others };
+  const groups = compareWithQuorum(table, lacking, listReplicas(table));
   return {
     argument: phase === 'prepared' ? 'prepare-quorum' : 'commit-quorum',
     headline: `No, too few replicas have ${before} ${names}.`,
@@ -147,13 +149,7 @@ function refuteCount(table: Table, view: View, phase: VotedPhase): Refutation | 
       (others.length > 0 ? `, because ${formatHave(table, others)} not.` : '.'),
     clash: toPlaces([...claimants, ...others], view),
     // The picture fits only if so many replicas lack the phase that no quorum can avoid them.
-    ...(others.length > table.replicas - table.quorum && {
-      groups: compareWithQuorum(
-        table,
-        { label: `Have not ${before} ${names}`, rows: others },
-        listReplicas(table),
-      ),
-    }),
+    ...(others.length > table.replicas - table.quorum && { groups }),
   };
 }
 

@@ -33,6 +33,16 @@ describe('can this happen?', () => {
     expect(verdict((await askText(text)).report.reachable)).toBe(expected);
   });
 
+  it('does not say no while another order of the leaders is not refuted', async () => {
+    const { report } = await askText('A: nothing; B: pp m v0, pp k v4; C: nothing; D: nothing');
+    expect(report.reachable.answer).toBe('unknown');
+  });
+
+  it('does not quote a supposed commit as a stated one', async () => {
+    const { answers } = await (await askText('?; prepared A; pp A; pp A')).fate('lose-A');
+    expect(answers.at(-1)).toMatchObject({ answer: 'no', reason: expect.not.stringContaining('table says') });
+  });
+
   it('marks the cells that clash', async () => {
     const { marks } = (await askText(example('commit-replaced'))).report.reachable;
     expect(marks.clash.map(({ row, column }) => `${row}/${column}`)).toEqual(['0/1', '2/2', '3/2']);
