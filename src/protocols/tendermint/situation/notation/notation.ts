@@ -60,11 +60,9 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
     };
     const phrases = statements.flat().filter((phrase) => phrase.text !== '');
     const isVote = ({ heading = '' }: Phrase): boolean => isWhole(words.VOTES_HEADING, heading);
-    for (const phrase of [
-      ...phrases.filter((one) => !isVote(one)),
-      ...findLock(phrases.filter(isVote), remarks),
-    ])
-      readPhrase(progress, phrase, remarks);
+    const others = phrases.filter((phrase) => !isVote(phrase));
+    const lock = findLock(phrases.filter(isVote), remarks);
+    for (const phrase of [...others, ...lock]) readPhrase(progress, phrase, remarks);
     const cells = complete(progress.cells);
     const mentionsRound = hasRoundTitle || phrases.some((one) => /^round:? \d/i.test(withHeading(one).text));
     if (mentionsRound && /^[^-?]/.test(cells[LOCK] ?? '') && cells[roundOf(LOCK)] === '')
@@ -80,11 +78,13 @@ function findHeight({ rows, asides }: SortedText, remarks: Remarks): number {
   const other = first && others.find((phrase) => heightOf(phrase) !== heightOf(first));
   if (first && other)
     throw new Contradiction('the same height for all replicas', withHeading(first), withHeading(other));
-  const source = first ?? asides.find(heightOf);
-  if (source === undefined) return 1;
-  if (isWhole(/(?:at )?height[\s:=]+\d+[:.]?/, source.text)) remarks.use(source);
-  remarks.explain(`The table is about your height ${heightOf(source)}.`);
-  return Number(heightOf(source));
+  const texts = [...rows.flat(2), ...asides].map((phrase) => withHeading(phrase).text);
+  const [height, second] = new Set(texts.join(';').match(/(?<=\b(?:height|h)[\s:=]{1,9})\d{1,9}\b/gi));
+  if (height === undefined) return 1;
+  for (const aside of asides) if (isWhole(/(?:at )?height[\s:=]+\d+[:.]?/, aside.text)) remarks.use(aside);
+  if (second === undefined) remarks.explain(`The table is about your height ${height}.`);
+  else remarks.warn(`The text also names height ${second}, but we took all rows for height ${height}.`);
+  return Number(height);
 }
 
 /** A replica is locked on the last value that it precommitted. */
@@ -133,9 +133,16 @@ function scanPhrase(progress: Progress, phrase: Phrase, remarks: Remarks): void 
     return progress.column;
   };
   const skip = (text: string): void => remarks.skip({ line: phrase.line, text });
-  // A round that belongs to no lock or valid value says where the replica stands, or when it decided.
-  const setRound = (text: string, round: string): void =>
-    lacksRound(progress) || text === round ? set(progress, roundOf(labelled()), round) : skip(text);
+  const warn = (text: string): void =>
+    remarks.warn(
+      `The table has no cell for “${text}” in line ${phrase.line}, so the answer may contradict it.`,
+    );
+  // A round that belongs to no lock or valid value says when the replica decided, or where it stands.
+  const setRound = (text: string, round: string): void => {
+    if (lacksRound(progress) || text === round) set(progress, roundOf(labelled()), round);
+    else if (progress.column === DECISION) warn(text);
+    else skip(text);
+  };
   const rules: readonly Rule[] = [
     [words.NO_LOCK, () => setNone(LOCK)],
     [words.NO_VALID_VALUE, () => setNone(VALID)],
@@ -145,6 +152,7 @@ function scanPhrase(progress: Progress, phrase: Phrase, remarks: Remarks): void 
     [words.BEFORE_LOCKED_VALUE, () => label(LOCK)],
     [words.BEFORE_VALID_VALUE, () => label(VALID)],
     [words.BEFORE_DECISION, () => label(DECISION)],
+    [words.VOTE, warn],
     [words.PASSING, skip],
     [words.NUMBER_AS_NAME, (name) => set(progress, labelled(), name)],
     [words.ROUND, setRound],

@@ -46,9 +46,9 @@ const BEFORE_NAME = /(?:locked|valid|decided|decision|on|block|value)[\s:=(]*/;
 /** A number straight after the label of a value, unless it is the round of a pair such as "(0, X)". */
 export const NUMBER_AS_NAME = pattern`(?<=${BEFORE_NAME})\d+\b(?!, ?${NAME}\))`;
 export const ROUND = /(?:(?:in|at|since|from) |@ ?)?(?:(?:round(?:_p)?|r)\s*[=:]?\s*)?(\d+)(?![\p{L}\d])/u;
+export const VOTE = pattern`${HAS}(?:prevoted|precommitted(?= nil)) (?:for )?${NAME}(?: in round \d+)?`;
 /** These leave no trace in a lock, a valid value or a decision. */
 export const PASSING = anyOf(
-  pattern`${HAS}(?:prevoted|precommitted(?= nil)) (?:for )?${NAME}(?: in round \d+)?`,
   pattern`(?:step|height|h|current round)${INDEX}[\s=:]+\w+`,
   /(?:(?:is|are|now|moved|on) )+(?:in|to) round \d+|timed out/,
 );
