@@ -14,6 +14,7 @@ import {
   lacksRound,
   listValues,
   MIN_ROUNDS,
+  OPEN,
   type Row,
   startAt,
   type Table,
@@ -29,6 +30,9 @@ export function parseTable(situation: Situation): Table | CellMistake {
   for (const [replica, written] of situation.rows.entries()) {
     const cells = written.map((text) => text.trim());
     if (cells[COLUMNS.liar] === 'lies') {
+      const place = { row: replica, column: COLUMNS.liar };
+      if (situation.down?.includes(replica))
+        return { expected: 'a replica that either lies or is down', found: 'both', place };
       liars.push(replica);
       continue;
     }
@@ -39,11 +43,6 @@ export function parseTable(situation: Situation): Table | CellMistake {
   if (rows.length === 0) {
     const place = { row: liars.length - 1, column: COLUMNS.liar };
     return { expected: 'at least one honest replica', found: 'lies', place };
-  }
-  const downLiar = liars.find((liar) => situation.down?.includes(liar));
-  if (downLiar !== undefined) {
-    const place = { row: downLiar, column: COLUMNS.liar };
-    return { expected: 'a replica that either lies or is down', found: 'both', place };
   }
   return checkLeaders(situation, 'round') ?? checkLength(createTable(situation, rows, liars));
 }
@@ -82,33 +81,28 @@ function createTable(situation: Situation, rows: readonly Row[], liars: readonly
     namedRound,
     maxRound: isOpen ? Math.max(namedRound, firstRound + MIN_ROUNDS - 1) : namedRound,
     values,
-    newValue: findUnusedName(values),
+    newValue: findUnusedName([...values, ...(situation.names ?? [])]),
     names: (ids) => nameRows(situation, ids),
   };
   return startAt(table, firstRound);
 }
 
 /** Values are usually called X and Y, and replicas often A, B and C. */
-function findUnusedName(values: readonly string[]): string {
-  const taken = values.map((value) => value.toUpperCase());
-  const letters = ['Z', 'W', 'V', ...values.map((_, index) => letterOfNumber(index))];
-  return letters.find((letter) => !taken.includes(letter)) as string; // there are more letters than values
+function findUnusedName(names: readonly string[]): string {
+  const taken = names.map((name) => name.toUpperCase());
+  const letters = ['Z', 'W', 'V', ...names.map((_, index) => letterOfNumber(index))];
+  return letters.find((letter) => !taken.includes(letter)) as string; // there are more letters than names
 }
 
 /** An empty cell is unknown, except that an empty row has neither a lock nor a decision. */
 function parseRow(replica: number, cells: readonly string[]): Row | CellMistake {
   const role = cells[COLUMNS.liar] ?? '';
-  if (role !== '')
-    return {
-      expected: '"lies" or an empty cell',
-      found: role,
-      place: { row: replica, column: COLUMNS.liar },
-    };
+  const place = { row: replica, column: COLUMNS.liar };
+  if (role !== '') return { expected: '"lies" or an empty cell', found: role, place };
   const extra = cells.slice(COLUMNS.decision + 1).find((text) => text !== '');
   if (extra !== undefined)
     return { expected: 'nothing after the decision', found: extra, place: { row: replica } };
-  if (cells.every((text) => text === ''))
-    return { replica, lock: null, valid: { value: UNKNOWN, round: UNKNOWN }, decision: null };
+  if (cells.every((text) => text === '')) return { replica, lock: null, valid: OPEN, decision: null };
   const lock = parseCell(replica, cells, COLUMNS.lock);
   if (isMistake(lock)) return lock;
   const valid = parseCell(replica, cells, COLUMNS.valid);

@@ -44,7 +44,7 @@ function solve(situation: Situation): Solution<TendermintState> | CellMistake {
   if ('histories' in usual) return answerYes(situation, usual);
   const others = listOtherOrders(situation, table.order).map((order) => ({ ...table, order }));
   const other = others.find((each) => probe(each) === 'possible');
-  if (!isOrderOpen(situation, table.firstRound === 0)) {
+  if (others.length === 0 || !isOrderOpen(situation, table.firstRound === 0)) {
     const hint = other
       ? `The state can happen if ${describeLeader(other)}.`
       : describeOrder(situation, table.order, table.firstRound, 'round');

@@ -5,6 +5,7 @@ import type { ReplicaId } from '../../../kit/index.ts';
 import type { TendermintState } from '../../state.ts';
 import { createScript } from '../run/script.ts';
 import { findHistories, type Search } from '../search/histories.ts';
+import { hasOpenRounds } from '../search/other-rounds.ts';
 import { listAttempts, type Plan, planDecision, planOldDecision, planTable } from '../search/plan.ts';
 import { findPlaces, formatRound, idsOf, type Table } from '../table.ts';
 import { CANNOT_TELL, formatValue, withVerb } from '../wording.ts';
@@ -21,9 +22,14 @@ function listDeciders({ rows }: Table, decision: string): readonly ReplicaId[] {
   return idsOf(rows.filter((row) => row.decision === decision));
 }
 
-/** Marks the cells of the value that the question is about. */
+/**
+ * Marks the cells of the value. A "no" covers only the rounds that were searched, unless a decision binds.
+ */
 export function aboutValue(table: Table, value: string, answer: Answer): Answer {
-  return { ...answer, marks: { ...answer.marks, subject: findPlaces(table, value) } };
+  const marked = { ...answer, marks: { ...answer.marks, subject: findPlaces(table, value) } };
+  if (answer.answer !== 'no' || answer.argument === 'decision-locks' || !hasOpenRounds(table)) return marked;
+  const rounds = `${formatRound(table, 0)} to ${formatRound(table, table.maxRound)}`;
+  return { ...marked, reason: `${answer.reason} This assumes that all cells are from ${rounds}.` };
 }
 
 export function answerNoPolka(search: Search, goal: Goal): Explanation {
@@ -103,10 +109,8 @@ export function answerLossWith(table: Table, value: string, liars: readonly Repl
     liars: [...table.liars, ...liars].sort(),
     rows: table.rows.filter(({ replica }) => !liars.includes(replica)),
   };
-  const obstacle = explainWithoutSearch(suspected, {
-    values: listRivals(table, value),
-    subject: 'another value',
-  });
+  const goal = { values: listRivals(table, value), subject: 'another value' };
+  const obstacle = explainWithoutSearch(suspected, goal);
   const answer: Answer = obstacle
     ? { answer: 'no', ...obstacle }
     : answerLoss(findHistories(suspected), value);

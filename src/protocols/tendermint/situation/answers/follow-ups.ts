@@ -103,13 +103,8 @@ function answerPrevotes(search: Search, round: View, value: string): Claim<Tende
   const attempts = histories.flatMap((history) => listAttemptsIn(table, history, round, value));
   const plan = planLaterRound(table, attempts);
   if (plan?.laterRound === undefined) {
-    const goal = {
-      values: [value],
-      subject: formatValue(table, value),
-      attempts,
-      leader: leaderOf(table, round),
-    };
-    return answerNoPolka(search, goal);
+    const subject = formatValue(table, value);
+    return answerNoPolka(search, { values: [value], subject, attempts, leader: leaderOf(table, round) });
   }
   return {
     answer: 'yes',

@@ -37,17 +37,17 @@ type NamedPolka = Polka & { readonly place: Place };
 /** An argument that holds for runs of any length. */
 export function findArgument(table: Table): Explanation | undefined {
   const wide = addOtherRounds(table);
-  const refutation = findRefutation(wide);
+  const refutation = listRefutations(wide).find(Boolean);
   if (refutation === undefined) return undefined;
   const { clash, reason, ...argument } = refutation;
   const stated = `The table says that ${describePlaces(wide, clash)}.`;
   return { answer: 'no', ...argument, reason: `${stated} ${reason}`, marks: { clash } };
 }
 
-function findRefutation(table: Table): Refutation | undefined {
+function listRefutations(table: Table): readonly (Refutation | undefined)[] {
   const polkas = listPolkas(table);
   const decided = table.rows.filter(hasDecided);
-  const refutations = [
+  return [
     ...table.rows.map((row) => refuteRow(table, row)),
     ...listRounds(table.maxRound).map((round) => refuteTwoPolkas(table, round)),
     refuteTwoDecisions(table),
@@ -55,7 +55,6 @@ function findRefutation(table: Table): Refutation | undefined {
     ...polkas.map((polka) => refutePolka(table, polka)),
     ...polkas.map((polka) => refuteLaterRound(table, polka)),
   ];
-  return refutations.find((refutation) => refutation !== undefined);
 }
 
 function listPolkas({ rows }: Table): readonly NamedPolka[] {

@@ -5,7 +5,6 @@
 import { transfer } from '../../../../core/scenario/builders.ts';
 import type { ScenarioCommandBody } from '../../../../core/scenario/types.ts';
 import type { ReplicaId } from '../../../kit/index.ts';
-import { isPlanted } from '../../rules.ts';
 import { isScheduled, stepOf } from '../../state.ts';
 import { type Decision, groupDecisions } from '../search/demands.ts';
 import { hasLyingLeader, idsOf, leaderOf, type Table } from '../table.ts';
@@ -116,7 +115,7 @@ function listLaterRestarts(run: Playback): readonly ReplicaId[] {
 function restart(run: Playback, replicas: readonly ReplicaId[]): void {
   const { table, driver } = run;
   if (replicas.length === 0) return;
-  driver.say(describeRestarts(replicas, isPlanted(table, 'lock-forgotten')));
+  driver.say(describeRestarts(table, replicas));
   driver.give(...replicas.map((replica) => ({ do: 'crash' as const, replica })));
   driver.give(...replicas.map((replica) => ({ do: 'recover' as const, replica })));
 }

@@ -89,14 +89,10 @@ export function createScript(label: string, stated: Table, found: Plan): RunScri
         const decisionFits = decision === planned && [UNKNOWN, decision].includes(row.decision);
         return fits(row.lock, lock) && fits(row.valid, valid) && decisionFits;
       });
-      if (laterValue === undefined) return reachesTable;
-      const deciders = table.rows.filter(({ replica }) =>
-        plan.decisions.every((old) => old.replica !== replica),
-      );
-      return (
-        reachesTable &&
-        deciders.some(({ replica }) => readHoldings(table, events, names, replica).decision === laterValue)
-      );
+      if (!reachesTable || laterValue === undefined) return reachesTable;
+      return table.rows
+        .filter(({ replica }) => plan.decisions.every((old) => old.replica !== replica))
+        .some(({ replica }) => readHoldings(table, events, names, replica).decision === laterValue);
     },
   };
 }

@@ -1,6 +1,7 @@
-/** The sentences about a planned run. Its captions call the replicas what the picture calls them. */
+/** The sentences about a planned run. Its captions use the simulator's names and numbers. */
 import { endpointNames, joinWithAnd } from '../../../../core/text/names.ts';
 import type { ReplicaId } from '../../../kit/index.ts';
+import { isPlanted } from '../../rules.ts';
 import { type Decision, groupDecisions } from '../search/demands.ts';
 import type { Plan } from '../search/plan.ts';
 import { formatRound, hasLyingLeader, idsOf, leaderOf, type Table } from '../table.ts';
@@ -12,12 +13,21 @@ const picture = { names: endpointNames };
 /** Who leads each round, and with whose votes, in the user's names and numbers. */
 export function describeHistory(table: Table, plan: Plan): string {
   if (plan.polkas.flat().length === 0) return 'No value needs a polka for this state.';
-  return createSchedule(table, plan)
-    .before.flatMap((scheduled) => describeRound(table, plan, scheduled))
-    .join(' ');
+  const { before } = createSchedule(table, plan);
+  const rounds = before.flatMap((scheduled) => {
+    const restarts = idsOf(scheduled.parts.filter((part) => part.restarts));
+    return [...describeRound(table, scheduled), restarts.length > 0 && describeRestarts(table, restarts)];
+  });
+  // A replica that has decided no longer votes, so the run keeps the decisions for its end.
+  const decisions = groupDecisions(plan.decisions).map(({ value, round, replicas }) => {
+    const lockers = idsOf(plan.paths.filter(({ steps }) => steps[round]?.precommit === value));
+    const votes = `${table.names(withLiars(table, lockers))} from ${formatRound(table, round)}`;
+    return `${withVerb(table, replicas, 'decides', 'decide')} ${value} with the PRECOMMITs of ${votes}.`;
+  });
+  return [...rounds, ...decisions].filter(Boolean).join(' ');
 }
 
-function describeRound(table: Table, plan: Plan, scheduled: ScheduledRound): readonly string[] {
+function describeRound(table: Table, scheduled: ScheduledRound): readonly string[] {
   const { round, proposals } = scheduled;
   const leads = `${table.names([leaderOf(table, round)])} leads ${formatRound(table, round)}`;
   if (proposals.length === 0) return [`${leads}, but no proposal arrives.`];
@@ -27,7 +37,6 @@ function describeRound(table: Table, plan: Plan, scheduled: ScheduledRound): rea
     const honest = whoVotes(scheduled, 'prevote', value);
     // Liars send their votes only to those who are to see the polka.
     const voters = lockers.length + late.length > 0 ? withLiars(table, honest) : honest;
-    const deciders = idsOf(plan.decisions.filter((each) => each.round === round && each.value === value));
     const outcome = lockers.length === 0 ? 'nobody locks' : withVerb(table, lockers, 'locks', 'lock');
     const locks = `${lockers}` === `${voters}` ? ' and lock' : `, and ${outcome}`;
     const sentences = [
@@ -35,9 +44,7 @@ function describeRound(table: Table, plan: Plan, scheduled: ScheduledRound): rea
       `${withVerb(table, voters, 'prevotes', 'prevote')} for it${locks} it.`,
     ];
     if (late.length > 0) sentences.push(`${withVerb(table, late, 'sees', 'see')} the polka too late.`);
-    if (deciders.length === 0) return sentences;
-    const precommits = `the PRECOMMITs of ${table.names(withLiars(table, lockers))}`;
-    return [...sentences, `${withVerb(table, deciders, 'decides', 'decide')} it with ${precommits}.`];
+    return sentences;
   });
 }
 
@@ -81,9 +88,9 @@ export function describeDecisions(decisions: readonly Decision[]): string {
   return sentences.join(' ');
 }
 
-export function describeRestarts(replicas: readonly ReplicaId[], forgetsLocks: boolean): string {
-  const lost = forgetsLocks ? 'Locks' : 'Waiting requests';
-  return `${withVerb(picture, replicas, 'restarts', 'restart')}. ${lost} are not on disk, so they are lost.`;
+export function describeRestarts(table: Table, replicas: readonly ReplicaId[]): string {
+  const lost = isPlanted(table, 'lock-forgotten') ? 'Locks' : 'Waiting requests';
+  return `${withVerb(table, replicas, 'restarts', 'restart')}. ${lost} are not on disk, so they are lost.`;
 }
 
 export function describeCrashes(replicas: readonly ReplicaId[]): string {

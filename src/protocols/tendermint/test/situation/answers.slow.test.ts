@@ -240,3 +240,28 @@ describe('dropped rules', () => {
     },
   );
 });
+
+describe('what an answer tells', () => {
+  it.each([
+    ['X0 X0 X, X1, X1, -', [], ['prevote', 'prevote', 'decides']],
+    ['X0 X0 X, Y1, Y1, Y1', ['lock-forgotten'], ['prevote', 'restart', 'prevote', 'decides']],
+  ])('the steps of %s stand in the order of the run', async (text, bugs, steps) => {
+    const { reason } = (await ask(text, { bugs })).report.reachable;
+    expect(reason.match(/prevote|restart|decides/g)).toEqual(steps);
+  });
+
+  it('a no names its rounds if a lock could be from a later one', async () => {
+    const { answers } = await (await ask('X2, Y?, ?, ?')).fate('lose-Y');
+    expect(answers.at(-1).reason.match(/round \d/g)).toEqual(['round 0', 'round 2']);
+  });
+
+  it('a no names the order that it assumes after a stated leader', async () => {
+    const asked = await ask('-, -, X0, Y1', { names: [...'ABCD'], details: { leads: ['', '0', '', ''] } });
+    expect(asked.report.reachable.reason.match(/\b[A-D]\b/g).slice(-4)).toEqual([...'BCDA']);
+  });
+
+  it('a new value has the name of no replica', async () => {
+    const { run } = await (await ask('a0, -, -, -', { names: [...'WXYZ'] })).answer('lose-a');
+    expect(run.session.session.scenario.workload.names).toEqual(['a', 'V']);
+  });
+});
