@@ -4,11 +4,11 @@
  */
 import type { ReplicaId } from '../../kit/index.ts';
 import { findContradiction } from './arguments.ts';
-import { addLeaders, planCampaigns } from './campaigns.ts';
-import { isElected, planHistories, winsEveryElection } from './history.ts';
+import { addLeaders, type Campaign, planCampaigns } from './campaigns.ts';
+import { isElected, logsAtStart, planHistories, winsEveryElection } from './history.ts';
 import { type Logs, lastTerm, logOf, type PlannedTerm, replicasWhere, sharedLength } from './logs.ts';
 import { findRoleConflict } from './role-arguments.ts';
-import { candidatesIn, hasRoles, mayReach, type Table, voteIn } from './table.ts';
+import { hasRoles, mayReach, type Table, voteIn } from './table.ts';
 
 export interface HistoryTerm extends PlannedTerm {
   /** In this order, the leader commits up to each index, and tells these followers. */
@@ -83,56 +83,69 @@ function listLeaderSwaps(plan: Plan, at: number, table: Table): readonly Plan[] 
   return swaps.filter((swapped) => winsEveryElection(swapped, table)).slice(0, 3);
 }
 
-/** One more leader only passes on its commit index, to a former leader that has restarted. */
+/** One more leader only passes on a commit index, to a former leader that has restarted. */
 function scheduleWithExtraTerm(plan: Plan, table: Table): History | null {
-  const { logs, commits } = table;
-  const term = 1 + (plan.at(-1)?.term ?? 0);
-  for (const leader of logs.keys()) {
-    if (!isElected({ term, leader, logs }, logs, table)) continue;
-    for (const commit of new Set(commits.filter(Boolean))) {
-      if ((commits[leader] ?? commit) !== commit) continue;
-      const supposed = { ...table, commits: commits.with(leader, commit) };
-      const history = scheduleCommits([...plan, { term, leader, logs }], supposed);
-      if (history !== null) return history;
+  const { commits } = table;
+  const unled = plan.map(({ term }) => term + 1).filter((term, at) => term !== plan[at + 1]?.term);
+  for (const term of unled.reverse()) {
+    const logs = logsAtStart(plan, term, table);
+    for (const leader of logs.keys()) {
+      if (!isElected({ term, leader, logs }, logs, table)) continue;
+      const longer = [...plan, { term, leader, logs }].sort((a, b) => a.term - b.term);
+      for (const commit of new Set(commits)) {
+        if (!commit || commit > (commits[leader] || commit)) continue;
+        const goalsIn = (now: number) => (now <= term ? commits.with(leader, commit) : commits);
+        const history = scheduleCommits(longer, table, goalsIn);
+        if (history !== null) return history;
+      }
     }
   }
   return null;
 }
 
-/** Each replica learns its commit index in the first term in which it can. Null if one of them never does. */
-function scheduleCommits(plan: Plan, table: Table): History | null {
-  const { commits } = table;
-  const waiting = new Set(replicasWhere(table.logs, (_, id) => Boolean(commits[id])));
+/**
+ * Each replica learns its commit index in the first term in which it can. Null if one of them never does.
+ * @param goalsIn the commit indexes that the replicas aim for in a term
+ */
+function scheduleCommits(
+  plan: Plan,
+  table: Table,
+  goalsIn = (_term: number) => table.commits,
+): History | null {
+  const campaigns = winsEveryElection(plan, table) ? planCampaigns(plan, table) : null;
+  if (campaigns === null) return null;
+  const learned = table.logs.map(() => 0);
   const history: HistoryTerm[] = [];
   for (const [at, step] of plan.entries()) {
     const { term, leader, logs } = step;
+    const commits = goalsIn(term).map((commit) => commit ?? 0);
     const before = plan[at - 1]?.logs ?? [];
-    const inherited = waiting.has(leader) ? 0 : (commits[leader] ?? 0);
+    const inherited = learned[leader] ?? 0;
     const committable = listCommittable(step, table);
     const required = table.committed.filter((entry) => lastTerm(entry) === term).map(({ length }) => length);
     if (!required.every((index) => committable.includes(index))) return null;
     const view = { ...step, before, inherited, committable };
-    if (logs.some((_, id) => learnsTooMuch(view, id, commits[id] ?? 0))) return null;
+    if (commits.some((commit, id) => learnsTooMuch(view, id, commit))) return null;
 
-    const learners = [...waiting].filter((id) => mayReach(table, id, term));
+    const learners = replicasWhere(logs, (_, id) => learned[id] !== commits[id] && mayReach(table, id, term));
     const needs = new Map(learners.map((id) => [id, findLeaderCommit(view, id, commits[id] ?? 0)]));
     const indexes = [...new Set([...required, ...needs.values()])].filter(Boolean).sort((a, b) => a - b);
     const announcements = indexes.map((index) => ({
       index,
       followers: learners.filter((id) => id !== leader && needs.get(id) === index),
     }));
-    for (const id of learners) if (needs.get(id)) waiting.delete(id);
+    for (const id of learners) if (needs.get(id)) learned[id] = commits[id] ?? 0;
 
     const reached = Math.max(inherited, ...indexes);
     const stillLeads = table.roles[leader] === 'leader' && table.terms[leader] === term;
-    if (stillLeads && reached !== (commits[leader] ?? reached)) return null;
-    const keepsCommit = stillLeads || (reached > 0 && reached === commits[leader]);
-    if (!keepsCommit && commits[leader]) waiting.add(leader);
-    const stepDown = keepsCommit ? planStepDown(step, plan[at + 1], table) : {};
-    if (stepDown === null) return null;
-    history.push({ ...step, announcements, keepsCommit, ...stepDown });
+    const goal = goalsIn(term + 1)[leader];
+    if (stillLeads && reached !== (goal ?? reached)) return null;
+    const mayStayUp = stillLeads || (reached > 0 && reached === goal);
+    const stepDown = mayStayUp ? planStepDown(step, plan[at + 1], campaigns, table) : null;
+    learned[leader] = stepDown === null ? 0 : reached;
+    history.push({ ...step, announcements, keepsCommit: stepDown !== null, ...stepDown });
   }
-  return waiting.size === 0 && winsEveryElection(plan, table) && planCampaigns(plan, table) ? history : null;
+  return table.commits.every((commit, id) => !commit || commit === learned[id]) ? history : null;
 }
 
 interface TermView extends PlannedTerm {
@@ -179,26 +192,20 @@ function findLeaderCommit(view: TermView, id: ReplicaId, commit: number): number
 function planStepDown(
   { term, leader, logs }: PlannedTerm,
   next: PlannedTerm | undefined,
+  campaigns: readonly Campaign[],
   table: Table,
 ): Pick<HistoryTerm, 'deposer'> | null {
-  const current = table.terms[leader] ?? term;
+  const later = campaigns.filter((campaign) => campaign.term > term);
+  const untilNext = later.filter((campaign) => next === undefined || campaign.term <= next.term);
+  const runsAgain = next?.leader === leader || untilNext.some(({ candidate }) => candidate === leader);
   const hearsNext = next !== undefined && mayReach(table, leader, next.term);
-  const runsIn = (later: number): boolean =>
-    (next?.term === later && next.leader === leader) || candidatesIn(table, later).includes(leader);
-  const mayStay = current === term && table.roles[leader] !== 'follower';
-  const terms = [next?.term, ...table.terms].map((later) => later ?? 0);
-  const runsAgain = terms.some((later) => later > term && later <= (next?.term ?? later) && runsIn(later));
-  // It hears the candidate for which it votes, or which it follows into its current term.
-  const hearsCandidate =
-    current > term &&
-    (table.votes[leader] ?? table.roles[leader]) !== null &&
-    candidatesIn(table, current).length > 0;
-  if (!runsAgain && (hearsNext || mayStay || hearsCandidate)) return {};
+  const hearsCandidate = later.some(({ hearers }) => hearers.includes(leader));
+  const mayStay = (table.terms[leader] ?? term) === term && table.roles[leader] !== 'follower';
+  if (!runsAgain && (hearsNext || hearsCandidate || mayStay)) return {};
   const isFree = (id: ReplicaId): boolean =>
-    mayReach(table, id, term + 1) && voteIn(table, id, term + 1) === null && !runsIn(term + 1);
-  const [deposer] = replicasWhere(
-    logs,
-    (_, id) => id !== leader && isFree(id) && !candidatesIn(table, term + 1).includes(id),
-  );
+    mayReach(table, id, term + 1) &&
+    voteIn(table, id, term + 1) === null &&
+    !later.some((campaign) => campaign.term === term + 1 && campaign.candidate === id);
+  const [deposer] = replicasWhere(logs, (_, id) => id !== leader && isFree(id));
   return deposer === undefined || !isFree(leader) || next?.term === term + 1 ? null : { deposer };
 }

@@ -40,6 +40,8 @@ test.each([
 
 test.each([
   '1 2; 1 2, leader, commit index none; 1, voted for none',
+  '1 1 4 5, term 5, commit 3; 1 1 4, term 5, commit 3; 1 1 2 2, term 3, voted for S3, commit 2',
+  '1 1, term 1, commit 0; -, term 2, follower, commit 0; 1 1 1, term 2, follower, commit 2',
   '1, leader; 1 2, leader; 1 2, follower',
   '1 3, led term 2; 1 2; 1 3; 1 3; 1 3, leader',
   '1 2, leader, crashed; 1 2, candidate; 1, voted for S2',
