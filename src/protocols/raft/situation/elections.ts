@@ -11,7 +11,15 @@ import { decide, findWitness, nextTerm, type Problem } from './decide.ts';
 import { explainByCommit, explainNoMajorityUp } from './fate-arguments.ts';
 import { canWin, highestTerm, type Log, lastTerm, logOf, newestWhere, votersFor } from './logs.ts';
 import { createScript } from './script.ts';
-import { hasUnknownCells, inWords, otherReplicas, possibleHolders, type Table, upReplicas } from './table.ts';
+import {
+  hasUnknownCells,
+  inWords,
+  listElections,
+  otherReplicas,
+  possibleHolders,
+  type Table,
+  upReplicas,
+} from './table.ts';
 
 export function canBeElected({ logs, voting }: Table, row: ReplicaId): boolean {
   return !voting.absent.includes(row) && canWin(logOf(logs, row), logs, voting);
@@ -151,7 +159,8 @@ function explainTerm(table: Table, leader: ReplicaId, voters: readonly ReplicaId
   if (own === null || findDroppedRule(table, 'election-safety') !== undefined) return '';
   const others = voters.filter((id) => id !== leader).map((id) => terms[id] ?? 0);
   const lowest = others.sort((a, b) => a - b).slice(0, voting.needed - 1);
-  const earliest = Math.max(own + 1, highestTerm(logs) + 1, ...lowest);
+  const afterLeaders = listElections(table).map(({ term }) => term + 1);
+  const earliest = Math.max(own + 1, highestTerm(logs) + 1, ...afterLeaders, ...lowest);
   if (earliest === own + 1) return ` Its current term is ${own}, so it needs at least term ${earliest}.`;
   return (
     ` But ${name(leader)} is still in term ${own}, and the others have moved on. ` +

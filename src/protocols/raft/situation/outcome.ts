@@ -29,7 +29,7 @@ export function observe(run: RunView<RaftState>, id: ReplicaId, { led, voting, o
 
 /** The answer tells who voted for each leader, so the run must bear that out. */
 export function hasPlannedVotes(run: RunView<RaftState>, step: Step): boolean {
-  return `${findVoters(run, step.leader, step.term)}` === `${listVoters(step)}`;
+  return `${findVoters(run, step.leader, step.term).slice(0, step.voting.needed)}` === `${listVoters(step)}`;
 }
 
 function findVoters(
@@ -43,7 +43,7 @@ function findVoters(
     const message = messageOf(envelope);
     return message.type === 'VOTE' && message.granted && message.term === term ? Number(envelope.from) : [];
   });
-  return [candidate, ...others].sort((a, b) => a - b);
+  return [candidate, ...others];
 }
 
 function storesLog({ log }: RaftState, planned: Log): boolean {

@@ -84,7 +84,7 @@ function tellElections(table: Table, history: History): string[] {
     term,
     text: `${name(candidate)} campaigns without winning`,
   }));
-  return [...wins, ...others]
+  return [...others, ...wins]
     .sort((a, b) => a.term - b.term)
     .map(({ term, text }) => `In term ${term}, ${text}.`);
 }

@@ -3,7 +3,6 @@ import { endpointNames, plural } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import type { History, HistoryTerm } from './commit-plan.ts';
 import {
-  canWin,
   type Logs,
   logOf,
   type PlannedTerm,
@@ -54,8 +53,8 @@ export function toSteps(history: History, future: readonly PlannedTerm[], table:
   });
 }
 
-export function isWon({ before, leader, voting }: Step): boolean {
-  return canWin(logOf(before, leader), before, voting);
+export function isWon(step: Step): boolean {
+  return listVoters(step).length === step.voting.needed;
 }
 
 function changedFollowers({ logs, before, leader }: Step): readonly ReplicaId[] {
@@ -68,15 +67,16 @@ export function stopsAmongOldEntries(step: Step): boolean {
   return changedFollowers(step).some((id) => logOf(step.logs, id).length < inherited);
 }
 
+/** The candidate, and the voters whose answers arrive before it has won. */
 export function listVoters({ leader, before, voting }: Step): readonly ReplicaId[] {
-  return votersFor(logOf(before, leader), before, voting);
+  const others = votersFor(logOf(before, leader), before, voting).filter((id) => id !== leader);
+  return [leader, ...others.slice(0, voting.needed - 1)];
 }
 
 export function describeVotes(step: Step, name: Table['name']): string {
-  const others = listVoters(step).filter((id) => id !== step.leader);
+  const others = listVoters(step).slice(1);
   if (others.length === 0) return 'its own vote';
-  if (others.length === step.logs.length - 1) return 'every vote';
-  return `the ${plural(others.length, 'vote')} of ${name(...others)}`;
+  return `its own vote and ${plural(others.length, 'that', 'those')} of ${name(...others)}`;
 }
 
 export function describeStep(step: Step): string {

@@ -10,7 +10,8 @@ async function askText(text) {
   const { value } = await parseSituation(text, 'raft');
   expect((await parseSituation(printSituation(value, solver))).value).toEqual(value);
   expect(readSituationLink(writeSituationHash(value)).value).toEqual(value);
-  return (await askSituation(value)).value.report;
+  const asked = (await askSituation(value)).value;
+  return { ...asked, ...asked.report };
 }
 
 const toText = (rows) =>
@@ -52,6 +53,11 @@ test.each([
 test('the answers and the run keep the names and indices, and tell every election', async () => {
   const { reachable, questions } = await askText('    20 21 22\nS1: 2\nS2: 2  2  3\nS3: 2  2  4');
   expect(questions[0].label.match(/\d+/g)).toEqual(['22', '3']);
-  expect(reachable.reason.match(/S?\d/g).join(' ')).toBe('2 S2 3 S2 4 S3 S1');
+  expect(reachable.reason.match(/S?\d/g).join(' ')).toBe('2 S2 S1 3 S2 S1 4 S3 S1');
   expect(reachable.run.session.session.scenario.names).toMatchObject({ slotOffset: 19 });
+});
+
+test('a term with a stated leader cannot be won again', async () => {
+  const { answer } = await askText(toText('1, term 1; 1, leader, term 2; 1, term 2'));
+  expect((await answer('elect-0')).reason.match(/\d+/g).at(-1)).toBe('3');
 });
