@@ -6,7 +6,7 @@ import { argue, besideMajority } from './arguments.ts';
 import { mayCatchUp, type Search } from './cases.ts';
 import { compareLogs, conflicts, entriesOf, type Log, logOf, startsWith } from './logs.ts';
 import { findContenders } from './loss.ts';
-import { entryName, inWords, possibleHolders, type Table, upReplicas } from './table.ts';
+import { appendAsLeaders, entryName, inWords, possibleHolders, type Table, upReplicas } from './table.ts';
 
 /** Every future leader's log is at least as up to date as `bound`, because it needs a vote of these rows. */
 interface Barrier {
@@ -119,15 +119,18 @@ function findBarrier(
 ): Barrier | undefined {
   const { logs, voting } = table;
   const up = upReplicas(table);
+  const appended = appendAsLeaders(table);
   if (!up.some((id) => table.open.includes(id))) {
     const contenders = findContenders(logs, voting);
-    return contenders.rows.every((id) => hasProperty(logOf(logs, id))) ? contenders : undefined;
+    const rows = [...contenders.rows, ...findContenders(appended, voting).rows];
+    return rows.every((id) => hasProperty(logOf(logs, id))) ? contenders : undefined;
   }
   if (!voting.comparesLogs) return undefined;
   for (const bound of entriesOf(logs).filter(impliesProperty).toReversed()) {
     const rows = up.filter((id) => startsWith(logOf(logs, id), bound));
     const others = up.filter((id) => !rows.includes(id));
     if (others.length >= voting.needed) continue;
+    if (others.some((id) => compareLogs(logOf(appended, id), bound) >= 0)) continue;
     const overtaking = {
       isWanted: (log: Log) => !startsWith(log, bound),
       isNewEnough: (log: Log) => compareLogs(log, bound) >= 0,

@@ -7,7 +7,7 @@ import { argue, unknown } from './arguments.ts';
 import { closeLogs, type Search, supposeCommitted } from './cases.ts';
 import { findHistory } from './commit-plan.ts';
 import { objectToCommit } from './commit-rule.ts';
-import { decide, findWitness, nextTerm, type Problem, type Witness } from './decide.ts';
+import { decide, findWitness, type Method, nextTerm, type Problem, type Witness } from './decide.ts';
 import { explainWin } from './elections.ts';
 import { explainDoom, explainSafety } from './fate-arguments.ts';
 import {
@@ -24,7 +24,7 @@ import {
 } from './logs.ts';
 import { isSafe, planCommit, planLoss } from './loss.ts';
 import { createScript } from './script.ts';
-import { ANY, entryName, type Table, upReplicas } from './table.ts';
+import { ANY, appendAsLeaders, entryName, type Table, upReplicas } from './table.ts';
 
 /** The first question is about the unsafe entry with the most copies, or else about the last entry. */
 export function lossQuestions(problem: Problem): readonly Question<RaftState>[] {
@@ -77,41 +77,54 @@ function withEntry<T>(
   };
 }
 
+/** Tries the promising ways to go on with an open log first. Others can help, if they make logs older. */
+function findFuture(
+  written: Log,
+  show: (table: Table, entry: Log, logs: Logs) => Claim<RaftState> | undefined,
+  isPromising: (log: Log, entry: Log) => boolean,
+): Method['prove'] {
+  return withEntry(written, (table, entry, search) => {
+    function attempt(closed: Table): Claim<RaftState> | undefined {
+      const direct = show(closed, entry, closed.logs);
+      const logs = appendAsLeaders(closed);
+      const leaders = replicasWhere(logs, (log, id) => log.length > logOf(closed.logs, id).length);
+      if (direct !== undefined || leaders.length === 0) return direct;
+      const claim = show(closed, entry, logs);
+      const appends = leaders.map(
+        (id) => `As leader of term ${closed.terms[id]}, ${table.name(id)} can still append an entry.`,
+      );
+      return claim && { ...claim, reason: [...appends, claim.reason].join(' ') };
+    }
+    const rows = upReplicas(table);
+    const promising = findWitness(table, rows, search, attempt, (log) => isPromising(log, entry));
+    return promising ?? findWitness(table, rows, search, attempt);
+  });
+}
+
 function answerLoss(problem: Problem, written: Log): Claim<RaftState> {
   return decide(problem, {
     refute: withEntry(written, explainSafety),
-    prove: withEntry(written, (table, entry, search) => {
-      const attempt = (closed: Table): Claim<RaftState> | undefined => showLoss(closed, entry);
-      const lacking = findWitness(
-        table,
-        upReplicas(table),
-        search,
-        attempt,
-        (log) => !startsWith(log, entry),
-      );
-      // A log with the entry can help too, if it makes other logs older.
-      return lacking ?? findWitness(table, upReplicas(table), search, attempt);
-    }),
+    prove: findFuture(written, showLoss, (log, entry) => !startsWith(log, entry)),
     failure: 'We found neither a run that loses it nor an argument that it is safe.',
   });
 }
 
-function showLoss(table: Table, entry: Log): Claim<RaftState> | undefined {
-  const { logs, voting, name } = table;
+function showLoss(table: Table, entry: Log, logs: Logs): Claim<RaftState> | undefined {
+  const { voting, name } = table;
   const history = isSafe(entry, logs, voting) ? null : findHistory(table);
   const future = history && planLoss(entry, logs, nextTerm(table, history), voting);
   const last = future?.at(-1);
   if (!history || !future || !last) return undefined;
-  const script = createScript('Watch it get lost', table, history, { future });
+  const script = createScript('Watch it get lost', table, history, { start: logs, future });
   const isWithinReach = upReplicas(table).some((id) => startsWith(logOf(logs, id), entry));
   const result = isWithinReach ? 'overwrites the entry' : 'commits another entry in its place';
   if (future.length === 1) {
     const isOnMajority = copiesOf(entry, logs).length >= majority(logs.length);
     const headline = isOnMajority ? 'Yes, although a majority stores it.' : 'Yes, no majority stores it.';
-    const reason = `${explainWin(table, last.leader)} As leader, it then ${result}.`;
+    const reason = `${explainWin({ ...table, logs }, last.leader)} As leader, it then ${result}.`;
     return { answer: 'yes', headline, reason, script };
   }
-  const detour = explainDetour(table, future);
+  const detour = explainDetour({ ...table, logs }, future);
   const reason = `${detour} After that, ${name(last.leader)} gets enough votes and ${result}.`;
   return { answer: 'yes', headline: 'Yes, although everyone who can win now stores it.', reason, script };
 }
@@ -129,32 +142,28 @@ function answerCommit(problem: Problem, written: Log): Claim<RaftState> {
   if (committed !== undefined) return committed;
   return decide(problem, {
     refute: withEntry(written, explainDoom),
-    prove: withEntry(written, (table, entry, search) => {
-      const attempt = (closed: Table): Claim<RaftState> | undefined => showCommit(closed, entry);
-      const holding = findWitness(table, upReplicas(table), search, attempt, (log) => !conflicts(log, entry));
-      return holding ?? findWitness(table, upReplicas(table), search, attempt);
-    }),
+    prove: findFuture(written, showCommit, (log, entry) => !conflicts(log, entry)),
     failure: 'We found neither a run that commits it nor an argument that none can.',
   });
 }
 
-function showCommit(table: Table, entry: Log): Claim<RaftState> | undefined {
-  const { logs, voting, name } = table;
+function showCommit(table: Table, entry: Log, logs: Logs): Claim<RaftState> | undefined {
+  const { voting, name } = table;
   const history = planCommit(entry, logs, nextTerm(table, null), voting) && findHistory(table);
   const future = history && planCommit(entry, logs, nextTerm(table, history), voting);
   const last = future?.at(-1);
   if (!history || !future || !last) return undefined;
   const election =
     future.length === 1
-      ? explainWin(table, last.leader)
-      : `${explainDetour(table, future)} After that, ${name(last.leader)} gets enough votes.`;
+      ? explainWin({ ...table, logs }, last.leader)
+      : `${explainDetour({ ...table, logs }, future)} After that, ${name(last.leader)} gets enough votes.`;
   return {
     answer: 'yes',
     headline: `Yes, if ${name(last.leader)} is elected, for example.`,
     reason:
       `${election} As leader, it appends an entry of its own term. Once a majority stores that, all ` +
       'entries before it are committed, too.',
-    script: createScript('Watch it get committed', table, history, { future, executes: entry }),
+    script: createScript('Watch it get committed', table, history, { start: logs, future, executes: entry }),
   };
 }
 

@@ -24,7 +24,7 @@ export const form: SituationForm = {
     'Type the term of each entry, or paste the logs as text. A log that ends in ? may have further ' +
     'entries. Click an entry to ask about it.',
   assumptions: [
-    'We assume that a leader acts again only if it is re-elected, nothing is in flight, and no disk is lost.',
+    'We assume that only stated leaders are still in office, nothing is in flight, and no disk is lost.',
     'A new leader need not append an entry, as in Figure 2 of the paper.',
     '“Can be elected” means in a new election, with the logs unchanged.',
     'An entry is safe only if it survives any sequence of elections and partial appends.',

@@ -21,11 +21,9 @@ import { type Table, upReplicas } from './table.ts';
 
 type Driver = RunDriver<RaftState>;
 
-function restart(replica: ReplicaId): readonly ScenarioCommandBody[] {
-  return [
-    { do: 'crash', replica },
-    { do: 'recover', replica },
-  ];
+function restart(driver: Driver, replica: ReplicaId): void {
+  driver.give({ do: 'crash', replica });
+  driver.give({ do: 'recover', replica });
 }
 
 function separate(group: readonly ReplicaId[], logs: Logs): ScenarioCommandBody {
@@ -35,10 +33,6 @@ function separate(group: readonly ReplicaId[], logs: Logs): ScenarioCommandBody 
 function timeOut(driver: Driver, replica: ReplicaId): void {
   const timer = roleOf(driver.state(replica)) === 'candidate' ? 'candidacy' : 'election';
   driver.give({ do: 'expire', replica, timer });
-}
-
-function giveEach(driver: Driver, commands: readonly ScenarioCommandBody[]): void {
-  for (const command of commands) driver.give(command);
 }
 
 /** The replica reaches a term through elections that nobody hears of. */
@@ -51,7 +45,7 @@ function skipTerms(driver: Driver, replica: ReplicaId, goal: number, logs: Logs)
   for (let term = first; term <= goal; term++) {
     timeOut(driver, replica);
     // It may need no vote but its own.
-    if (roleOf(driver.state(replica)) === 'leader') giveEach(driver, restart(replica));
+    if (roleOf(driver.state(replica)) === 'leader') restart(driver, replica);
   }
   if (logs.length > 1) driver.give({ do: 'heal' });
 }
@@ -61,11 +55,13 @@ export function playStep(driver: Driver, step: Step, restarts: boolean): void {
   skipTerms(driver, leader, term - 1, logs);
   const controlsCommits = step.commits.length > 0;
   driver.say(`${describeStep(step)}${restarts && !controlsCommits ? ` Then R${leader} restarts.` : ''}`);
-  playTerm(driver, step);
+  timeOut(driver, leader);
+  driver.settle((envelope) => fateInTerm(driver, step, envelope));
+  playPayments(driver, step);
   if (controlsCommits) announceCommits(driver, step);
   if (restarts && controlsCommits) driver.say(`R${leader} restarts.`);
   // A restart ends the leadership, and clears the requests that would otherwise be appended again.
-  if (restarts) giveEach(driver, restart(leader));
+  if (restarts) restart(driver, leader);
   if (deposer === undefined) return;
   driver.say(`R${deposer} times out. Only R${leader} hears of the new term, and steps down.`);
   timeOut(driver, deposer);
@@ -87,7 +83,7 @@ export function playCampaign(driver: Driver, { term, candidate, hearers }: Campa
 export function resetCommit(driver: Driver, replica: ReplicaId, { commits }: Table): void {
   if (commits[replica] !== 0 || driver.state(replica).commitIndex === 0) return;
   driver.say(`R${replica} restarts, which resets its commit index.`);
-  giveEach(driver, restart(replica));
+  restart(driver, replica);
 }
 
 /** Sets what the elections have left open: commit indexes of 0, current terms, followers, and who is down. */
@@ -98,7 +94,7 @@ export function finishHistory(driver: Driver, table: Table): void {
     skipTerms(driver, replica, terms[replica] ?? 0, logs);
     if (roles[replica] !== 'follower' || roleOf(driver.state(replica)) === 'follower') continue;
     driver.say(`R${replica} restarts as a follower.`);
-    giveEach(driver, restart(replica));
+    restart(driver, replica);
   }
   for (const replica of voting.absent) {
     driver.say(`R${replica} crashes.`);
@@ -106,12 +102,12 @@ export function finishHistory(driver: Driver, table: Table): void {
   }
 }
 
-/** The questions about the future assume that no old leader still acts. */
+/** A plan for the future consists of new terms, so no old leader may interfere. */
 export function restartLeaders(driver: Driver, table: Table): void {
   for (const replica of upReplicas(table)) {
     if (roleOf(driver.state(replica)) !== 'leader') continue;
     driver.say(`R${replica} restarts, and no longer leads.`);
-    giveEach(driver, restart(replica));
+    restart(driver, replica);
   }
 }
 
@@ -166,17 +162,14 @@ function announceCommits(driver: Driver, { leader, announcements = [] }: Step): 
   driver.settle(() => 'drop');
 }
 
-function playTerm(driver: Driver, step: Step): void {
+export function playPayments(driver: Driver, step: Step): void {
   const { leader, logs, payments } = step;
-  const fate: MessageFate = (envelope) => fateInTerm(driver, step, envelope);
-  timeOut(driver, leader);
-  driver.settle(fate);
   let connected = logs.length;
   for (const { client, receivers } of payments) {
     const row = transfer(client + 2, 1, '10');
     const cut = receivers.length < connected ? [separate(receivers, logs)] : [];
     driver.give(...cut, { do: 'submit', client, row, to: leader });
-    driver.settle(fate);
+    driver.settle((envelope) => fateInTerm(driver, step, envelope));
     connected = receivers.length;
   }
   if (connected < logs.length) driver.give({ do: 'heal' });

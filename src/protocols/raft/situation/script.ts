@@ -4,9 +4,9 @@ import { ROUND_MS, type RunDriver, type RunScript, type RunView } from '../../..
 import type { RaftState } from '../state.ts';
 import { planCampaigns } from './campaigns.ts';
 import type { History } from './commit-plan.ts';
-import { type Log, logOf, type PlannedTerm } from './logs.ts';
+import { type Log, type Logs, lastTerm, logOf, type PlannedTerm } from './logs.ts';
 import { hasExecuted, hasPlannedVotes, matchesStep, matchesTable, observe } from './outcome.ts';
-import { finishHistory, playCampaign, playStep, resetCommit, restartLeaders } from './play.ts';
+import { finishHistory, playCampaign, playPayments, playStep, resetCommit, restartLeaders } from './play.ts';
 import { type Step, stopsAmongOldEntries, toSteps } from './steps.ts';
 import { hasDetails, type Table } from './table.ts';
 
@@ -17,6 +17,8 @@ const TERM_MS = 120 * ROUND_MS;
 const MAX_TIMEOUT_MS = 60_000;
 
 interface ScriptGoal {
+  /** The logs with which the future begins, if stated leaders first append an entry. */
+  readonly start?: Logs;
   /** The terms that answer a follow-up question. Only the last election can be lost. */
   readonly future?: readonly PlannedTerm[];
   /** Some replica must execute this entry. */
@@ -28,9 +30,12 @@ export function createScript(
   label: string,
   table: Table,
   history: History,
-  { future = [], executes }: ScriptGoal = {},
+  { start = table.logs, future = [], executes }: ScriptGoal = {},
 ): RunScript<RaftState> {
-  const steps = toSteps(history, future, table);
+  const appends = start.flatMap((log, leader) =>
+    log.length > logOf(table.logs, leader).length ? { term: lastTerm(log), leader, logs: start } : [],
+  );
+  const steps = toSteps(history, [...appends, ...future], table);
   const past = steps.slice(0, history.length);
   const later = steps.slice(history.length);
   const last = later.at(-1);
@@ -62,8 +67,12 @@ export function createScript(
       passedTable = matchesTable(driver, table);
       if (last === undefined) return;
       driver.markStart();
+      for (const step of later.slice(0, appends.length)) {
+        driver.say(`R${step.leader} still leads, and appends an entry that nobody receives.`);
+        playPayments(driver, step);
+      }
       restartLeaders(driver, table);
-      for (const step of later) playStep(driver, step, step !== last);
+      for (const step of later.slice(appends.length)) playStep(driver, step, step !== last);
     },
     observe: (run, row) => observe(run, row, table),
     confirm(run: RunView<RaftState>): boolean {

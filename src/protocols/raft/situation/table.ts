@@ -3,7 +3,7 @@ import { LEADS, ROLE } from '../../../core/situation/leaders.ts';
 import type { Place } from '../../../core/situation/situation.ts';
 import { numberWord } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
-import { type Log, type Logs, lastTerm, logOf, replicasWhere, type Voting } from './logs.ts';
+import { highestTerm, type Log, type Logs, lastTerm, logOf, replicasWhere, type Voting } from './logs.ts';
 
 /** Stands in a log for an empty cell that has entries after it. */
 export const GAP = 0;
@@ -65,6 +65,19 @@ export function listElections({ led, roles, terms }: Table): readonly Election[]
     term && roles[leader] === 'leader' ? { term, leader } : [],
   );
   return [...led, ...current];
+}
+
+/**
+ * The logs after each stated leader that is up has appended its first entry. That needs no election, and
+ * can make a log new enough to win one.
+ */
+export function appendAsLeaders({ logs, roles, terms, voting }: Table): Logs {
+  return logs.map((log, id) => {
+    const term = terms[id] ?? highestTerm(logs) + 1;
+    return roles[id] === 'leader' && !voting.absent.includes(id) && lastTerm(log) < term
+      ? [...log, term]
+      : log;
+  });
 }
 
 /** The cell that names the winner of this election. */

@@ -61,3 +61,15 @@ test('a term with a stated leader cannot be won again', async () => {
   const { answer } = await askText(toText('1, term 1; 1, leader, term 2; 1, term 2'));
   expect((await answer('elect-0')).reason.match(/\d+/g).at(-1)).toBe('3');
 });
+
+test.each([
+  ['1, leader, term 3; 1 2; 1 2', 'open'],
+  ['1, leader; 1 2; 1 2', 'open'],
+  ['1, leader, term 3; 1 2 ?; 1 2', 'open'],
+  ['1 2, leader, term 4; 1 3; 1, down', 'open'],
+  ['1, leader, term 1; 1 2; 1 2', 'safe'],
+  ['1, leader, term 3, down; 1 2; 1 2', 'safe'],
+])('a stated leader can act without an election: in "%s", the second entry is %s', async (rows, name) => {
+  const { fate } = await askText(toText(rows));
+  expect((await fate('lose-2-2')).name).toBe(name);
+});
