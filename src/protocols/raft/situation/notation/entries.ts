@@ -175,6 +175,10 @@ function checkCommands(logs: Written, remarks: Remarks): void {
   for (const log of logs)
     for (const [at, { term, command, phrase }] of log.entries()) {
       if (!command) continue;
+      if (/committed|applied/i.test(command)) {
+        remarks.warn('The answers ignore whether an entry is marked as committed, so state a commit index.');
+        continue;
+      }
       const key = `${at} ${term}`;
       const given = { ...phrase, text: command };
       const earlier = commands.get(key) ?? given;

@@ -41,6 +41,9 @@ function read({ names = [], rows, asides }: SortedText, remarks: Remarks): reado
   const shared = readSharedTerm(asides, remarks);
   return servers.map(({ entries, details }, row) => {
     const values = Object.fromEntries([...details].map(([id, { value }]) => [id, value]));
+    // A length is one more than the last index, if the indices begin at 0.
+    if (first === 0 && /length\D*\d/i.test(details.get('commit')?.text ?? ''))
+      values.commit = Number(values.commit) > 0 ? `${Number(values.commit) - 1}` : NOTHING;
     if (first > 1 && Number(values.commit) < first) {
       remarks.explain(
         `A commit index below ${first} covers no entry of the table, so it is shown as a dash.`,

@@ -9,12 +9,13 @@ import {
 } from '../../../../core/situation/notation.ts';
 import { keyOfName, NOUN } from '../../../../core/situation/reader/names.ts';
 import { isWhole, NOT_KNOWN, pattern, type Rule, scan } from '../../../../core/situation/reader/scan.ts';
-import { NOTHING } from '../../../../core/situation/situation.ts';
+import { NOTHING, UNKNOWN } from '../../../../core/situation/situation.ts';
 import type { Entry } from './entries.ts';
 import * as words from './words.ts';
 
 const EXPECTED = 'the term of each entry, as in "1 1 2"';
 const APPLIED = 'last applied index';
+const VOTE_TERM = 'term of a vote';
 
 export interface Server {
   /** Null if the text says nothing about its log. */
@@ -46,6 +47,7 @@ export function readServer(
     server.entries = entries;
   }
   takeLastApplied(server, remarks);
+  takeTermOfVote(server, remarks);
   return server;
 }
 
@@ -65,6 +67,20 @@ function takeLastApplied({ details, name }: Server, remarks: Remarks): void {
   }
 }
 
+/** "Voted for S2 in term 3" gives the current term, unless the server has clearly moved on. */
+function takeTermOfVote(server: Server, remarks: Remarks): void {
+  const { details, entries } = server;
+  const voted = details.get(VOTE_TERM);
+  if (voted === undefined) return;
+  details.delete(VOTE_TERM);
+  const terms = [details.get('term')?.value, entries?.at(-1)?.term];
+  const isPast = terms.some((term) => Number(term) > Number(voted.value));
+  if (isPast) details.delete('vote');
+  else setDetail(server, 'term', voted);
+  const result = isPast ? 'the answers ignore the earlier one in' : 'we took its current term from';
+  remarks.warn(`A server keeps only its latest vote, so ${result} line ${voted.line}.`);
+}
+
 function readPhrase(phrase: Phrase, server: Server, remarks: Remarks): readonly Entry[] {
   const { heading = '', text } = phrase;
   if (isWhole(words.INDEX, heading)) {
@@ -74,10 +90,6 @@ function readPhrase(phrase: Phrase, server: Server, remarks: Remarks): readonly 
   }
   if (text === '') return isWhole(words.LOG, heading) ? [{ phrase, form: 'none' }] : [];
   if (words.SECOND_LOG.test(text)) throw new TextMistake('one log for each server', phrase);
-  if (/\bvoted?\b[^,;]* in term/i.test(text))
-    remarks.warn(
-      `A server keeps only its latest vote, so we took its current term from line ${phrase.line}.`,
-    );
   if (heading === '') return scanEntries(takeCurrentTerm(phrase, server), server, remarks);
   const entries = scanEntries({ line: phrase.line, text: `${heading}: ${text}` }, server, remarks);
   if (entries.length > 0 && !isWhole(words.LOG, heading))
@@ -94,7 +106,8 @@ function takeCurrentTerm(phrase: Phrase, server: Server): Phrase {
   const isInEntry = /[[(<{][^\])>}]*\bterm\W*\d+\s*(?:,\s*(?!commit|voted|log)\w|[\]>}])/i.test(text);
   const hasOtherTerms = pattern`(?<!current[ _]?)\b(?:t|term\s*[:=]?\s*)\d`.test(rest);
   if (isInEntry || hasOtherTerms) return phrase;
-  setDetail(server, 'term', { ...phrase, text: match, value: term });
+  const id = /\bvoted?\b[^,;]* in term/i.test(text) ? VOTE_TERM : 'term';
+  setDetail(server, id, { ...phrase, text: match, value: term });
   return { ...phrase, text: rest };
 }
 
@@ -108,7 +121,7 @@ function setDetail({ details, name }: Server, id: string, given: Detail): void {
 }
 
 /** Returns the name as the table has it. "votedFor = 2" is a vote for S2. */
-function findCandidate(vote: Phrase, { name, names }: Server): string {
+function findCandidate(vote: Phrase, { name, names }: Server, remarks: Remarks): string {
   const text = vote.text.replace(/[()]/g, '');
   if (isWhole(pattern`${words.NO_ONE}|${NOT_KNOWN}`, text) || names.length === 0) return text;
   if (isWhole(/(?:it|him|her)?self/, text)) return name;
@@ -116,8 +129,9 @@ function findCandidate(vote: Phrase, { name, names }: Server): string {
   const found = names.find(
     (one) => [keyOfName(text), bare].includes(keyOfName(one)) || /\d+$/.exec(one)?.[0] === bare,
   );
-  if (found === undefined) throw new TextMistake(`a vote for one of ${names.join(', ')}`, vote);
-  return found;
+  if (found === undefined)
+    remarks.warn(`No server is called "${text}", so the answers ignore the vote for it.`);
+  return found ?? UNKNOWN;
 }
 
 function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly Entry[] {
@@ -133,7 +147,10 @@ function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly
     [words.GIVEN_APPLIED, (text, index) => set(APPLIED, text, index)],
     [words.NO_COMMIT, (text) => set('commit', text, NOTHING)],
     [words.NO_VOTE, (text) => set('vote', text, NOTHING)],
-    [words.GIVEN_VOTE, (text, name) => set('vote', text, findCandidate({ ...phrase, text: name }, server))],
+    [
+      words.GIVEN_VOTE,
+      (text, name) => set('vote', text, findCandidate({ ...phrase, text: name }, server, remarks)),
+    ],
     [words.GIVEN_OTHER, (text) => remarks.skip({ ...phrase, text })],
     [words.EMPTY_LOG, () => add({ form: 'none' })],
     [words.UNKNOWN_ENTRIES, () => add({ form: 'unknown' })],

@@ -1,6 +1,7 @@
 /** The ways in which people write a log. */
 import { expect, it } from 'vitest';
 import { readRow } from '../../../../../test/support/situation-text.ts';
+import { readSituation } from '../../../../assembly/situation/ask.ts';
 
 it.each([
   ['1 1 2', ['[1, 1, 2]', '1\t1\t2', '[1][1][2]', 't1 T1 term 2', '1 , 1 , 2 , ,', '1 1 2 - -', '(1, 1, 2)']],
@@ -31,3 +32,16 @@ it.each([
 ])('refuses "%s"', async (text) =>
   expect((await readRow('raft', text)).problem).toMatch(/^expected .+, found .+, at line 1$/),
 );
+
+it.each([
+  ['1 2, voted for S2 in term 2', { term: ['2', ''], vote: ['S2', ''] }, 1],
+  ['1 2, voted for S2 in term 1', undefined, 1],
+  ['1, current term 3, voted for S2 in term 2', { term: ['3', ''] }, 1],
+  ['1, votedFor=0', undefined, 1],
+  ['(1, x=3, committed)', undefined, 1],
+  ['1 1, commitLength=2\nfirst index: 0', { commit: ['1', ''] }, 0],
+  ['1 1, commitLength=0\nfirst index: 0', { commit: ['-', ''] }, 0],
+])('%j has the details %j, and %i warnings', async (row, details, count) => {
+  const { situation, warnings } = (await readSituation(`S1: ${row}\nS2: 1`, 'raft')).value;
+  expect([situation.details, warnings.length]).toEqual([details, count]);
+});
