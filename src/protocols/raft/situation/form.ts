@@ -5,6 +5,7 @@ import { NOTHING, type Situation, type SituationForm, UNKNOWN } from '../../../c
 import type { CellMistake } from '../../../core/situation/solver.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import { majority } from '../../kit/index.ts';
+import { COMMANDS } from './commands.ts';
 import type { Log } from './logs.ts';
 import { ANY, GAP, NOBODY, type Table } from './table.ts';
 
@@ -84,6 +85,7 @@ export function parseTable(situation: Situation): Table | CellMistake {
   const parsed = rows.map((cells, row) => parseLog(cells, commits[row] ?? 0));
   return {
     logs: parsed.map(({ log }) => log),
+    commands: readDetail(situation, COMMANDS).join(' ').trim(),
     open: [...parsed.keys()].filter((row) => parsed[row]?.isOpen),
     terms,
     commits,

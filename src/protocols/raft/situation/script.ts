@@ -3,6 +3,7 @@
 import { ROUND_MS, type RunDriver, type RunScript, type RunView } from '../../../core/situation/solver.ts';
 import type { RaftState } from '../state.ts';
 import { planCampaigns } from './campaigns.ts';
+import { nameValues } from './commands.ts';
 import type { History } from './commit-plan.ts';
 import { type Log, type Logs, lastTerm, logOf, type PlannedTerm } from './logs.ts';
 import { hasExecuted, hasPlannedVotes, matchesStep, matchesTable, observe } from './outcome.ts';
@@ -39,7 +40,11 @@ export function createScript(
   const past = steps.slice(0, history.length);
   const later = steps.slice(history.length);
   const last = later.at(-1);
-  const clients = 1 + (steps.flatMap(({ payments }) => payments).at(-1)?.client ?? 0);
+  const payments = steps.flatMap((step) => step.payments);
+  const commands = payments.map(({ command }) => command);
+  const replicas = table.logs.map((_, id) => table.name(id));
+  const valueNames = commands.some(Boolean) && { names: nameValues(commands, replicas) };
+  const clients = 1 + (payments.at(-1)?.client ?? 0);
   const opening = Array.from({ length: clients + 1 }, (_, at) => ({
     account: at + 1,
     asset: 'USD',
@@ -61,7 +66,7 @@ export function createScript(
         ...(steps.some(stopsAmongOldEntries) && { entriesPerMessage: 'one' }),
       },
     },
-    scenario: { workload: { source: 'inline', opening, commands: [], clients } },
+    scenario: { workload: { source: 'inline', opening, commands: [], clients, ...valueNames } },
     play(driver: RunDriver<RaftState>): void {
       playHistory(driver, past, table);
       passedTable = matchesTable(driver, table);

@@ -1,6 +1,7 @@
 /** The terms of a script: what follows from the plan for each of them, and its caption. */
 import { endpointNames, plural } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
+import { findCommand } from './commands.ts';
 import type { History, HistoryTerm } from './commit-plan.ts';
 import {
   type Logs,
@@ -23,7 +24,11 @@ export interface Step extends HistoryTerm {
   /** By replica: how many of the leader's entries it has at the end of the term. */
   readonly lengths: readonly number[];
   /** One for each new entry. The receivers include the leader. */
-  readonly payments: readonly { readonly client: number; readonly receivers: readonly ReplicaId[] }[];
+  readonly payments: readonly {
+    readonly client: number;
+    readonly command: string | undefined;
+    readonly receivers: readonly ReplicaId[];
+  }[];
 }
 
 export function toSteps(history: History, future: readonly PlannedTerm[], table: Table): readonly Step[] {
@@ -45,7 +50,9 @@ export function toSteps(history: History, future: readonly PlannedTerm[], table:
         const receivers = replicasWhere(logs, (log) => log[at] === term);
         // A client whose payment is not committed keeps waiting, so the next payment needs another one.
         const keepsWaiting = receivers.length < voting.needed || commits.length > 0;
-        return { receivers, client: keepsWaiting ? client++ : client };
+        const command = isPast ? findCommand(table.commands, at, term) : undefined;
+        // A run can name only the first payment of each client.
+        return { receivers, command, client: keepsWaiting || table.commands ? client++ : client };
       });
     const before = plan[index - 1]?.logs ?? logs.map(() => []);
     const lengths = logs.map((log) => sharedLength(log, own));

@@ -20,6 +20,8 @@ export interface Election {
 /** What is known about the replicas. The solver also uses a table for a case that it supposes. */
 export interface Table {
   readonly logs: Logs;
+  /** The detail `COMMANDS` of all rows. */
+  readonly commands: string;
   /** The replicas whose logs may have further entries. */
   readonly open: readonly ReplicaId[];
   /** The current term of each replica, or null if it is unknown. */

@@ -1,13 +1,17 @@
 /**
  * Turns the written entries of all logs into terms. What `(2, 3)` or `112` means depends on the whole text.
  */
+import { VALUE_NAME } from '../../../../core/kernel/form.ts';
+import { limits } from '../../../../core/scenario/limits.ts';
 import {
   Contradiction,
   type Phrase,
   type Remarks,
   TextMistake,
 } from '../../../../core/situation/notation.ts';
+import { isWhole } from '../../../../core/situation/reader/scan.ts';
 import { NOTHING, UNKNOWN } from '../../../../core/situation/situation.ts';
+import { COMMAND } from './words.ts';
 
 export interface Entry {
   readonly phrase: Phrase;
@@ -24,6 +28,8 @@ export interface Entry {
 
 export interface Logs {
   readonly logs: readonly (readonly string[])[];
+  /** By row: the detail `COMMANDS`. */
+  readonly commands: readonly string[];
   /** The index of the first entry, if the entries name theirs. */
   readonly first?: number;
 }
@@ -49,8 +55,8 @@ export function readLogs(written: Written, asides: readonly Phrase[], remarks: R
   const resolved = logs.map((log) => log.map((entry) => resolveEntry(entry, position?.at)));
   if (position !== null && logs.flat().some((entry) => toTuple(entry)?.isLabelled === false))
     remarks.explain(`We read each pair as ${position.at === 0 ? 'index and term' : 'term and index'}.`);
-  checkCommands(resolved, remarks);
-  return { logs: resolved.map(toCells), ...(position && { first: position.first }) };
+  const commands = readCommands(resolved, remarks);
+  return { logs: resolved.map(toCells), commands, ...(position && { first: position.first }) };
 }
 
 /** Pairs of two numbers that are not an index and a term. */
@@ -169,29 +175,29 @@ export function canBeLog(terms: readonly string[]): boolean {
   return terms.every((term, at) => Number(term) >= Number(terms[at - 1] ?? 1));
 }
 
-/** The table holds only terms. That loses nothing as long as index and term determine the command. */
-function checkCommands(logs: Written, remarks: Remarks): void {
-  const commands = new Map<string, Phrase>();
-  for (const log of logs)
-    for (const [at, { term, command, phrase }] of log.entries()) {
-      if (!command) continue;
-      if (/committed|applied/i.test(command)) {
-        remarks.warn('The answers ignore whether an entry is marked as committed, so state a commit index.');
-        continue;
-      }
-      const key = `${at} ${term}`;
-      const given = { ...phrase, text: command };
-      const earlier = commands.get(key) ?? given;
-      if (earlier.text.replaceAll(' ', '') !== command.replaceAll(' ', ''))
-        throw new Contradiction(
-          `one command in entries with the same index and term ${term}`,
-          earlier,
-          given,
-        );
-      commands.set(key, given);
+/** Index and term determine the command, so only the first row that gives it keeps it. */
+function readCommands(logs: Written, remarks: Remarks): readonly string[] {
+  const seen = new Map<string, Phrase>();
+  function read({ term, command, phrase }: Entry, column: number): readonly string[] {
+    if (!command) return [];
+    if (/committed|applied/i.test(command)) {
+      remarks.warn('The answers ignore whether an entry is marked as committed, so state a commit index.');
+      return [];
     }
-  if (commands.size > 0)
-    remarks.explain('We skipped the commands of the entries, because only their terms matter.');
+    const key = `${column}:${term}`;
+    const given = { ...phrase, text: command };
+    const earlier = seen.get(key);
+    if (earlier && earlier.text.replaceAll(' ', '') !== command.replaceAll(' ', ''))
+      throw new Contradiction(`one command in entries with the same index and term ${term}`, earlier, given);
+    if (earlier) return [];
+    seen.set(key, given);
+    const name = command.replace(/ ?(←|<-|:?=) ?/, '$1');
+    const canBeSaved = isWhole(COMMAND, name) && !/\bterm\b/i.test(name);
+    if (canBeSaved && VALUE_NAME.test(name) && seen.size <= limits.valueNames) return [`${key}:${name}`];
+    remarks.explain('We skipped some commands, which the run shows as letters. Only their terms matter.');
+    return [];
+  }
+  return logs.map((log) => log.flatMap(read).join(' '));
 }
 
 function toCells(log: readonly Entry[]): readonly string[] {

@@ -11,6 +11,7 @@ import {
 import { countsUp, isIndexLine } from '../../../../core/situation/reader/asides.ts';
 import { isWhole, pattern } from '../../../../core/situation/reader/scan.ts';
 import { NOTHING, UNKNOWN } from '../../../../core/situation/situation.ts';
+import { COMMANDS, findCommand } from '../commands.ts';
 import { canBeLog, readLogs } from './entries.ts';
 import { readServer } from './server.ts';
 import * as words from './words.ts';
@@ -32,7 +33,7 @@ function read({ names = [], rows, asides }: SortedText, remarks: Remarks): reado
   );
   const firstIndex = findFirstIndex({ rows, asides }, remarks);
   const written = servers.map(({ entries }) => entries ?? []);
-  const { logs, first = firstIndex } = readLogs(written, asides, remarks);
+  const { logs, commands, first = firstIndex } = readLogs(written, asides, remarks);
   if (first > 1) remarks.explain(`We assume that all servers agree on the entries before index ${first}.`);
   for (const aside of asides.filter(({ text }) => isWhole(pattern`${words.GIVEN_COMMIT}\.?`, text))) {
     remarks.use(aside);
@@ -50,6 +51,7 @@ function read({ names = [], rows, asides }: SortedText, remarks: Remarks): reado
       );
       values.commit = NOTHING;
     }
+    if (commands[row]) values[COMMANDS] = commands[row];
     const isMentioned = rows[row]?.flat().some(({ text }) => /[^\s,;]/.test(text));
     const cells = entries === null ? (isMentioned ? [UNKNOWN] : []) : (logs[row] ?? []);
     return {
@@ -98,7 +100,10 @@ function readSharedTerm(asides: readonly Phrase[], remarks: Remarks): string | u
 }
 
 function print({ cells, details = {} }: Row): string {
-  const entries = cells.slice(0, cells.findLastIndex(Boolean) + 1).map((cell) => cell || NOTHING);
+  const entries = cells.slice(0, cells.findLastIndex(Boolean) + 1).map((cell, column) => {
+    const command = findCommand(details[COMMANDS] ?? '', column, cell);
+    return command ? `${cell}:${command}` : cell || NOTHING;
+  });
   const [only = '', second] = entries;
   // Without brackets, "12" could also be the terms 1 and 2.
   const log = second === undefined && /^\d\d/.test(only) ? `[${only}]` : entries.join(' ');

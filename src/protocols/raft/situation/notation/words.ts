@@ -39,7 +39,7 @@ export const EMPTY_LOG = pattern`${HAS}(?:(?:an )?empty(?: log)?|no entries)\b|\
 export const UNKNOWN_ENTRIES = pattern`${HAS}${NOT_KNOWN}(?: log)?|\.\.\.`;
 export const EMPTY_CELL = pattern`${NONE}|\.(?=\s)|[,;]\s*(?=[,;])|\t(?=\t)`;
 
-const COMMAND = /(?!(?:un)?committed|applied)\p{L}[\p{L}\d_-]*(?: ?(?:←|<-|:=|=) ?[\p{L}\d]+)?/u;
+export const COMMAND = /(?!(?:un)?committed|applied)\p{L}[\p{L}\d_-]*(?: ?(?:←|<-|:=|=) ?[\p{L}\d]+)?/u;
 const ASSIGNMENT = /\p{L} ?(?:←|<-|:=|=) ?\w+/u;
 /** "2", "t2", "2:add", "2(x=3)" or "2 x←3" */
 export const ENTRY = pattern`(term ?|t)?(\d+)\b(?: ?[:/] ?(${COMMAND})| ?\((${COMMAND})\)| (${ASSIGNMENT}))?`;

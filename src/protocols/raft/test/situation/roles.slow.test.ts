@@ -73,3 +73,13 @@ test.each([
   const { fate } = await askText(toText(rows));
   expect((await fate('lose-2-2')).name).toBe(name);
 });
+
+test.each([
+  ['(1, x = 3) (1, sh) (2, sh); (1, x=3) (1, sh); (1, x=3)', 'x=3 sh sh′'],
+  ['1 1:add 3:y←1; 1 2(B); 1', 'A add B y←1'],
+  ['(12, x<-1); (12, x<-1) (12, a long command); -', 'x<-1 B'],
+])('the run of "%s" calls its entries %s', async (rows, names) => {
+  const { workload, commands } = (await askText(toText(rows))).reachable.run.session.session.scenario;
+  const submitted = commands.filter((command) => command.do === 'submit');
+  expect(submitted.map(({ client }) => workload.names[client]).join(' ')).toBe(names);
+});
