@@ -40,13 +40,11 @@ function searchHistory(table: Table): History | null {
   const choices = [...plans, ...plans.flatMap((plan) => addLeaders(plan, table))].flatMap((plan) =>
     varyLeaders(plan, table),
   );
-  for (const plan of choices) {
-    const history = scheduleCommits(plan, table);
-    if (history !== null) return history;
-  }
-  for (const plan of choices) {
-    const history = scheduleWithExtraTerm(plan, table);
-    if (history !== null) return history;
+  for (const schedule of [scheduleCommits, scheduleWithExtraTerm]) {
+    for (const plan of choices) {
+      const history = schedule(plan, table);
+      if (history !== null) return history;
+    }
   }
   return null;
 }

@@ -5,7 +5,7 @@
 import type { Place } from '../../../core/situation/situation.ts';
 import { joinWithAnd, plural } from '../../../core/text/names.ts';
 import { type Argument, besideMajority } from './arguments.ts';
-import { conflicts, entriesOf, type Log, lastTerm, logOf, startsWith } from './logs.ts';
+import { conflicts, entriesOf, findLastEntry, type Log, lastTerm, logOf, startsWith } from './logs.ts';
 import {
   entryName,
   inWords,
@@ -133,7 +133,7 @@ function findLaterLeader(table: Table, entry: Log): Objection | undefined {
 function findUnawareLeader(table: Table, entry: Log): Objection | undefined {
   const { logs, commits, name } = table;
   const term = lastTerm(entry);
-  const last = entriesOf(logs.map(knownPart)).findLast((other) => lastTerm(other) === term) ?? entry;
+  const last = findLastEntry(logs.map(knownPart), term) ?? entry;
   const isUnchanged = (id: number): boolean =>
     !mayHaveLeader(table, term + 1) || !mayReach(table, id, term + 1);
   const leaders = possibleHolders(table, entry).filter(

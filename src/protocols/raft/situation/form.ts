@@ -152,10 +152,10 @@ function findBadDetail(situation: Situation, offset: number): CellMistake | unde
   function check(
     detail: string,
     expected: string,
-    isValid: (text: string, row: number) => boolean,
+    isValid: (text: string) => boolean,
   ): CellMistake | undefined {
     const texts = readDetail(situation, detail);
-    const row = texts.findIndex((text, at) => text !== '' && !isValid(text, at));
+    const row = texts.findIndex((text) => text !== '' && !isValid(text));
     return row < 0 ? undefined : { expected, found: texts[row] ?? '', place: { row, detail } };
   }
   const lowest = offset === 0 ? 0 : offset + 1;

@@ -11,7 +11,7 @@ import {
   canWin,
   compareLogs,
   conflicts,
-  entriesOf,
+  findLastEntry,
   highestTerm,
   type Log,
   type Logs,
@@ -184,8 +184,7 @@ function findLogAsLeader(id: ReplicaId, step: PlannedTerm, { led }: Table): Log 
   const terms = led.flatMap(({ term, leader }) => (leader === id && term < step.term ? term : []));
   if (terms.length === 0) return [];
   const last = Math.max(...terms);
-  const created = entriesOf(step.logs).findLast((entry) => lastTerm(entry) === last);
-  return created ?? logOf(step.logs, id).filter((term) => term < last);
+  return findLastEntry(step.logs, last) ?? logOf(step.logs, id).filter((term) => term < last);
 }
 
 /** The shorter plan. Of two failures, it is the one that got further back, or came closer to winning. */

@@ -64,6 +64,10 @@ export function entriesOf(logs: Logs): Logs {
   return [...distinct.values()].sort((a, b) => a.length - b.length || compareLogs(a, b));
 }
 
+export function findLastEntry(logs: Logs, term: number): Log | undefined {
+  return entriesOf(logs).findLast((entry) => lastTerm(entry) === term);
+}
+
 export function replicasWhere(logs: Logs, test: (log: Log, id: ReplicaId) => boolean): readonly ReplicaId[] {
   return [...logs.keys()].filter((id) => test(logOf(logs, id), id));
 }

@@ -4,7 +4,16 @@ import type { Explanation, Place } from '../../../core/situation/situation.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { ReplicaId } from '../../kit/index.ts';
 import { type Argument, type ArgumentId, argue } from './arguments.ts';
-import { compareLogs, entriesOf, type Log, lastTerm, logOf, replicasWhere, startsWith } from './logs.ts';
+import {
+  compareLogs,
+  entriesOf,
+  findLastEntry,
+  type Log,
+  lastTerm,
+  logOf,
+  replicasWhere,
+  startsWith,
+} from './logs.ts';
 import {
   ANY,
   type Election,
@@ -91,10 +100,6 @@ function citeEntry(
   return { text, place: { row, column: entry.length - 1 } };
 }
 
-function findLastEntry({ logs }: Table, term: number): Log | undefined {
-  return entriesOf(logs.map(knownPart)).findLast((entry) => lastTerm(entry) === term);
-}
-
 function checkRole(table: Table, row: ReplicaId): Argument | null {
   const { logs, terms, roles, votes, name } = table;
   const vote = voteOf(table, row) ?? NOBODY;
@@ -137,7 +142,7 @@ function checkLeader(table: Table, election: Election): Argument | null {
     return object('one-vote', citeVote(table, leader), OWN_VOTE);
   if (terms[leader] === term && roles[leader] === 'candidate')
     return object('one-vote', citeRole(table, leader), 'Each campaign begins a new term.');
-  const entry = findLastEntry(table, term);
+  const entry = findLastEntry(table.logs.map(knownPart), term);
   const mayBeOverwritten = terms[leader] !== term && mayHaveLeader(table, term + 1);
   if (entry === undefined || mayBeOverwritten || possibleHolders(table, entry).includes(leader)) return null;
   const rule = `${name(leader)} lacks that entry, although a leader keeps every entry that it creates.`;
@@ -167,12 +172,8 @@ function checkVote(table: Table, row: ReplicaId): Argument | null {
   const isKnown = terms[candidate] === term && !open.includes(candidate) && !offered.includes(ANY);
   const isUnchanged =
     roles[candidate] === 'leader' || listWinners(table, term).every((id) => id === candidate);
-  const isNewer =
-    !startsWith(offered, own) &&
-    compareLogs(
-      own,
-      offered.filter((entry) => entry < term),
-    ) > 0;
+  const inherited = offered.filter((entry) => entry < term);
+  const isNewer = !startsWith(offered, own) && compareLogs(own, inherited) > 0;
   if (!isKnown || !isUnchanged || !isNewer || !table.voting.comparesLogs) return null;
   const rule = `${name(candidate)} campaigned with an older log, and a voter refuses such a candidate.`;
   return object(citeEntry(table, own, row), rule);
@@ -209,7 +210,7 @@ function listWinners(table: Table, term: number): readonly ReplicaId[] {
 function checkMajority(table: Table, term: number): Argument | null {
   const { logs, terms, voting } = table;
   const leader = leaderOf(table, term);
-  const entry = findLastEntry(table, term);
+  const entry = findLastEntry(logs.map(knownPart), term);
   const evidence =
     leader === undefined ? entry && citeEntry(table, entry) : citeElection(table, { term, leader });
   const holders = possibleHolders(table, entry ?? []);
