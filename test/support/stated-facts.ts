@@ -20,11 +20,21 @@ export interface Fact {
   holds(end: Driver, replica: number, run: SituationRun): boolean;
 }
 
+export interface Outcome {
+  /** For example, "Value X was chosen". */
+  readonly words: string;
+  readonly isTrue: boolean;
+  /** Whether this honest replica shows it. */
+  readonly holds: Fact['holds'];
+}
+
 export interface StatedCase {
   /** The facts about each replica. One without facts is unknown, and may be left out of the text. */
   readonly rows: readonly (readonly Fact[])[];
   /** Lines above the rows. */
   readonly header?: readonly string[];
+  /** Every second text ends with this sentence, or with its denial. */
+  readonly outcome?: Outcome;
   /** The facts were taken from a real run. */
   readonly isReal: boolean;
 }
@@ -88,12 +98,14 @@ export function testStatedFacts(
 ): void {
   const count = Number(process.env.SITUATIONS ?? cases);
   it(`${protocol}: every stated fact binds, in ${count} texts`, { timeout: 5_000 * count }, async () => {
-    const tally = { yes: 0, no: 0, unknown: 0, refused: 0, real: 0, facts: 0, controls: 0 };
+    const tally = { yes: 0, no: 0, unknown: 0, refused: 0, real: 0, facts: 0, outcomes: 0, controls: 0 };
     for (let seed = 1; seed <= count; seed++) {
       const random = createRandom(seed);
       const stated = await generate(random, seed, NAMINGS[seed % NAMINGS.length]);
       const names = stated.rows.map((_, row) => NAMINGS[seed % NAMINGS.length](row));
-      const text = writeText(stated, names, random);
+      const outcome = random.below(2) === 0 ? stated.outcome : undefined;
+      const sentence = outcome?.isTrue ? outcome.words : outcome?.words.replace(' was ', ' was not ');
+      const text = `${writeText(stated, names, random)}\n${sentence ?? ''}`;
       const reading = await readSituation(text, protocol);
       const asked = reading.ok ? await askSituation(reading.value.situation) : reading;
       const { answer = 'refused', run, reason = asked.problem } = asked.value?.report.reachable ?? {};
@@ -111,9 +123,16 @@ export function testStatedFacts(
       if (listBroken(stated, names, replay, run).length > 0) tally.controls++;
       replay.runUntil(scenario.until.ms * 1000);
       expect(listBroken(stated, names, replay, run), where).toEqual([]);
+      if (outcome) {
+        const honest = [...names.keys()].filter((id) => !LIES.holds(replay, id, run));
+        const holds = honest.some((id) => outcome.holds(replay, id, run));
+        expect(holds, where).toBe(outcome.isTrue);
+        tally.outcomes++;
+      }
       tally.facts += stated.rows.flat().length;
     }
     if (process.env.SITUATIONS) process.stdout.write(`${protocol} ${JSON.stringify(tally)}\n`);
+    expect(tally.outcomes).toBeGreaterThan(0);
     expect(Math.min(tally.real, tally.controls)).toBeGreaterThan(count / 5);
   });
 }

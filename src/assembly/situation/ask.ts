@@ -3,6 +3,7 @@ import { invariant } from '../../core/kernel/assert.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../core/scenario/problem.ts';
 import { maxReplicasOf, nameOfRow, numberColumns, openEmptyCells } from '../../core/situation/cells.ts';
 import { readSituationLink } from '../../core/situation/link.ts';
+import { quoteSentences } from '../../core/situation/outcomes.ts';
 import { findProtocol } from '../../core/situation/reader/lines.ts';
 import {
   type Fate,
@@ -14,13 +15,19 @@ import {
   type SituationResult,
   type TextResult,
 } from '../../core/situation/situation.ts';
-import type { Amendment, CellMistake, Solution, Solver } from '../../core/situation/solver.ts';
+import {
+  type Amendment,
+  type CellMistake,
+  type Solution,
+  type Solver,
+  withoutQuestions,
+} from '../../core/situation/solver.ts';
 import { loaded } from '../loaded.ts';
 import { known } from '../on-demand/known.ts';
 import { loadEverything, loadPack } from '../on-demand/load.ts';
 import { confirmClaim } from './confirm.ts';
 import { findFate, type Solved } from './fate.ts';
-import { findFalseOutcome } from './outcomes.ts';
+import { solveWithOutcomes, sortSentences } from './outcomes.ts';
 
 export interface AskedSituation {
   /** What the answers are about. Its empty cells are unknown if the report has `asWritten`. */
@@ -59,10 +66,7 @@ export async function readSituation(text: string, fallback?: string): Promise<Te
   const solver = await loadSolver(protocol);
   if (!solver.ok) return solver;
   const { readText } = await import('../../core/situation/reader/read.ts');
-  const reading = readText(text, protocol, solver.value);
-  if (!reading.ok || findProblem(reading.value.situation, solver.value) !== null) return reading;
-  const problem = findFalseOutcome(reading.value, solver.value);
-  return problem === null ? reading : refuse(problem);
+  return readText(text, protocol, solver.value);
 }
 
 export async function askSituation(
@@ -73,25 +77,46 @@ export async function askSituation(
   if (!solver.ok) return solver;
   const problem = findProblem(situation, solver.value);
   if (problem !== null) return refuse(problem);
-  const unsupported = situation.bugs.find((bug) => solver.value.unsupportedBugs?.includes(bug));
+  if (situation.sentences === undefined) return askSolver(situation, solver.value, onProgress);
+  const { binding, unchecked } = sortSentences(situation, solver.value);
+  const asked = await askSolver({ ...situation, sentences: binding }, solver.value, onProgress);
+  return asked.ok ? accept({ ...asked.value, report: nameUnchecked(asked.value.report, unchecked) }) : asked;
+}
+
+/** A "no" holds whatever else is stated, but a "yes" does not. */
+function nameUnchecked(report: SituationReport, unchecked: readonly string[]): SituationReport {
+  const { reachable, leftOut = [] } = report;
+  if (unchecked.length === 0 || reachable.answer === 'no') return report;
+  const isPlainYes = reachable.answer === 'yes' && !reachable.headline.startsWith('Yes, if');
+  const headline = isPlainYes ? 'Yes, as far as we can check.' : reachable.headline;
+  const reason = `All answers leave out ${quoteSentences(unchecked)}, which we cannot check. ${reachable.reason}`;
+  return { ...report, reachable: { ...reachable, headline, reason }, leftOut: [...leftOut, ...unchecked] };
+}
+
+async function askSolver(
+  situation: Situation,
+  solver: Solver,
+  onProgress: (tried: number) => void,
+): Promise<SituationResult<AskedSituation>> {
+  const unsupported = situation.bugs.find((bug) => solver.unsupportedBugs?.includes(bug));
   const declined = unsupported === undefined ? null : declineBug(situation.protocol, unsupported);
   const solve = (asked: Situation): Solved | CellMistake => {
-    const solution = solver.value.solve(asked, onProgress);
+    const solution = solveWithOutcomes(asked, solver.form, (table) => solver.solve(table, onProgress));
     return 'expected' in solution ? solution : { situation: asked, solution: declined ?? solution };
   };
   const written = solve(situation);
   if ('expected' in written)
-    return { ...refuse(formatMistake(written, situation, solver.value)), place: written.place };
-  const reachable = await confirmClaim(situation, written.solution.reachable, solver.value.form);
+    return { ...refuse(formatMistake(written, situation, solver)), place: written.place };
+  const reachable = await confirmClaim(situation, written.solution.reachable, solver.form);
   const { amendment } = written.solution;
   if (reachable.answer === 'unknown' && amendment !== undefined) {
     const amended = await askAmended(amendment, onProgress);
     if (amended !== null) return accept(amended);
   }
   if (reachable.answer !== 'no') return accept(prepareAnswers(written, { reachable }, solve));
-  const opened = solve(openEmptyCells(situation, solver.value.form));
+  const opened = solve(openEmptyCells(situation, solver.form));
   if ('expected' in opened) return accept(prepareAnswers(written, { reachable }, solve));
-  const second = await confirmClaim(opened.situation, opened.solution.reachable, solver.value.form);
+  const second = await confirmClaim(opened.situation, opened.solution.reachable, solver.form);
   if (second.answer === 'yes' && second.filled !== undefined) {
     const possible = { ...second, headline: `Yes, if ${second.filled.condition}.` };
     return accept(prepareAnswers(opened, { reachable: possible, asWritten: reachable }, solve));
@@ -103,7 +128,7 @@ export async function askSituation(
 
 /** Each amendment removes an obstacle and adds none, so this recursion ends. */
 async function askAmended(
-  { situation, condition, reason }: Amendment,
+  { situation, condition, reason, leftOut }: Amendment,
   onProgress: (tried: number) => void,
 ): Promise<AskedSituation | null> {
   const asked = await askSituation(situation, onProgress);
@@ -116,7 +141,7 @@ async function askAmended(
     headline: `Yes, if ${condition}${further ? `, and ${further}` : ''}.`,
     reason: `${reason} ${report.reachable.reason}`,
   };
-  return { ...asked.value, report: { ...report, reachable } };
+  return { ...asked.value, report: { ...report, reachable, leftOut: [leftOut, ...(report.leftOut ?? [])] } };
 }
 
 function declineBug(protocol: string, bug: string): Solution<unknown> {
@@ -127,7 +152,7 @@ function declineBug(protocol: string, bug: string): Solution<unknown> {
     headline: 'We cannot tell without this rule.',
     reason: `Our reasoning about situations assumes it: “${rule}” Put it back, or drop it in the sandbox.`,
   } as const;
-  return { reachable, notes: [], facts: {}, questions: [] };
+  return withoutQuestions(reachable);
 }
 
 function blamesEmptyCell({ marks }: SituationAnswer, { rows }: Situation): boolean {

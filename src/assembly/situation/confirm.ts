@@ -3,6 +3,7 @@ import { EDITION } from '../../core/scenario/edition.ts';
 import { limits } from '../../core/scenario/limits.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
+import { listOutcomes } from '../../core/situation/outcomes.ts';
 import type {
   Situation,
   SituationAnswer,
@@ -13,10 +14,9 @@ import { type Claim, ROUND_MS, type RunScript } from '../../core/situation/solve
 import { known } from '../on-demand/known.ts';
 import { Driver, ScriptFailure } from './driver.ts';
 import { distinguishValues, nameRun } from './run-names.ts';
-import { findBrokenFact } from './stated.ts';
+import { findBrokenFact, findBrokenOutcome } from './stated.ts';
 
-const ARRIVAL =
-  'The replicas are now in the situation that you set up. The board shows what each of them holds.';
+const ARRIVAL = 'This is the state that the answer describes. The board shows what each replica holds.';
 
 /** @param form given if the run must end in the situation itself, and does not go on from there */
 export async function confirmClaim(
@@ -68,6 +68,9 @@ async function recordRun(
   if (!script.confirm(replay)) throw new ScriptFailure('the run ended in another state');
   const broken = form && findBrokenFact(situation, form, script, replay);
   if (broken) throw new ScriptFailure(`the run and your table differ about ${broken}`);
+  const past = replay.events.slice(0, driver.start || undefined);
+  const outcome = findBrokenOutcome(listOutcomes(situation), past, scenario.workload.names);
+  if (outcome) throw new ScriptFailure(`“${outcome.text}” does not hold in our run`);
   const shown = distinguishValues(scenario);
   const session = { version: 1, session: { scenario: shown, commands: [], edition: EDITION } } as const;
   return { label: script.label, session, from: driver.start, to: replay.events.length };

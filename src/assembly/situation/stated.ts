@@ -2,8 +2,10 @@
  * Compares the end of a run with the table as the user typed it. A script checks only what its solver
  * understood, so it cannot notice a fact that the solver has dropped.
  */
+import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
 import { LEADS, listLeaders } from '../../core/situation/leaders.ts';
+import { isCommitOf, type Outcome } from '../../core/situation/outcomes.ts';
 import { NOTHING, type Situation, type SituationForm } from '../../core/situation/situation.ts';
 import type { ObservedRow, RunScript, RunView } from '../../core/situation/solver.ts';
 
@@ -33,6 +35,25 @@ export function findBrokenFact(
     if (title !== undefined) return `${name}, at “${title}”`;
   }
   return null;
+}
+
+/** @param values the names of the run's values, by client */
+export function findBrokenOutcome(
+  outcomes: readonly Outcome[],
+  events: readonly TraceEvent[],
+  values: readonly string[] = [],
+): Outcome | undefined {
+  const liars = events.flatMap((event) =>
+    event.kind === 'command' && event.command.do === 'behave' ? event.command.replica : [],
+  );
+  const commits = events
+    .flatMap((event) => (event.kind === 'replica' && !liars.includes(event.replica) ? event.effects : []))
+    .filter((effect) => effect.kind === 'commit')
+    .map(({ slot, commands: [request] }) => ({
+      column: slot - 1,
+      value: values.find((_, client) => slot === 1 && request?.client === `c${client}`),
+    }));
+  return outcomes.find((outcome) => commits.some((one) => isCommitOf(outcome, one)) === outcome.isDenied);
 }
 
 /** Returns the title of its column. A list must end where the user's does, unless that end is unknown. */
@@ -65,10 +86,14 @@ function findBrokenDetail(
   )?.title;
 }
 
+export function isNone(cell: string): boolean {
+  return NONE.test(cell);
+}
+
 function fits(typed = '', found = ''): boolean {
   const stated = typed.trim();
   if (OPEN.test(stated)) return true;
-  if (['', NOTHING, 'nothing'].includes(found)) return NONE.test(stated);
+  if (['', NOTHING, 'nothing'].includes(found)) return isNone(stated);
   return Number(stated) === Number(found) || normalise(stated) === normalise(found);
 }
 

@@ -23,6 +23,7 @@ export interface Answers extends Omit<PrintedAnswer, 'answer'> {
   readonly names: readonly string[] | undefined;
   /** The table as it was read. Its first row has the headings, and each further one begins with a name. */
   readonly table: readonly (readonly string[])[];
+  readonly leftOut: readonly string[];
   readonly remarks: readonly string[];
   readonly assumptions: readonly string[];
   readonly reachable: Explanation['answer'];
@@ -69,12 +70,14 @@ export async function collectAnswers(
   const { answer: reachable, ...first } = withLink(report.reachable);
   const { form } = solver;
   const safe = fates.filter(({ fate }) => fate === 'safe');
+  const stated = (situation.sentences ?? []).map((sentence) => `Your text also states “${sentence}”.`);
   const dropped = situation.bugs.map((bug) => `The planted bug ${bug} removes a rule.`);
   return {
     protocol: situation.protocol,
     names: situation.names,
     table: toTable(situation, numberColumns(form, situation)),
-    remarks,
+    leftOut: report.leftOut ?? [],
+    remarks: [...remarks, ...stated],
     assumptions: [...form.assumptions, ...dropped],
     reachable,
     ...first,

@@ -31,7 +31,8 @@ export function formatAnswers(answers: Answers): string {
 
 function formatFate({ subject, fate, condition, questions }: PrintedFate): readonly string[] {
   const answers = questions.flatMap((one) => formatAnswer(one.question, one));
-  return formatBlock(`${subject} ${FATES[fate]}${condition ? ` if ${condition}` : ''}.`, answers);
+  const name = subject.replace(/^entry /, 'Entry ');
+  return formatBlock(`${name} ${FATES[fate]}${condition ? ` if ${condition}` : ''}.`, answers);
 }
 
 function formatAnswer(

@@ -15,8 +15,10 @@ export interface Inquiry {
 type Parameters = ReadonlyMap<string, readonly string[]>;
 
 const MAX_LIST = 400;
+/** In characters. A sentence may repeat the name and the heading of its cell. */
+const MAX_SENTENCES = 2 * SITUATION_LIMITS.characters;
 const ROWS = Array.from({ length: SITUATION_LIMITS.replicas }, (_, row) => `R${row}`);
-const KEYS = [...ROWS, 'names', 'bugs', 'down', 'index', 'view', 'ask'];
+const KEYS = [...ROWS, 'names', 'bugs', 'down', 'index', 'view', 'also', 'ask'];
 const DETAIL = /^detail\.([a-z][\w-]{0,30})$/i;
 const ADDRESS = /^#?\/situation(?:\/([^?]*?))?\/?(?:\?(.*))?$/s;
 
@@ -53,6 +55,12 @@ export function readSituationHash(hash: string, fallback: string): Checked<Inqui
   const view = lists.get('view')?.join() ?? '0';
   if (!/^\d{1,9}$/.test(view)) return refuse(`expected a whole number, found ${show(view)}, at "view"`);
   const names = lists.get('names');
+  const sentences = new Set(
+    lists
+      .get('also')
+      ?.join()
+      .match(/[^|\r\n]+/g),
+  );
   const situation: Situation = {
     protocol: match[1] || (lists.get('protocol')?.join() ?? fallback),
     rows,
@@ -62,6 +70,7 @@ export function readSituationHash(hash: string, fallback: string): Checked<Inqui
     ...(index !== '1' && { firstIndex: Number(index) }),
     ...(down.value.length > 0 && { down: down.value }),
     ...(Object.keys(details.value).length > 0 && { details: details.value }),
+    ...(sentences.size > 0 && { sentences: [...sentences] }),
   };
   return accept({ situation, asked: lists.get('ask') ?? [] });
 }
@@ -74,11 +83,12 @@ function readQuery(query: string): Checked<Parameters> {
     const key = decode(written);
     const text = decode(rest.join('='));
     if (!KEYS.includes(key) && key !== 'protocol' && !DETAIL.test(key)) {
-      const known = `"R0" to "${ROWS.at(-1)}", "names", "bugs", "down", "index", "view", "detail.…"`;
+      const known = `"R0" to "${ROWS.at(-1)}", "names", "bugs", "down", "index", "view", "also", "detail.…"`;
       return refuse(`expected only ${known} and "ask", found ${show(key)}`);
     }
-    if (text.length > MAX_LIST)
-      return refuse(`expected at most ${MAX_LIST} characters, found ${show(text)}, at ${show(key)}`);
+    const limit = key === 'also' ? MAX_SENTENCES : MAX_LIST;
+    if (text.length > limit)
+      return refuse(`expected at most ${limit} characters, found ${show(text)}, at ${show(key)}`);
     if (!lists.has(key)) lists.set(key, text === '' ? [] : text.split(','));
   }
   return accept(lists);
@@ -112,6 +122,7 @@ export function writeSituationHash(situation: Situation, asked: readonly string[
   if (down.length > 0) parts.push(`down=${down.join()}`);
   for (const [id, texts] of Object.entries(details))
     if (texts.some(Boolean)) parts.push(`detail.${id}=${encodeList(texts)}`);
+  if (situation.sentences?.length) parts.push(`also=${encodeList([situation.sentences.join('|')])}`);
   if (bugs.length > 0) parts.push(`bugs=${encodeList(bugs)}`);
   if (asked.length > 0) parts.push(`ask=${encodeList(asked)}`);
   return `#/situation/${protocol}?${parts.join('&')}`.replace(/\?$/, '');

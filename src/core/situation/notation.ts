@@ -52,11 +52,15 @@ export interface Phrase {
   readonly text: string;
   /** The heading of its column, if it is a cell of a table. */
   readonly heading?: string;
+  /** The name of the replica that it is about. */
+  readonly owner?: string;
 }
 
 export interface Remarks {
   /** Names words that have no effect on the table. */
   skip(phrase: Phrase): void;
+  /** Keeps a fact that no cell holds among the situation's sentences. */
+  keep(phrase: Phrase): void;
   /** Says in a sentence how something was understood. */
   explain(sentence: string): void;
   /** The same for words that could also mean something else. */

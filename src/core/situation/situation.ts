@@ -23,6 +23,8 @@ export interface Situation {
   readonly firstIndex?: number;
   /** The user's number for the first view that has a column. Absent: 0. */
   readonly firstView?: number;
+  /** The stated facts that no cell holds, in the user's words: "X was chosen". */
+  readonly sentences?: readonly string[];
 }
 
 /** A situation as it was read from a text, with all that did not go into the table. */
@@ -32,14 +34,6 @@ export interface Reading {
   readonly remarks: readonly string[];
   /** Those remarks that are about words which could also mean something else. */
   readonly warnings?: readonly string[];
-  readonly outcomes?: readonly StatedOutcome[];
-}
-
-/** A sentence such as "Y was chosen". Its subject is a value, or an entry such as "entry 2". */
-export interface StatedOutcome {
-  readonly line: number;
-  readonly text: string;
-  readonly subject: string;
 }
 
 /** `isHistory`: the text tells events and not a state, so the sandbox is the place to play it. */
@@ -104,6 +98,8 @@ export interface SituationColumn {
   readonly input?: 'number' | 'name';
   /** What a cell holds if it is unknown. Absent: this column is never unknown. */
   readonly unknown?: string;
+  /** A cell with this text before a value says that the replica has decided that value. */
+  readonly decision?: string;
 }
 
 /** An answer in words, and the parts of the table that it speaks of. */
@@ -201,6 +197,8 @@ export interface SituationReport {
    * answers then take these cells as unknown.
    */
   readonly asWritten?: Explanation;
+  /** The stated facts that the answers leave out, because we cannot check or cannot play them. */
+  readonly leftOut?: readonly string[];
   readonly notes: readonly (RowNote | null)[];
   /** Further keys for `ask --json`, such as `electable`. */
   readonly facts: Readonly<Record<string, unknown>>;

@@ -8,6 +8,7 @@ import type { Envelope, TraceEvent } from '../kernel/trace.ts';
 import type { ScenarioSource } from '../scenario/schema.ts';
 import type { ScenarioCommandBody } from '../scenario/types.ts';
 import type { Notation, Row } from './notation.ts';
+import type { Outcome } from './outcomes.ts';
 import type { Explanation, FollowUp, Place, Situation, SituationForm, SituationReport } from './situation.ts';
 
 /** `S` is the state of one replica. */
@@ -16,6 +17,8 @@ export interface Solver<S = unknown> {
   readonly notation: Notation;
   /** Its arguments do not allow for these planted bugs, so a situation with one of them gets no answer. */
   readonly unsupportedBugs?: readonly string[];
+  /** Whether the cells alone make this outcome true, although no replica need know it. */
+  implies?(situation: Situation, outcome: Outcome): boolean;
   /** A long search calls `onProgress` now and then, with the number of plans that it has tried. */
   solve(situation: Situation, onProgress: (tried: number) => void): Solution<S> | CellMistake;
 }
@@ -39,11 +42,17 @@ export interface Solution<S> extends Pick<SituationReport, 'notes' | 'facts'> {
   readonly amendment?: Amendment | undefined;
 }
 
+export function withoutQuestions<S>(reachable: Explanation): Solution<S> {
+  return { reachable, notes: [], facts: {}, questions: [] };
+}
+
 /** The closest state that our replicas can reach. */
 export interface Amendment {
   readonly situation: Situation;
   /** Continues "Yes, if", and says how it differs from the user's state. */
   readonly condition: string;
+  /** The stated fact that it gives up. */
+  readonly leftOut: string;
   readonly reason: string;
 }
 

@@ -12,6 +12,7 @@ export function printSituation(situation: Situation, solver: Solver): string {
     ...(firstIndex !== 1 ? [`${solver.notation.slot ?? 'first index'}: ${firstIndex}`] : []),
     ...(firstView !== 0 ? [`first view: ${firstView}`] : []),
     ...rows.map((_, row) => printRow(situation, row, solver)),
+    ...(situation.sentences ?? []).map((sentence) => `also stated: ${sentence}`),
   ].join('\n');
 }
 

@@ -19,7 +19,6 @@ it.each(texts.filter(({ means }) => !means))('refuses $id', async ({ protocol, t
 describe('words that do not go into the table', () => {
   it.each([
     ['raft', 'Question 3\nS1: 1\nS2: 1\nS3: 1', 'Question 3'],
-    ['raft', 'S1: 1, nextIndex=2\nS2: 1\nS3: 1', 'nextIndex=2'],
     ['raft', 'S1 (backup): 1\nS2: 1\nS3: 1', 'backup'],
     ['raft', 'S1: 1 // was slow\nS2: 1\nS3: 1', 'was slow'],
     ['pbft', 'Replicas:\nR0: lies\nR1:\nR2:\nR3:', 'Replicas:'],

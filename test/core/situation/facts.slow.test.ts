@@ -74,17 +74,8 @@ it.each([
   expect((await confirmClaim(await parse(other), reachable, solver.form)).answer).toBe('unknown');
 });
 
-it.each([
-  ['paxos', 'A: 4 4 X; B: 4 4 X; C: -', 'X was chosen.', 'Y was chosen.'],
-  ['paxos', 'A: 4 4 X; B: 4 4 X; C: 1 1 Y', 'Chosen value: X', 'The learner has learned Y.'],
-  ['paxos', 'A: 4 4 X; B: 4 4 X; C: -', 'Y was not chosen.', 'No value has been chosen.'],
-  ['paxos', 'A: 4 4 X; B: ?', 'X was chosen.', 'C: accepted 4, chosen'],
-  ['raft', 'S1: 1 2; S2: 1; S3: -', 'Entry 1 is committed.', 'Entry 2 is committed.'],
-  ['pbft', 'R0, R1 and R2 have prepared A. R3: -', 'Request A is committed.', 'Request B is committed.'],
-  ['tendermint', 'V1, V2 and V3 locked X in round 0. V4: -', 'X was decided.', 'Y was decided.'],
-])('checks a stated outcome of %s against %j', async (protocol, rows, possible, impossible) => {
-  expect((await readSituation(`${rows}\n${possible}`, protocol)).problem).toBeUndefined();
-  expect((await readSituation(`${rows}\n${impossible}`, protocol)).problem).toMatch(/line 2$/);
+it('does not take "chosen" in a row for a value', async () => {
+  expect((await readSituation('A: 4 4 X; B: ?\nC: accepted 4, chosen', 'paxos')).problem).toMatch(/line 2$/);
 });
 
 it('asks for the leader if the usual one is called a backup', async () => {
@@ -94,7 +85,7 @@ it('asks for the leader if the usual one is called a backup', async () => {
 it('does not take a fact without a replica for a title', async () => {
   expect((await readSituation('n = 4\nTwo replicas are faulty.\nR0: ?', 'pbft')).problem).toMatch(/line 2$/);
   const { value } = await readSituation('A1: (1, Y)\nThe value Y was chosen.', 'paxos');
-  expect(value.warnings).toEqual([expect.stringContaining('Y was chosen')]);
+  expect(value.situation.sentences).toEqual([expect.stringContaining('Y was chosen')]);
 });
 
 it.each([

@@ -202,7 +202,7 @@ function FirstCard({ table, isOutdated, report, onOpen }: FirstCardProps): React
         isOutdated={isOutdated}
         question={FIRST_QUESTION}
         answer={reachable}
-        endsInSituation
+        endsInSituation={report.leftOut === undefined}
       >
         {filled && (
           <Button

@@ -19,6 +19,7 @@ import type { ValueColour } from '../../theme/tokens.ts';
 import { BoardKey } from './board-key.tsx';
 import { Cell, NEXT_ENTRY, Tick } from './cell.tsx';
 import { colourOfName, listValues, setCell, setCells, setDetail, setDown, valueInCell } from './edits.ts';
+import { Sentences } from './sentences.tsx';
 import './board.css';
 
 interface BoardProps {
@@ -96,6 +97,7 @@ export function Board(props: BoardProps): ReactNode {
           ))}
         </tbody>
       </table>
+      <Sentences situation={situation} onChange={onChange} />
       <BoardKey
         form={form}
         situation={situation}

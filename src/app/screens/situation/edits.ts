@@ -1,5 +1,5 @@
 /** The changes that the user makes to the table of a situation. */
-import { numberColumns, unknownRow } from '../../../core/situation/cells.ts';
+import { nameOfRow, numberColumns, unknownRow } from '../../../core/situation/cells.ts';
 import { NOTHING, type Situation, type SituationForm, UNKNOWN } from '../../../core/situation/situation.ts';
 import { VALUE_COLOURS, type ValueColour } from '../../theme/tokens.ts';
 
@@ -53,6 +53,11 @@ export function setRow(situation: Situation, row: number, source: Situation): Si
   let next = setDown(situation, row, source.down?.includes(0) ?? false);
   for (const id of Object.keys({ ...situation.details, ...source.details }))
     next = setDetail(next, row, id, source.details?.[id]?.[0] ?? '');
+  const label = `${nameOfRow(situation, row)}:`;
+  const others = (situation.sentences ?? []).filter((sentence) => !sentence.startsWith(label));
+  const own = (source.sentences ?? []).map((one) => one.replace(`${nameOfRow(source, 0)}:`, () => label));
+  if (situation.sentences ?? source.sentences)
+    next = { ...next, sentences: [...new Set([...others, ...own])] };
   return { ...next, rows: next.rows.with(row, source.rows[0] ?? []) };
 }
 
@@ -69,7 +74,8 @@ export function alignViews(source: Situation, target: Situation): Situation | nu
 
 /** Keeps the replicas with their names, and the dropped rules. */
 export function clear(form: SituationForm, situation: Situation): Situation {
-  return { ...situation, rows: situation.rows.map(() => unknownRow(form)), down: [], details: {} };
+  const rows = situation.rows.map(() => unknownRow(form));
+  return { ...situation, rows, down: [], details: {}, sentences: [] };
 }
 
 /** True if the table says nothing about any replica. */
@@ -81,8 +87,8 @@ export function isBlank(form: SituationForm, situation: Situation): boolean {
   );
 }
 
-function hasDetails({ details = {} }: Situation): boolean {
-  return Object.values(details).flat().some(Boolean);
+function hasDetails({ details = {}, sentences = [] }: Situation): boolean {
+  return sentences.length > 0 || Object.values(details).flat().some(Boolean);
 }
 
 /** Adds an unknown row, or removes the last one. Numbered names such as S1 go on counting. */

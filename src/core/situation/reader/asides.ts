@@ -2,6 +2,7 @@
  * A title or a question can be skipped. These checks refuse a line that would change the state if it were.
  */
 import { type Notation, type Phrase, type Remarks, TextMistake } from '../notation.ts';
+import { isOutcome } from '../outcomes.ts';
 import { NOUN, OTHER_KIND } from './names.ts';
 import { exactPattern, isWhole, pattern } from './scan.ts';
 import { DOWN, LEADER, LIAR, takeStatus } from './status.ts';
@@ -9,6 +10,7 @@ import { DOWN, LEADER, LIAR, takeStatus } from './status.ts';
 const INDEX_LABEL = pattern`(?:${NOUN}\s*[\\/]?\s*)?(?:log )?(?:index|indices|idx|slot|entry|position)?`;
 const NO_REMARKS: Remarks = {
   skip: () => undefined,
+  keep: () => undefined,
   explain: () => undefined,
   warn: () => undefined,
   use: () => undefined,
@@ -40,7 +42,7 @@ export function checkAside(aside: Phrase, name: RegExp, notation: Notation): voi
   const hasState = notation.stateWord.test(text) && !text.endsWith(':');
   if (namesReplica ? hasStatus || hasState : hasStatus && (namesLetter || pattern`\b${LEADER}`.test(text)))
     throw new TextMistake('a sentence that begins with its replica, such as "R0: down"', aside);
-  if (/^\P{L}+$|\d\s+\d+\s+\d/u.test(text) || readsAsRow(aside, notation))
+  if (/^\P{L}+$|\d\s+\d+\s+\d/u.test(text) || (!isOutcome(text) && readsAsRow(aside, notation)))
     throw new TextMistake(OTHER_KIND, aside);
 }
 

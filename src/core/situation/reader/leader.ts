@@ -87,7 +87,7 @@ function inferTurn(role: Phrase, row: number, { names, text, notation, remarks }
   const isNext = /^next/i.test(role.text);
   if (!notation.rotates) {
     if (!isOld && !isNext) return NOW;
-    remarks.warn(`We skipped “${role.text}” in line ${role.line}, because it names no ${notation.turn}.`);
+    remarks.keep(role);
     return null;
   }
   const named = listTurns(text, notation.turn);

@@ -20,7 +20,7 @@ export function applyLegend(
     const isBare = !/[=:]/.test(phrase.text) && !pattern`^${heading}\s`.test(phrase.text);
     if (phrase.heading !== undefined || !isBare || words.length !== headings.length) return [phrase];
     remarks.explain(`We read the rows in the order that line ${line} gives.`);
-    return words.map((word, at) => ({ line: phrase.line, text: word, heading: headings[at] ?? '' }));
+    return words.map((word, at) => ({ ...phrase, text: word, heading: headings[at] ?? '' }));
   };
   return { ...text, rows: text.rows.map((row) => row.map((statement) => statement.flatMap(label))) };
 }

@@ -4,6 +4,7 @@ import { SITUATION_LIMITS } from '../situation.ts';
 
 export interface SituationLines {
   readonly bugs: readonly string[];
+  readonly sentences: readonly string[];
   readonly lines: readonly Line[];
 }
 
@@ -14,6 +15,7 @@ export interface Line extends Phrase {
 
 const MAX_LINE = 1000;
 const SETTING = /^\s*"?(protocol|bugs)"?\s*[:=,;\t ]\s*(.*?)[,;\s]*$/i;
+const SENTENCE = /^\s*also stated:(.*)$/i;
 const COMMENT = /(?:^|\s)(?:#+(?![\d#]|\s*[|\t])|\/\/)(.*)$/;
 /** A code fence, a lone bracket, an empty row, or a border of a table. */
 const DECORATION = /^(```\w*|[[\]{}][,;]?|[,;|\s]*|[|\s:+=─-╿-]*[-=─━═]{3}[|\s:+=─-╿-]*)$/;
@@ -23,8 +25,14 @@ const BULLET = /^\s*(?:[•·▪◦]|[-*–](?=\s+\p{L}{2}|\s+\p{L}[\d_:)]|\s+\p
 export function splitLines(text: string): SituationLines {
   let hasProtocol = false;
   const bugs = new Set<string>();
+  const sentences: string[] = [];
   const lines: Line[] = [];
   for (const [index, written] of text.split(/\r\n?|\n/).entries()) {
+    const [, sentence] = SENTENCE.exec(written) ?? [];
+    if (sentence !== undefined) {
+      sentences.push(sentence);
+      continue;
+    }
     const line = index + 1;
     const { text, comment } = clean(written.slice(0, MAX_LINE));
     if (written.length > MAX_LINE && comment === '')
@@ -37,7 +45,7 @@ export function splitLines(text: string): SituationLines {
     const content = key !== '' || DECORATION.test(text.trim()) ? '' : text;
     if (content !== '' || comment !== '') lines.push({ line, text: content, comment });
   }
-  return { bugs: [...bugs], lines };
+  return { bugs: [...bugs], sentences, lines };
 }
 
 /** The protocol that a text names, even if it has a mistake elsewhere. */

@@ -16,7 +16,7 @@ import type { Solver } from '../solver.ts';
 import { printSituation } from '../text.ts';
 import { findSureEvent, HistoryMistake, listEvents } from './history.ts';
 import { type Line, type SituationLines, splitLines } from './lines.ts';
-import { checkLooseFact, readOutcome } from './loose-facts.ts';
+import { checkLooseFact, statesFact, toSentence } from './loose-facts.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { checkKinds } from './names.ts';
 import { findPlainRows } from './plain-rows.ts';
@@ -53,10 +53,10 @@ function readState(text: SituationLines, protocol: string, solver: Solver): Read
 }
 
 /** The second attempt takes each line for one replica. It returns null if that fails too. */
-function readPlainRows({ lines, bugs }: SituationLines, protocol: string, solver: Solver): Reading | null {
-  const plain = findPlainRows(lines, solver.notation);
+function readPlainRows(text: SituationLines, protocol: string, solver: Solver): Reading | null {
+  const plain = findPlainRows(text.lines, solver.notation);
   if (plain === null) return null;
-  const reading = catchMistake(() => readLines({ lines: plain.lines, bugs }, protocol, solver));
+  const reading = catchMistake(() => readLines({ ...text, lines: plain.lines }, protocol, solver));
   if (reading instanceof TextMistake) return null;
   const { situation, remarks, warnings = [] } = reading;
   const { names } = plain;
@@ -65,7 +65,10 @@ function readPlainRows({ lines, bugs }: SituationLines, protocol: string, solver
       ? situation.rows.every((cells) => solver.notation.isPlausible?.(cells))
       : situation.rows.length === names.length;
   if (!isSound) return null;
-  const named = { ...situation, ...collectNames(names ?? []) };
+  const sentences = situation.sentences?.map((sentence) =>
+    sentence.replace(/^R(\d)(?=:)/, (name, row) => names?.[row] ?? name),
+  );
+  const named = { ...situation, ...collectNames(names ?? []), ...(sentences && { sentences }) };
   // In the saved text, a short row with an odd name must not pass for a title.
   const saved = catchMistake(() => readLines(splitLines(printSituation(named, solver)), protocol, solver));
   const keepsNames =
@@ -90,13 +93,16 @@ function catchMistake(read: () => Reading): Reading | TextMistake {
   }
 }
 
-function readLines({ lines, bugs }: SituationLines, protocol: string, { notation, form }: Solver): Reading {
+function readLines(text: SituationLines, protocol: string, { notation, form }: Solver): Reading {
+  const { lines, bugs } = text;
   const skipped: Phrase[] = [];
+  const kept: Phrase[] = [];
   const explained = new Set<string>();
   const warnings = new Set<string>();
   const used = new Set<Phrase>();
   const remarks: Remarks = {
     skip: (phrase) => void skipped.push(phrase),
+    keep: (phrase) => void kept.push(phrase),
     explain: (sentence) => void explained.add(sentence),
     warn: (sentence) => void warnings.add(sentence),
     use: (aside) => void used.add(aside),
@@ -113,10 +119,8 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     replicas.map(({ name }) => name),
     notation,
   );
-  for (const title of titles) {
-    checkSize(title, replicas.length, form, remarks);
-    checkLooseFact(title, replicas, notation, remarks);
-  }
+  const besideSize = titles.flatMap((title) => checkSize(title, replicas.length, form, remarks));
+  for (const title of titles) checkLooseFact(title, replicas, notation);
   for (const { line, count } of comments.flatMap(listSizes))
     if (count > replicas.length)
       remarks.warn(
@@ -135,6 +139,8 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     return isOpen && !form.isList ? openRow.map((unknown, at) => written[at] || unknown) : written;
   });
   const down = replicas.flatMap(({ isDown, lies }, row) => (isDown && !lies ? row : []));
+  const unused = [...asides.filter((aside) => !used.has(aside)), ...besideSize];
+  const facts = unused.filter((aside) => !comments.includes(aside) && statesFact(aside, notation));
   const situation = {
     protocol,
     rows: cells,
@@ -149,14 +155,13 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
         ...(role && { [ROLE]: role }),
       })),
     ),
+    ...collectSentences(text.sentences, [...facts, ...kept]),
   };
-  const unused = [...asides.filter((aside) => !used.has(aside)), ...skipped];
-  const outcomes = titles.flatMap((title) => readOutcome(title) ?? []);
+  const ignored = [...unused.filter((aside) => !facts.includes(aside)), ...skipped];
   return {
     situation,
-    remarks: [...warnings, ...explained, ...describeSkipped(unused)],
+    remarks: [...warnings, ...explained, ...describeSkipped(ignored)],
     warnings: [...warnings],
-    ...(outcomes.length > 0 && { outcomes }),
   };
 }
 
@@ -192,6 +197,12 @@ function collectDetails(rows: readonly Row['details'][]): Pick<Situation, 'detai
   const ids = new Set(rows.flatMap((details = {}) => Object.keys(details)));
   const columns = [...ids].sort().map((id) => [id, rows.map((details) => details?.[id] ?? '')]);
   return ids.size > 0 ? { details: Object.fromEntries(columns) } : {};
+}
+
+function collectSentences(saved: readonly string[], facts: readonly Phrase[]): Pick<Situation, 'sentences'> {
+  const texts = facts.map(({ owner, text }) => (owner ? `${owner}: ${text.replace(': ', ' ')}` : text));
+  const sentences = [...new Set([...saved, ...texts].map(toSentence))].filter(Boolean);
+  return sentences.length > 0 ? { sentences } : {};
 }
 
 function describeSkipped(phrases: readonly Phrase[]): readonly string[] {

@@ -58,11 +58,11 @@ export function collectReplicas(
     const added = `${joinWithAnd(unmentioned)}${others ? '' : ' as unknown'}`;
     remarks.explain(`Line ${size.line} gives ${names.length} replicas, so we added ${added}.`);
   }
-  const split = (some: readonly Mention[]): readonly (readonly SplitPhrase[])[] =>
-    some.map(({ phrases }) => phrases.map((one) => splitStatus(one, remarks)));
+  const split = (some: readonly Mention[], owner: string): readonly (readonly SplitPhrase[])[] =>
+    some.map(({ phrases }) => phrases.map((one) => splitStatus({ ...one, owner }, remarks)));
   const replicas = rows.map(({ name, own }) => {
-    const ownParts = split(own.length > 0 ? own : about(THE_OTHERS));
-    const parts = [...ownParts, ...split(about(EVERYBODY))];
+    const ownParts = split(own.length > 0 ? own : about(THE_OTHERS), name);
+    const parts = [...ownParts, ...split(about(EVERYBODY), name)];
     const all = parts.flat();
     checkStatus(name, all, form.hasLiars === true, remarks);
     const lies = all.some(({ status }) => status.lies);
@@ -162,7 +162,8 @@ interface SplitPhrase {
 }
 
 function splitStatus(written: Phrase, remarks: Remarks): SplitPhrase {
-  const { line, heading = '', text } = written;
+  const { heading = '', ...phrase } = written;
+  const { text } = phrase;
   if (isWhole(FLAG_HEADING, heading))
     return { written, status: takeStatus(readFlag(written)).status, rest: null };
   const { status, rest } = takeStatus(text);
@@ -171,9 +172,9 @@ function splitStatus(written: Phrase, remarks: Remarks): SplitPhrase {
   if (isGone) return { written, status, rest: null };
   if (!isWhole(STATUS_HEADING, heading)) return { written, status, rest: { ...written, text: rest.trim() } };
   const isNote = /^(?:note|comment|remark)/i.test(heading) && !pattern`\b(?:${DOWN}|${LIAR})`.test(rest);
-  if (isNote && saysSomething({ line, text: rest })) remarks.skip({ line, text: rest });
+  if (isNote && saysSomething({ ...phrase, text: rest })) remarks.keep({ ...phrase, text: rest });
   const isEmpty = isNote || isWhole(/[-–—]?/, rest);
-  return { written, status, rest: isEmpty ? null : { line, text: rest.trim() } };
+  return { written, status, rest: isEmpty ? null : { ...phrase, text: rest.trim() } };
 }
 
 /** Returns the status that a cell under a heading such as "Faulty?" stands for. */

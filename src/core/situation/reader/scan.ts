@@ -59,6 +59,6 @@ export function scan(phrase: Phrase, rules: readonly Rule[], expected: string): 
 }
 
 /** A cell of a table as a phrase of its own: "promised ballot: 5". */
-export function withHeading({ line, heading, text }: Phrase): Phrase {
-  return { line, text: heading === undefined ? text : `${heading}: ${text}` };
+export function withHeading({ heading, text, ...rest }: Phrase): Phrase {
+  return { ...rest, text: heading === undefined ? text : `${heading}: ${text}` };
 }

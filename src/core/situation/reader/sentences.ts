@@ -1,8 +1,8 @@
 /** Sorts the lines outside a table into what they say about replicas, and asides such as titles. */
 import type { Notation, Phrase } from '../notation.ts';
+import { isOutcome } from '../outcomes.ts';
 import { checkAside, isQuestion } from './asides.ts';
 import { takeLeader } from './leader.ts';
-import { readOutcome } from './loose-facts.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { findNamePattern, NOUN, NUMBERED } from './names.ts';
 import { splitOpening } from './opening.ts';
@@ -66,10 +66,11 @@ export function readSentences(
   return { mentions, asides };
 }
 
-/** "B is committed" may be about a replica, but "B is not chosen" and "Block B is committed" are not. */
-function isAboutValue({ line, text }: Phrase): boolean {
-  const affirmed = { line, text: text.replace(/ (?:not|never)(?: yet)?\b/, '') };
-  return /\b(?:chosen|value|block|request)\b/i.test(text) && readOutcome(affirmed) !== null;
+/** "B is committed" may be about a replica, but "B was decided" and "Block B is committed" are not. */
+function isAboutValue({ text }: Phrase): boolean {
+  const hasNoun = /\b(?:chosen|value|block|request|entry|index|nothing)\b/i.test(text);
+  const isPassive = /^\s*\p{L} (?:.* )?(?:was|been) .*(?:decided|executed|learn)/u.test(text);
+  return (hasNoun || isPassive) && isOutcome(text.trim()) && !/^\s*(?!chosen)\w+\s*[:=]/i.test(text);
 }
 
 /** The first sentence of a line keeps its indent. */

@@ -114,8 +114,13 @@ function findMinimum(asides: readonly Phrase[], { hasLiars }: SituationForm): Si
   return aside && { line: aside.line, text, count: (hasLiars ? 3 : 2) * Number(faults) + 1, isExact: false };
 }
 
-/** Names what else a title with the size says, and refuses a count that the table does not reach. */
-export function checkSize(aside: Phrase, replicas: number, form: SituationForm, remarks: Remarks): void {
+/** Returns what else a title with the size says, and refuses a count that the table does not reach. */
+export function checkSize(
+  aside: Phrase,
+  replicas: number,
+  form: SituationForm,
+  remarks: Remarks,
+): readonly Phrase[] {
   const { line, text } = aside;
   const part = pattern`\b${NO_LABEL}(${NUMBER}) (?:\w+ )?${NOUN}\b`.exec(text)?.[1] ?? '';
   if (!text.endsWith('?') && toCount(part) > replicas)
@@ -125,16 +130,18 @@ export function checkSize(aside: Phrase, replicas: number, form: SituationForm, 
     remarks.warn(`If “${n}” in line ${line} is the number of replicas, write “${number} replicas”.`);
   const faults = F.exec(text);
   const tolerated = (form.hasLiars ? byzantineCluster : crashCluster).faultsOf(replicas);
-  if (faults && Number(faults[1]) !== tolerated)
+  if (faults && Number(faults[1]) !== tolerated) {
+    remarks.keep({ line, text: faults[0] });
     remarks.warn(
       `Line ${line} says “${faults[0]}”, but our quorums for ${replicas} replicas have f = ${tolerated}.`,
     );
+  }
   const used = listSizes(aside).flatMap((size) => (size.count === replicas ? size.text : []));
-  if (used.length === 0 && !faults) return;
+  if (used.length === 0 && !faults) return [];
   remarks.use(aside);
   const rest = used.reduce((left, words) => left.replace(words, '\n'), text.replace(F, '\n'));
-  for (const piece of rest.split('\n').filter((one) => !isFiller(one)))
-    remarks.skip({ line, text: piece.replace(/^[\s,.:;)]+|[\s,.:;(]+$/g, '') });
+  const pieces = rest.split('\n').filter((piece) => !isFiller(piece));
+  return pieces.map((piece) => ({ line, text: piece.replace(/^[\s,.:;)]+|[\s,.:;(]+$/g, '') }));
 }
 
 /** Negative for a word that is no number. */

@@ -1,4 +1,5 @@
 /** The state of the acceptors for one slot, as far as the table gives it. */
+import type { Outcome } from '../../../core/situation/outcomes.ts';
 import { type Place, UNKNOWN } from '../../../core/situation/situation.ts';
 import { letterOfNumber } from '../../../core/text/letters.ts';
 import type { ReplicaId } from '../../kit/index.ts';
@@ -36,7 +37,8 @@ export interface Cluster {
   readonly acceptors: readonly Acceptor[];
   readonly quorum: number;
   readonly leaders: readonly Leader[];
-  /** The known values, in the order of the rows. */
+  readonly outcomes: readonly Outcome[];
+  /** The known values, in the order of the rows, and then those that are said to be chosen. */
   readonly values: readonly string[];
   /** Ballots such as 3.1 are multiplied by 10. */
   readonly scale: 1 | 10;
@@ -61,7 +63,8 @@ export function withAcceptors(cluster: Cluster, given: readonly Acceptor[]): Clu
     const known = given.find(({ ballot, value }) => ballot === acceptor.ballot && value !== UNKNOWN);
     return { ...acceptor, value: known?.value ?? UNKNOWN };
   });
-  return { ...cluster, acceptors, values: valuesOf(acceptors) };
+  const chosen = cluster.outcomes.flatMap(({ value = '', isDenied }) => (isDenied ? [] : { value }));
+  return { ...cluster, acceptors, values: valuesOf([...acceptors, ...chosen]) };
 }
 
 export function withAcceptor(cluster: Cluster, acceptor: Acceptor): Cluster {

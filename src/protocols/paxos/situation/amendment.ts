@@ -16,6 +16,7 @@ export function findAmendment(situation: Situation, table: Cluster): Amendment |
     return {
       situation: { ...situation, rows },
       condition: `${names} also promised the ballot that ${unpromised.length > 1 ? 'each' : 'it'} accepted`,
+      leftOut: `${names}: no promise`,
       reason: 'Our acceptors raise their promise when they accept, although the paper does not require that.',
     };
   }
@@ -26,6 +27,7 @@ export function findAmendment(situation: Situation, table: Cluster): Amendment |
   return {
     situation: { ...situation, details: { [LEADS]: leads } },
     condition: `${table.names([absent.id])} is not leading yet`,
+    leftOut: `${table.names([absent.id])}: leader`,
     reason: 'Our leaders promise and accept their own ballots first, which the paper does not require.',
   };
 }

@@ -94,7 +94,11 @@ function mayHaveChosen(cluster: Cluster, acceptor: Acceptor, value: string, floo
   );
 }
 
-export function proveExecuted({ planner }: Context, cluster: Cluster, value: string): Proof | null {
+export function proveExecuted(
+  { planner }: Pick<Context, 'planner'>,
+  cluster: Cluster,
+  value: string,
+): Proof | null {
   for (const ballot of listCandidates(cluster, value)) {
     const able = cluster.acceptors.filter((acceptor) => acceptor.ballot >= ballot);
     if (able.length < cluster.quorum) continue;

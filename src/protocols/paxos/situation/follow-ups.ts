@@ -9,6 +9,7 @@ import { askExecuted } from './executed.ts';
 import { type Answer, type Context, inquire } from './inquiry.ts';
 import { askLoss } from './loss.ts';
 import { askProposal } from './next-ballot.ts';
+import { findStated, refuteRivals } from './outcomes.ts';
 
 interface Outlook {
   readonly value: string;
@@ -18,12 +19,14 @@ interface Outlook {
 
 export function listFollowUps(context: Context): Omit<Solution<PaxosState>, 'reachable'> {
   const { table } = context;
+  const chosen = findStated(table)?.value;
+  const noRival = refuteRivals(table);
   const outlooks = table.values.map((value) => ({
     value,
-    loss: inquire(context, askLoss(context, value)),
-    proposal: inquire(context, askProposal(context, value)),
+    loss: noRival && value === chosen ? noRival : inquire(context, askLoss(context, value)),
+    proposal: noRival && value !== chosen ? noRival : inquire(context, askProposal(context, value)),
   }));
-  const newValue = inquire(context, askProposal(context, null));
+  const newValue = noRival ?? inquire(context, askProposal(context, null));
   const ranked = outlooks.toSorted((a, b) => holding(table, b.value).length - holding(table, a.value).length);
   const questions: Question<PaxosState>[] = ranked.map(({ value, loss }) => ({
     id: `lose-${value}`,

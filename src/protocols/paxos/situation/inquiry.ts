@@ -3,11 +3,11 @@
  * branch as soon as an argument rules it out. The answer is yes if one complete table has a run, and no if
  * arguments rule out all of them.
  */
+import { quoteSentences } from '../../../core/situation/outcomes.ts';
 import { type Explanation, UNKNOWN } from '../../../core/situation/situation.ts';
 import type { Claim } from '../../../core/situation/solver.ts';
 import type { PaxosState } from '../state.ts';
 import { type Cluster, hasUnknownBallot, isComplete } from './acceptors.ts';
-import { findContradiction } from './arguments.ts';
 import { describeFilling, fillNextRow, fillPromises } from './fillings.ts';
 import { type Ballot, isBeyondPlans, type Planner } from './plan.ts';
 import { createScript } from './script.ts';
@@ -20,6 +20,8 @@ export interface Context {
   readonly table: Cluster;
   readonly hasUnknownCells: boolean;
   readonly planner: Planner;
+  /** Why a cluster cannot happen, or does not fit the stated outcomes. */
+  ruleOut(cluster: Cluster): Explanation | null;
 }
 
 export interface Inquiry {
@@ -60,7 +62,7 @@ export function inquire(context: Context, inquiry: Inquiry): Answer {
     const cluster = open.pop();
     if (cluster === undefined)
       return isRefuted && example ? refuteByCases(table, example) : giveUp(inquiry.doubt);
-    const contradiction = findContradiction(cluster);
+    const contradiction = context.ruleOut(cluster);
     const explanation = contradiction ?? inquiry.refute(cluster);
     if (explanation !== null) {
       const isPossible = contradiction === null;
@@ -89,11 +91,13 @@ interface Case {
 function refuteByCases(table: Cluster, { cluster, explanation }: Case): Answer {
   const needsBallot = table.acceptors.some((row) => hasUnknownBallot(row) && row.value !== UNKNOWN);
   const ballots = needsBallot ? `, with ballots from ${table.ballotText(1)} on` : '';
+  const stated = quoteSentences(table.outcomes.map(({ text }) => text));
+  const cases = `every case${stated && ` against ${stated}`}${ballots}`;
   const filling = describeFilling(table, cluster, true);
   return {
     ...explanation,
     headline: 'No, whatever the unknown cells hold.',
-    reason: `We checked every case${ballots}. Suppose, for example, that ${filling}. ${explanation.reason}`,
+    reason: `We checked ${cases}. Suppose, for example, that ${filling}. ${explanation.reason}`,
   };
 }
 

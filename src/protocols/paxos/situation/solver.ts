@@ -10,6 +10,7 @@ import { findContradiction } from './arguments.ts';
 import { listFollowUps } from './follow-ups.ts';
 import { type Answer, type Context, giveUp, inquire, type Proof } from './inquiry.ts';
 import { notation } from './notation/notation.ts';
+import { findFalseOutcome, withOutcomes } from './outcomes.ts';
 import { type Ballot, createPlanner } from './plan.ts';
 import { PROMISE } from './rows.ts';
 import { hasUnknownCells, readCluster } from './table.ts';
@@ -67,10 +68,11 @@ export const solver: Solver<PaxosState> = {
   solve(situation, onProgress) {
     const table = readCluster(situation);
     if ('expected' in table) return table;
-    const context = {
+    const context: Context = {
       table,
       hasUnknownCells: hasUnknownCells(situation),
-      planner: createPlanner(onProgress),
+      planner: withOutcomes(createPlanner(onProgress)),
+      ruleOut: (cluster) => findContradiction(cluster) ?? findFalseOutcome(cluster),
     };
     const reachable = askReachable(context);
     if (reachable.answer !== 'no')
@@ -83,7 +85,7 @@ function askReachable(context: Context): Answer {
   const { table } = context;
   const low = findLowPromise(table);
   const absent = findAbsentLeader(table);
-  const contradiction = findContradiction(table);
+  const contradiction = context.ruleOut(table);
   if (contradiction !== null) return contradiction;
   if (low !== undefined) {
     const reason =
@@ -103,7 +105,7 @@ function askReachable(context: Context): Answer {
     return { ...giveUp(reason), marks: { subject: [{ row: absent.id }] } };
   }
   return inquire(context, {
-    refute: findContradiction,
+    refute: context.ruleOut,
     prove: (cluster) => proveReachable(context, cluster),
     doubt: 'We found no run that ends in this state, and no argument that rules it out.',
   });

@@ -1,6 +1,7 @@
 /** Checks the cells of a situation and turns them into acceptors, and writes acceptors back into cells. */
 import { nameOfRow } from '../../../core/situation/cells.ts';
 import { LEADS, listLeaders, NOW } from '../../../core/situation/leaders.ts';
+import { listOutcomes } from '../../../core/situation/outcomes.ts';
 import { NOTHING, type Situation, UNKNOWN } from '../../../core/situation/situation.ts';
 import type { CellMistake } from '../../../core/situation/solver.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
@@ -28,6 +29,7 @@ export function readCluster(situation: Situation): Cluster | CellMistake {
     quorum: majority(rows.length),
     values: [],
     leaders: [],
+    outcomes: listOutcomes(situation),
     scale,
     offset,
     hasBug: (...asked) => asked.some((bug) => bugs.includes(bug)),

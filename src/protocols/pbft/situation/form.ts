@@ -28,6 +28,7 @@ export const form: SituationForm = {
       plainChoices: BELOW,
       input: 'name' as const,
       unknown: 'unknown',
+      decision: 'committed ',
     })),
   ],
   details: [{ id: LEADS, title: 'leads view' }],

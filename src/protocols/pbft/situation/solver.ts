@@ -2,6 +2,7 @@
  * Answers questions about one slot of PBFT. A "no" comes from an argument, and a "yes" from a planned run.
  */
 
+import type { Outcome } from '../../../core/situation/outcomes.ts';
 import {
   addCondition,
   describeOrder,
@@ -10,7 +11,13 @@ import {
   refuteLeaders,
 } from '../../../core/situation/rotation.ts';
 import type { Situation } from '../../../core/situation/situation.ts';
-import type { CellMistake, Claim, Solution, Solver } from '../../../core/situation/solver.ts';
+import {
+  type CellMistake,
+  type Claim,
+  type Solution,
+  type Solver,
+  withoutQuestions,
+} from '../../../core/situation/solver.ts';
 import { numberWord, plural } from '../../../core/text/names.ts';
 import type { PbftState } from '../state.ts';
 import { UNDECIDED } from './decisions.ts';
@@ -22,30 +29,36 @@ import { findPlan } from './plan.ts';
 import { parseTable } from './rows.ts';
 import { createScript } from './script.ts';
 import { describeHistory } from './story.ts';
-import { formatView, leaderOf, liarsTolerated, listValues, type Table } from './table.ts';
+import { formatView, leaderOf, liarsTolerated, listValues, type Table, whoReached } from './table.ts';
 import { refuteTable } from './view-arguments.ts';
-
-const NO_FOLLOW_UPS = { notes: [], facts: {}, questions: [] };
 
 export const solver: Solver<PbftState> = {
   form,
   notation,
+  implies,
   solve,
   unsupportedBugs: ['votes-twice', 'commits-after-leaving', 'certificate-unchecked'],
 };
+
+/** The paper calls a request committed as soon as f + 1 honest replicas have prepared it (§4.2). */
+function implies(situation: Situation, { verb, value = '', isDenied }: Outcome): boolean {
+  const table = parseTable(situation);
+  if ('expected' in table || verb !== 'committed' || isDenied) return false;
+  return table.columns.some((column) => whoReached(column, 'prepared', value).length > table.faults);
+}
 
 function solve(situation: Situation): Solution<PbftState> | CellMistake {
   const table = parseTable(situation);
   if ('expected' in table) return table;
   const conflict = refuteLeaders(situation, 'view');
-  if (conflict !== null) return { reachable: conflict, ...NO_FOLLOW_UPS };
+  if (conflict !== null) return withoutQuestions(conflict);
   const refutation = refuteTable(table);
   if (refutation === null) return { reachable: planTable(situation, table), ...listFollowUps(table) };
   const others = listUnrefutedOrders(situation, table);
   const other = others.find((each) => findPlan(each) !== null);
   const hasViewZero = table.firstView === 0 && listValues(table.columns[0] ?? []).length > 0;
   if (others.length > 0 && isOrderOpen(situation, hasViewZero)) {
-    if (other === undefined) return { reachable: UNDECIDED, ...NO_FOLLOW_UPS };
+    if (other === undefined) return withoutQuestions(UNDECIDED);
     const reachable = addCondition(planTable(situation, other), describeLeader(other));
     return { reachable, ...listFollowUps(other) };
   }
@@ -54,7 +67,7 @@ function solve(situation: Situation): Solution<PbftState> | CellMistake {
     ? `The state can happen if ${describeLeader(other)}.`
     : describeOrder(situation, table.order, table.firstView, 'view');
   const reason = `The table says that ${argument.reason} ${order}`.trim();
-  return { reachable: { answer: 'no', ...argument, reason, marks: { clash } }, ...NO_FOLLOW_UPS };
+  return withoutQuestions({ answer: 'no', ...argument, reason, marks: { clash } });
 }
 
 /** The table with other leaders. For R0, R1 and so on, the paper fixes the order. */

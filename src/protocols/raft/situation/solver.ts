@@ -1,5 +1,6 @@
 /** Answers questions about Raft logs that the user sets up. `history.ts` explains the method. */
 
+import { listOutcomes } from '../../../core/situation/outcomes.ts';
 import type { Situation } from '../../../core/situation/situation.ts';
 import type { CellMistake, Claim, Solution, Solver } from '../../../core/situation/solver.ts';
 import type { RaftState } from '../state.ts';
@@ -13,6 +14,7 @@ import { form, MAX_ENTRIES, MAX_TERM, parseTable } from './form.ts';
 import { highestTerm } from './logs.ts';
 import { notation } from './notation/notation.ts';
 import { createScript } from './script.ts';
+import { applyOutcomes } from './stated-commits.ts';
 import { describeVotes, toSteps } from './steps.ts';
 import { hasDetails, hasRoles, hasUnknownCells, inWords, type Table } from './table.ts';
 
@@ -22,15 +24,19 @@ function solve(situation: Situation): Solution<RaftState> | CellMistake {
   const table = parseTable(situation);
   if ('expected' in table) return table;
   const rows = [...table.logs.keys()];
-  const problem = splitIntoCases(table);
+  const problem = applyOutcomes(splitIntoCases(table), listOutcomes(situation));
+  if ('answer' in problem) return toRefusal(table, problem);
   const reachable = answerReachable(problem);
-  if (reachable.answer === 'no') {
-    const electable = hasUnknownCells(table) ? [] : rows.filter((row) => canBeElected(table, row));
-    return { reachable, facts: { electable }, notes: rows.map(() => null), questions: [] };
-  }
+  if (reachable.answer === 'no') return toRefusal(table, reachable);
   const notes = rows.map((row) => noteOnElection(problem, row));
   const facts = { electable: rows.filter((row) => notes[row]?.canLead) };
   return { reachable, facts, notes, questions: [...lossQuestions(problem), ...electionQuestions(problem)] };
+}
+
+function toRefusal(table: Table, reachable: Claim<RaftState>): Solution<RaftState> {
+  const rows = [...table.logs.keys()];
+  const electable = hasUnknownCells(table) ? [] : rows.filter((row) => canBeElected(table, row));
+  return { reachable, facts: { electable }, notes: rows.map(() => null), questions: [] };
 }
 
 function answerReachable(problem: Problem): Claim<RaftState> {

@@ -42,7 +42,7 @@ export function toSteps(history: History, future: readonly PlannedTerm[], table:
     const { term, leader, logs } = planned;
     const isPast = index < history.length;
     const voting = isPast ? votingFor(table, planned) : table.voting;
-    const commits = isPast && hasCommits ? table.commits : [];
+    const commits = isPast && (hasCommits || table.commitsNoMore) ? table.commits : [];
     const own = logOf(logs, leader);
     const payments = [...own.keys()]
       .filter((at) => own[at] === term)

@@ -37,6 +37,8 @@ export interface Table {
   readonly offset: number;
   /** Entries that we suppose to have been committed by the leaders of their own terms. */
   readonly committed: Logs;
+  /** The run must commit no other entry, even if a majority stores it. */
+  readonly commitsNoMore?: boolean;
   /** For the elections to come. The absent replicas are those that are down. */
   readonly voting: Voting;
   readonly bugs: readonly string[];

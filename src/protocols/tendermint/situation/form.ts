@@ -22,7 +22,7 @@ export const form: SituationForm = {
     { title: 'locked round', input: 'number', unknown: UNKNOWN },
     { title: 'valid value', input: 'name', unknown: UNKNOWN },
     { title: 'valid round', input: 'number', unknown: UNKNOWN },
-    { title: 'decision', input: 'name', unknown: UNKNOWN },
+    { title: 'decision', input: 'name', unknown: UNKNOWN, decision: '' },
   ],
   examples: [
     {

@@ -11,7 +11,13 @@ import {
   refuteLeaders,
 } from '../../../core/situation/rotation.ts';
 import type { Explanation, Situation } from '../../../core/situation/situation.ts';
-import type { CellMistake, Claim, Solution, Solver } from '../../../core/situation/solver.ts';
+import {
+  type CellMistake,
+  type Claim,
+  type Solution,
+  type Solver,
+  withoutQuestions,
+} from '../../../core/situation/solver.ts';
 import type { TendermintState } from '../state.ts';
 import { findClash } from './answers/clash.ts';
 import { fillTable } from './answers/filled.ts';
@@ -39,7 +45,7 @@ function solve(situation: Situation): Solution<TendermintState> | CellMistake {
   const table = parseTable(situation);
   if ('expected' in table) return table;
   const conflict = refuteLeaders(situation, 'round');
-  if (conflict !== null) return withoutFollowUps(conflict);
+  if (conflict !== null) return withoutQuestions(conflict);
   const usual = judge(table);
   if ('histories' in usual) return answerYes(situation, usual);
   const others = listOtherOrders(situation, table.order).map((order) => ({ ...table, order }));
@@ -48,18 +54,18 @@ function solve(situation: Situation): Solution<TendermintState> | CellMistake {
     const hint = other
       ? `The state can happen if ${describeLeader(other)}.`
       : describeOrder(situation, table.order, table.firstRound, 'round');
-    return withoutFollowUps({ ...usual, reason: `${usual.reason} ${hint}`.trim() });
+    return withoutQuestions({ ...usual, reason: `${usual.reason} ${hint}`.trim() });
   }
-  if (other === undefined && usual.answer === 'unknown') return withoutFollowUps(usual);
+  if (other === undefined && usual.answer === 'unknown') return withoutQuestions(usual);
   for (const each of other ? [other] : others) {
     const result = judge(each);
     if ('histories' in result) {
       const solution = answerYes(situation, result);
       return { ...solution, reachable: addCondition(solution.reachable, describeLeader(each)) };
     }
-    if (result.answer === 'unknown') return withoutFollowUps(CANNOT_TELL);
+    if (result.answer === 'unknown') return withoutQuestions(CANNOT_TELL);
   }
-  return withoutFollowUps(usual);
+  return withoutQuestions(usual);
 }
 
 /** Returns a search that has found a history, or else the answer. */
@@ -78,10 +84,6 @@ function judge(table: Table): Search | Explanation {
   return { ...CANNOT_TELL, reason: `${refutation.reason} ${advice}`, marks: { clash } };
 }
 
-function withoutFollowUps(reachable: Explanation): Solution<TendermintState> {
-  return { reachable, notes: [], facts: {}, questions: [] };
-}
-
 function describeLeader(table: Table): string {
   return `${table.names([leaderOf(table, 0)])} leads ${formatRound(table, 0)}`;
 }
@@ -90,7 +92,7 @@ function answerYes(situation: Situation, search: Search): Solution<TendermintSta
   const { table } = search;
   const { liars, replicas } = table;
   const plan = planTable(search);
-  if (plan === null) return withoutFollowUps(CANNOT_TELL);
+  if (plan === null) return withoutQuestions(CANNOT_TELL);
   const filled = fillTable(situation, table, plan);
   const tolerated = liarsTolerated(table);
   const sentences = [

@@ -1,5 +1,4 @@
 /** Reads an acceptor's state in the notations of papers and lecture notes, and writes it back as text. */
-import { show } from '../../../../core/scenario/problem.ts';
 import {
   Contradiction,
   type Notation,
@@ -64,27 +63,12 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
       'A bare “⊥” or “none” beside accepted pairs means “accepted nothing”, whatever was promised.',
     );
   const hasPromises = others.some(([promise]) => promise !== '');
-  const table = rows.map((phrases) => {
+  return rows.map((phrases) => {
     if (!hasPairs || !phrases.some(isBareNone)) return { cells: readRow(phrases, remarks) };
     const labelled = phrases.map((one) => (isBareNone(one) ? { ...one, heading: 'accepted' } : one));
     const [promise, ...accepted] = readRow(labelled, remarks);
     return { cells: [promise || (hasPromises ? UNKNOWN : ''), ...accepted] };
   });
-  for (const aside of sorted.asides) checkNotChosen(aside, table);
-  return table;
-}
-
-function checkNotChosen(aside: Phrase, table: readonly Row[]): void {
-  const denial = words.NOT_CHOSEN.exec(aside.text);
-  if (denial === null) return;
-  for (const { cells } of table) {
-    const [, ballot, value] = cells;
-    const holders = table.filter((row) => row.cells[BALLOT] === ballot);
-    if (Number(ballot) > 0 && holders.length > table.length / 2 && (denial[1] ?? value) === value) {
-      const found = `${show(aside.text)} although a majority has accepted ${value} in ballot ${ballot}`;
-      throw new TextMistake('an outcome that fits the table', aside, found);
-    }
-  }
 }
 
 /** "⊥", or the pair "(0, ⊥)". */

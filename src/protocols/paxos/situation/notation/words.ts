@@ -64,8 +64,6 @@ export const NOTHING_ACCEPTED = pattern`${HAS}${anyOf(
 )}(?: yet)?`;
 
 export const LEARNED = pattern`${HAS}(?:chosen|decided|learn(?:ed|t))${END}`;
-const DENIAL = /(?:no value|nothing) (?:is|was|has)|(?:(?:the )?value )?(\w+) (?:is|was|has) (?:not|never)/;
-export const NOT_CHOSEN = pattern`^${DENIAL}(?: yet| been)* chosen(?: yet| so far)?\.?$`;
 
 /** "p4 a4X" or "prepare(4)" after an acceptor's name, or several promises or pairs in a row. */
 export const EVENT = anyOf(

@@ -71,11 +71,13 @@ it.each([
 });
 
 it.each([
-  ['- 1 X; 1; 1', /^Yes, if R0 /],
-  ['A: 2 2 X\nB: 2 2 X\nC (proposer): -', /^Yes, if C /],
-  ['A: - 2 X\nB: 2\nC (leader): 2 - -', /^Yes, if A .* if C /],
-])('names the condition under which our stricter replicas reach %j', async (text, headline) => {
-  expect((await ask(text)).value.report.reachable.headline).toMatch(headline);
+  ['- 1 X; 1; 1', /^Yes, if R0 /, 1],
+  ['A: 2 2 X\nB: 2 2 X\nC (proposer): -', /^Yes, if C /, 1],
+  ['A: - 2 X\nB: 2\nC (leader): 2 - -', /^Yes, if A .* if C /, 2],
+])('names the condition under which our stricter replicas reach %j', async (text, headline, count) => {
+  const { reachable, leftOut } = (await ask(text)).value.report;
+  expect(reachable.headline).toMatch(headline);
+  expect(leftOut).toHaveLength(count);
 });
 
 it('gives each listed ballot to its proposer, and the higher ones to the replicas in turn', () => {

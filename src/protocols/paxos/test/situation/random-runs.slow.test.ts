@@ -69,18 +69,6 @@ async function createRun(seed: number, bugs: string[] = []) {
       return [`${promised}`, `${held?.ballot ?? ''}`, held ? (held.request?.client ?? 'no-op') : ''];
     });
   }
-  /** The values that a majority has accepted in one ballot, at any time so far. */
-  function listChosen(): string[] {
-    const acceptances = driver.events.flatMap(({ replica, effects = [] }) =>
-      effects
-        .filter(({ kind, key }) => kind === 'persist' && key === 'accepted/1')
-        .map(({ value }) => ({ replica, ballot: value.ballot, value: value.request?.client ?? 'no-op' })),
-    );
-    return acceptances.flatMap(({ ballot, value }) => {
-      const same = acceptances.filter((other) => other.ballot === ballot && other.value === value);
-      return 2 * new Set(same.map(({ replica }) => replica)).size > replicas ? value : [];
-    });
-  }
   /** The values that an acceptor that is up would take from an ACCEPT that was sent, in place of another. */
   function listAcceptable(): string[] {
     const sent = driver.events.flatMap(({ effects = [] }) => effects.map(({ message }) => message ?? {}));
@@ -113,7 +101,26 @@ async function createRun(seed: number, bugs: string[] = []) {
   });
   const situations = [whole, hidden].map((rows) => ({ protocol: 'paxos', rows, down, bugs }));
   const led = ids.map((id) => listLed(driver, id));
-  return { situations, led, chosen: listChosen(), acceptable: listAcceptable(), later: goOn() };
+  return {
+    situations,
+    led,
+    chosen: listChosen(driver, replicas),
+    acceptable: listAcceptable(),
+    later: goOn(),
+  };
+}
+
+/** The values that a majority has accepted in one ballot, at any time so far. */
+function listChosen(driver: Driver, replicas: number): string[] {
+  const acceptances = driver.events.flatMap(({ replica, effects = [] }) =>
+    effects
+      .filter(({ kind, key }) => kind === 'persist' && key === 'accepted/1')
+      .map(({ value }) => ({ replica, ballot: value.ballot, value: value.request?.client ?? 'no-op' })),
+  );
+  return acceptances.flatMap(({ ballot, value }) => {
+    const same = acceptances.filter((other) => other.ballot === ballot && other.value === value);
+    return 2 * new Set(same.map(({ replica }) => replica)).size > replicas ? value : [];
+  });
 }
 
 function listLed({ events }: Driver, id: number): number[] {
@@ -187,7 +194,7 @@ it.each(BUGS)('rules out nothing that happens with the bug %s', { timeout: 600_0
 
 // Every third text replaces facts of the real run by "none", so that some answers must be no.
 testStatedFacts('paxos', async (random, seed) => {
-  const { situations, led } = await createRun(seed % 10 === 9 ? 10 * seed : seed);
+  const { situations, led, chosen } = await createRun(seed % 10 === 9 ? 10 * seed : seed);
   const [{ rows, down }] = situations;
   const isReal = seed % 3 > 0;
   const omitsPromises = random.below(2) === 0;
@@ -217,5 +224,12 @@ testStatedFacts('paxos', async (random, seed) => {
       ...(random.below(5) > 0 ? state : []),
     ];
   });
-  return { rows: facts, isReal };
+  const value = chosen[0] ?? (random.pick(rows)[2] || 'Q');
+  const outcome = {
+    words: `${value} was chosen`,
+    isTrue: isReal ? chosen.includes(value) : random.below(2) === 0,
+    holds: (end, _, { session }) =>
+      listChosen(end, rows.length).includes(`c${session.session.scenario.workload.names?.indexOf(value)}`),
+  };
+  return { rows: facts, isReal, outcome };
 });

@@ -57,7 +57,7 @@ function readPhrase(phrase: Phrase, remarks: Remarks): readonly Fact[] {
   const { heading = '', text } = phrase;
   if (text === '') return [];
   if (isWhole(/current view/, heading)) {
-    remarks.skip(withHeading(phrase));
+    remarks.keep(withHeading(phrase));
     return [];
   }
   const view = pattern`^${words.VIEW}$`.exec(heading)?.[1];
@@ -94,7 +94,7 @@ function scanFacts(phrase: Phrase, remarks: Remarks): readonly Fact[] {
   };
   const rules: readonly Rule[] = [
     [words.PRINTED, (_, word, value, view) => add({ state: toPhase(word), value, view: Number(view) })],
-    [words.VIEW_CHANGE, (text) => remarks.skip({ ...phrase, text })],
+    [words.VIEW_CHANGE, (text) => remarks.keep({ ...phrase, text })],
     [words.NOTHING, () => add({ state: 'nothing' })],
     [words.NOT_REACHED, (_, word) => add({ state: toPhase(word), isDenied: true })],
     [words.DENIED, (_, word) => add({ state: toPhase(word), isDenied: true })],

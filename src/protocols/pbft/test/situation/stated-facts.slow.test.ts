@@ -69,7 +69,14 @@ testStatedFacts(
       );
       return random.pick([facts, facts, facts, [DOWN, ...facts], []]);
     });
-    return { rows: rotateRows(rows, 'view', random.pick(views) - offset, offset, random), isReal };
+    const value = random.pick(progress.filter((step) => step.value !== 'null'))?.value ?? 'Q';
+    const isCommit = (step) => step.phase === 'committed' && step.value === value;
+    const outcome = {
+      words: `Request ${value} was executed`,
+      isTrue: isReal ? progress.some(isCommit) : random.below(2) === 0,
+      holds: (...end) => readProgress(...end).some(isCommit),
+    };
+    return { outcome, rows: rotateRows(rows, 'view', random.pick(views) - offset, offset, random), isReal };
   },
   20,
 );

@@ -181,6 +181,7 @@ function readCommands(logs: Written, remarks: Remarks): readonly string[] {
   function read({ term, command, phrase }: Entry, column: number): readonly string[] {
     if (!command) return [];
     if (/committed|applied/i.test(command)) {
+      remarks.keep({ ...phrase, text: command });
       remarks.warn('The answers ignore whether an entry is marked as committed, so state a commit index.');
       return [];
     }

@@ -37,6 +37,7 @@ function read({ names = [], rows, asides }: SortedText, remarks: Remarks): reado
   if (first > 1) remarks.explain(`We assume that all servers agree on the entries before index ${first}.`);
   for (const aside of asides.filter(({ text }) => isWhole(pattern`${words.GIVEN_COMMIT}\.?`, text))) {
     remarks.use(aside);
+    remarks.keep(aside);
     remarks.warn(`The answers ignore the commit index in line ${aside.line}, so write it beside its server.`);
   }
   const shared = readSharedTerm(asides, remarks);

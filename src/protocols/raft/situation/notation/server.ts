@@ -63,7 +63,7 @@ function takeLastApplied({ details, name }: Server, remarks: Remarks): void {
   } else if (Number(applied.value) > (Number(commit.value) || 0)) {
     throw new Contradiction(`${name} to apply only committed entries`, commit, applied);
   } else if (applied.value !== commit.value) {
-    remarks.skip(applied);
+    remarks.keep(applied);
   }
 }
 
@@ -75,10 +75,13 @@ function takeTermOfVote(server: Server, remarks: Remarks): void {
   details.delete(VOTE_TERM);
   const terms = [details.get('term')?.value, entries?.at(-1)?.term];
   const isPast = terms.some((term) => Number(term) > Number(voted.value));
-  if (isPast) details.delete('vote');
-  else setDetail(server, 'term', voted);
-  const result = isPast ? 'the answers ignore the earlier one in' : 'we took its current term from';
-  remarks.warn(`A server keeps only its latest vote, so ${result} line ${voted.line}.`);
+  if (isPast) {
+    remarks.keep({ ...voted, text: `${details.get('vote')?.text ?? 'voted'} in term ${voted.value}` });
+    details.delete('vote');
+  } else {
+    setDetail(server, 'term', voted);
+    remarks.warn(`A server keeps only its latest vote, so we took its current term from line ${voted.line}.`);
+  }
 }
 
 function readPhrase(phrase: Phrase, server: Server, remarks: Remarks): readonly Entry[] {
@@ -91,7 +94,7 @@ function readPhrase(phrase: Phrase, server: Server, remarks: Remarks): readonly 
   if (text === '') return isWhole(words.LOG, heading) ? [{ phrase, form: 'none' }] : [];
   if (words.SECOND_LOG.test(text)) throw new TextMistake('one log for each server', phrase);
   if (heading === '') return scanEntries(takeCurrentTerm(phrase, server), server, remarks);
-  const entries = scanEntries({ line: phrase.line, text: `${heading}: ${text}` }, server, remarks);
+  const entries = scanEntries({ ...phrase, text: `${heading}: ${text}` }, server, remarks);
   if (entries.length > 0 && !isWhole(words.LOG, heading))
     throw new TextMistake(`one number under "${heading}"`, phrase);
   return entries;
@@ -129,9 +132,10 @@ function findCandidate(vote: Phrase, { name, names }: Server, remarks: Remarks):
   const found = names.find(
     (one) => [keyOfName(text), bare].includes(keyOfName(one)) || /\d+$/.exec(one)?.[0] === bare,
   );
-  if (found === undefined)
-    remarks.warn(`No server is called "${text}", so the answers ignore the vote for it.`);
-  return found ?? UNKNOWN;
+  if (found !== undefined) return found;
+  remarks.keep({ ...vote, text: `voted for ${text}` });
+  remarks.warn(`No server is called "${text}", so check the vote in line ${vote.line}.`);
+  return UNKNOWN;
 }
 
 function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly Entry[] {
@@ -151,7 +155,7 @@ function scanEntries(phrase: Phrase, server: Server, remarks: Remarks): readonly
       words.GIVEN_VOTE,
       (text, name) => set('vote', text, findCandidate({ ...phrase, text: name }, server, remarks)),
     ],
-    [words.GIVEN_OTHER, (text) => remarks.skip({ ...phrase, text })],
+    [words.GIVEN_OTHER, (text) => remarks.keep({ ...phrase, text })],
     [words.EMPTY_LOG, () => add({ form: 'none' })],
     [words.UNKNOWN_ENTRIES, () => add({ form: 'unknown' })],
     [words.BEFORE_LOG, () => undefined],

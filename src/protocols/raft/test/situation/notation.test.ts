@@ -34,14 +34,14 @@ it.each([
 );
 
 it.each([
-  ['1 2, voted for S2 in term 2', { term: ['2', ''], vote: ['S2', ''] }, 1],
+  ['1 2, voted for S2 in term 2', { term: ['2', ''], vote: ['S2', ''] }, 0],
   ['1 2, voted for S2 in term 1', undefined, 1],
   ['1, current term 3, voted for S2 in term 2', { term: ['3', ''] }, 1],
   ['1, votedFor=0', undefined, 1],
   ['(1, x=3, committed)', undefined, 1],
   ['1 1, commitLength=2\nfirst index: 0', { commit: ['1', ''] }, 0],
   ['1 1, commitLength=0\nfirst index: 0', { commit: ['-', ''] }, 0],
-])('%j has the details %j, and %i warnings', async (row, details, count) => {
-  const { situation, warnings } = (await readSituation(`S1: ${row}\nS2: 1`, 'raft')).value;
-  expect([situation.details, warnings.length]).toEqual([details, count]);
+])('%j has the details %j, and %i facts without a cell', async (row, details, count) => {
+  const { situation } = (await readSituation(`S1: ${row}\nS2: 1`, 'raft')).value;
+  expect([situation.details, situation.sentences?.length ?? 0]).toEqual([details, count]);
 });

@@ -14,9 +14,13 @@ const READERS = {
   role: roleOf,
 };
 
+function listEffects({ events }, replica) {
+  return events.flatMap((event) => (event.replica === replica && event.effects) || []);
+}
+
 /** Only a leader sends heartbeats. */
-function hasLed({ events }, replica, term) {
-  const effects = events.flatMap((event) => (event.replica === replica && event.effects) || []);
+function hasLed(end, replica, term) {
+  const effects = listEffects(end, replica);
   return effects.some(({ message }) => /HEARTBEAT|ENTRIES/.test(message?.type) && message.term === term);
 }
 
@@ -58,5 +62,14 @@ testStatedFacts('raft', ({ below, pick }, seed, nameOf) => {
       ...(below(10) === 0 ? [DOWN] : []),
     ];
   });
-  return { rows, isReal, header: offset === 0 ? [] : [`first index: ${offset + 1}`] };
+  const committed = Math.max(...cluster.states.map(READERS.commit));
+  // A restart erases a commit index, so a real run is sure of a denial only beyond the logs of a majority.
+  const stored = cluster.states.map((state) => termsOf(state).length).sort((a, b) => b - a)[length >> 1];
+  const index = isReal ? committed || stored + 1 : 1 + below(3);
+  const outcome = {
+    words: `Entry ${index + offset} was committed`,
+    isTrue: isReal ? committed > 0 : below(2) === 0,
+    holds: (end, id) => listEffects(end, id).some(({ kind, slot }) => kind === 'commit' && slot === index),
+  };
+  return { rows, isReal, outcome, header: offset === 0 ? [] : [`first index: ${offset + 1}`] };
 });

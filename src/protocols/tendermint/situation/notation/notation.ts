@@ -100,17 +100,22 @@ function findLock(votes: readonly Phrase[], remarks: Remarks): readonly Phrase[]
 }
 
 function readPhrase(progress: Progress, written: Phrase, remarks: Remarks): void {
-  const { line, heading, text } = written;
+  const { heading, ...phrase } = written;
+  const { text } = phrase;
   if (heading !== undefined && /^n$/i.test(text))
     throw new TextMistake('"no" or another name for the value', written);
   // In a table, "Round" beside "Locked value" is the round of that lock.
   if (heading !== undefined && isWhole(/round/, heading) && lacksRound(progress)) {
-    scanPhrase(progress, { line, text }, remarks);
+    scanPhrase(progress, phrase, remarks);
   } else if (heading !== undefined && isWhole(words.POSITION_HEADING, heading)) {
-    remarks.skip(withHeading(written));
+    remarks.keep(withHeading(written));
   } else {
     progress.column = null;
-    scanPhrase(progress, { line, text: heading ? `${heading.replace('?', '')}: ${text}` : text }, remarks);
+    scanPhrase(
+      progress,
+      { ...phrase, text: heading ? `${heading.replace('?', '')}: ${text}` : text },
+      remarks,
+    );
   }
 }
 
@@ -132,17 +137,10 @@ function scanPhrase(progress: Progress, phrase: Phrase, remarks: Remarks): void 
     if (progress.column === null) throw new TextMistake(EXPECTED, phrase);
     return progress.column;
   };
-  const skip = (text: string): void => remarks.skip({ line: phrase.line, text });
-  const warn = (text: string): void =>
-    remarks.warn(
-      `The table has no cell for “${text}” in line ${phrase.line}, so the answer may contradict it.`,
-    );
-  // A round that belongs to no lock or valid value says when the replica decided, or where it stands.
-  const setRound = (text: string, round: string): void => {
-    if (lacksRound(progress) || text === round) set(progress, roundOf(labelled()), round);
-    else if (progress.column === DECISION) warn(text);
-    else skip(text);
-  };
+  const keep = (text: string): void => remarks.keep({ ...phrase, text });
+  // A round that belongs to no lock or valid value says where the replica stands, or when it decided.
+  const setRound = (text: string, round: string): void =>
+    lacksRound(progress) || text === round ? set(progress, roundOf(labelled()), round) : keep(text);
   const rules: readonly Rule[] = [
     [words.NO_LOCK, () => setNone(LOCK)],
     [words.NO_VALID_VALUE, () => setNone(VALID)],
@@ -152,8 +150,8 @@ function scanPhrase(progress: Progress, phrase: Phrase, remarks: Remarks): void 
     [words.BEFORE_LOCKED_VALUE, () => label(LOCK)],
     [words.BEFORE_VALID_VALUE, () => label(VALID)],
     [words.BEFORE_DECISION, () => label(DECISION)],
-    [words.VOTE, warn],
-    [words.PASSING, skip],
+    [words.VOTE, keep],
+    [words.PASSING, keep],
     [words.NUMBER_AS_NAME, (name) => set(progress, labelled(), name)],
     [words.ROUND, setRound],
     [pattern`(?:in round |@)${NOT_KNOWN}`, () => set(progress, roundOf(labelled()), UNKNOWN)],

@@ -27,11 +27,9 @@ it.each(['X 0', 'locked X in round 0, locked Y in round 1', 'locked X 0 1', 'saw
     expect((await readRow('tendermint', text)).problem).toMatch(/^expected .+, found .+, at line 1$/),
 );
 
-it.each([
-  'R0: decided X in round 0\nR1: locked Y in round 1',
-  'R0: locked X in round 0, prevoted Y in round 1',
-  'Height 5\nR0: decided X\nHeight 6\nR1: decided Y',
-  'R0: h = 4, decided X\nR1: h = 5, decided Y',
-])('warns that the table loses a fact of %j', async (text) => {
-  expect((await readSituation(text, 'tendermint')).value.warnings).toHaveLength(1);
-});
+it.each(['Height 5\nR0: decided X\nHeight 6\nR1: decided Y', 'R0: h = 4, decided X\nR1: h = 5, decided Y'])(
+  'warns that the table loses a fact of %j',
+  async (text) => {
+    expect((await readSituation(text, 'tendermint')).value.warnings).toHaveLength(1);
+  },
+);

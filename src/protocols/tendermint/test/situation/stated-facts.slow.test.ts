@@ -51,7 +51,14 @@ testStatedFacts(
       }));
       return down.includes(id) ? [DOWN, ...facts] : random.pick([facts, facts, facts, []]);
     });
-    return { rows: rotateRows(rows, 'round', random.below(2), offset, random), isReal };
+    const honest = replicas.filter(Boolean).map(({ cells }) => cells);
+    const value = random.pick(honest.flat().filter((cell) => cell.startsWith('x'))) ?? 'Q';
+    const outcome = {
+      words: `Block ${value} was decided`,
+      isTrue: isReal ? honest.some((cells) => cells.at(-1) === value) : random.below(2) === 0,
+      holds: (...end) => describeReplica(...end).includes(`decided ${value}`),
+    };
+    return { outcome, rows: rotateRows(rows, 'round', random.below(2), offset, random), isReal };
   },
   20,
 );
