@@ -1,6 +1,6 @@
 /** Writes a stated outcome into an unknown cell, for the protocols whose cells show a replica's decision. */
 import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
-import { type Outcome, refuteOutcomes } from '../../core/situation/outcomes.ts';
+import { type Outcome, refuteOutcome } from '../../core/situation/outcomes.ts';
 import {
   type Filled,
   type Place,
@@ -18,8 +18,6 @@ interface DecisionCell extends Required<Omit<Place, 'detail'>> {
   readonly value: string;
   readonly prefix: string;
 }
-
-const MAX_TABLES = 100;
 
 export function listDecisionCells(situation: Situation, form: SituationForm): readonly DecisionCell[] {
   return numberColumns(form, situation).columns.flatMap(({ decision: prefix, unknown }, column) =>
@@ -45,36 +43,28 @@ interface Attempt {
 export function placeOutcomes(outcomes: readonly Outcome[], attempt: Attempt): Solution<unknown> {
   const { situation, form, solve, plain } = attempt;
   const cells = listDecisionCells(situation, form);
-  const missing = [...new Set(outcomes.flatMap(({ value }) => value ?? []))].filter((value) =>
-    cells.every((cell) => cell.value !== value),
-  );
-  if (missing.length === 0) return plain;
-  const cases = listCases(
-    missing,
-    cells.filter(({ value }) => value === UNKNOWN),
-  );
-  let isRefuted = cases.length < MAX_TABLES && situation.bugs.length === 0;
+  const outcome = outcomes.find(({ value }) => cells.every((cell) => cell.value !== value));
+  if (outcome?.value === undefined) return plain;
+  const { value, verb } = outcome;
+  let isRefuted = situation.bugs.length === 0;
   let example = '';
-  for (const chosen of cases) {
+  for (const cell of cells.filter((one) => one.value === UNKNOWN)) {
     const rows = situation.rows.map((own, row) =>
-      own.map((text, column) => {
-        const cell = chosen.find((one) => one.row === row && one.column === column);
-        return cell ? cell.prefix + cell.value : text;
-      }),
+      row === cell.row ? own.with(cell.column, cell.prefix + value) : own,
     );
     const solution = solve({ ...situation, rows });
     if ('expected' in solution) return plain;
     const { answer, reason, filled } = solution.reachable;
-    const condition = chosen.map((cell) => describeCell(cell, attempt)).join(', and ');
+    const condition = describeCell({ ...cell, value }, attempt);
     const fits = answer === 'yes' && !overridesDenial(filled?.rows ?? rows, attempt);
-    if (fits) return withCase(solution, chosen, { rows, condition });
+    if (fits) return withCase(solution, cell.row, { rows, condition });
     if (answer !== 'no') isRefuted = false;
     example ||= ` No unknown cell can hide it either. Suppose, for example, that ${condition}. ${reason}`;
   }
   // The check of the run has the last word on this solution.
   if (!isRefuted) return plain;
-  const reason = `No cell shows that an honest replica has ${outcomes[0]?.verb} ${missing.join(' or ')}.`;
-  return withoutQuestions(refuteOutcomes(outcomes, { reason: reason + example }));
+  const reason = `No cell shows that an honest replica has ${verb} ${value}.`;
+  return withoutQuestions(refuteOutcome(outcome, { reason: reason + example }));
 }
 
 /**
@@ -90,22 +80,6 @@ function overridesDenial(rows: Situation['rows'], { situation, form }: Attempt):
   });
 }
 
-/** The ways to give each value an unknown cell. */
-function listCases(
-  values: readonly string[],
-  open: readonly DecisionCell[],
-): readonly (readonly DecisionCell[])[] {
-  let cases: readonly (readonly DecisionCell[])[] = [[]];
-  for (const value of values) {
-    const longer = cases.flatMap((chosen) => {
-      const free = open.filter(({ row }) => chosen.every((cell) => cell.row !== row));
-      return free.map((cell) => [...chosen, { ...cell, value }]);
-    });
-    cases = longer.slice(0, MAX_TABLES);
-  }
-  return cases;
-}
-
 function describeCell({ row, column, prefix, value }: DecisionCell, { situation, form }: Attempt): string {
   const view = form.hasViews ? ` in ${numberColumns(form, situation).columns[column]?.title}` : '';
   return `${nameOfRow(situation, row)} has ${prefix || 'decided '}${value}${view}`;
@@ -113,7 +87,7 @@ function describeCell({ row, column, prefix, value }: DecisionCell, { situation,
 
 function withCase(
   solution: Solution<unknown>,
-  chosen: readonly DecisionCell[],
+  decider: number,
   { rows, condition }: Filled,
 ): Solution<unknown> {
   const { reachable, suspects } = solution;
@@ -122,7 +96,7 @@ function withCase(
     ? { ...reachable.filled, condition: `${condition}, and ${reachable.filled.condition}` }
     : { rows, condition };
   // The outcome needs an honest replica, so the one that we chose cannot be a further liar.
-  const others = suspects?.rows.filter((row) => chosen.every((cell) => cell.row !== row)) ?? [];
+  const others = suspects?.rows.filter((row) => row !== decider) ?? [];
   return {
     ...solution,
     reachable: { ...reachable, reason, filled },

@@ -2,13 +2,14 @@
  * Makes the stated outcomes bind. If no cell of a protocol shows a decision, its solver must read the
  * outcomes itself. Either way, `confirm.ts` checks each run against them.
  */
-import { nameOfRow } from '../../core/situation/cells.ts';
+import { byzantineCluster } from '../../core/kernel/cluster.ts';
+import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
 import {
   isCommitOf,
   listOutcomes,
   type Outcome,
   quoteSentences,
-  refuteOutcomes,
+  refuteOutcome,
 } from '../../core/situation/outcomes.ts';
 import {
   type Explanation,
@@ -25,15 +26,31 @@ interface SortedSentences {
   readonly unchecked: readonly string[];
 }
 
+/** A value that no cell shows. The papers write m and v for whichever value is meant. */
+const NEW_VALUE = /^(?![mv]$)\p{L}(?:\w*\d\w*)?$/u;
+
 export function sortSentences(situation: Situation, { form, implies }: Solver): SortedSentences {
-  const { sentences = [] } = situation;
-  const outcomes = listOutcomes(situation).filter(({ value, column }) =>
-    form.isList ? value === undefined && (column ?? 0) < form.columns.length : column === undefined,
-  );
-  return {
-    binding: outcomes.filter((outcome) => !implies?.(situation, outcome)).map(({ text }) => text),
-    unchecked: sentences.filter((sentence) => !outcomes.some(({ text }) => text === sentence)),
-  };
+  const outcomes = listOutcomes(situation).filter((outcome) => hasSubject(outcome, situation, form));
+  const hasConflict = findConflict(outcomes, situation, form) !== undefined;
+  const binding: string[] = [];
+  const unchecked = new Set(situation.sentences);
+  for (const outcome of outcomes) {
+    const implied = hasConflict || implies === undefined ? 'no' : implies(situation, outcome);
+    if (implied === 'no') binding.push(outcome.text);
+    if (implied !== 'unknown') unchecked.delete(outcome.text);
+  }
+  return { binding, unchecked: [...unchecked] };
+}
+
+/** "Block 1" may give a height, and "S1 was chosen" may speak of a leader. */
+function hasSubject({ value, column }: Outcome, situation: Situation, form: SituationForm): boolean {
+  const { columns, isList } = numberColumns(form, situation);
+  if (isList) return value === undefined && (column ?? 0) < columns.length;
+  if (value === undefined) return column === undefined;
+  const { rows } = situation;
+  const cells = rows.flatMap((row) => row.filter((_, at) => columns[at]?.input === 'name'));
+  if (cells.some((cell) => cell.split(' ').at(-1) === value)) return true;
+  return NEW_VALUE.test(value) && rows.every((_, row) => nameOfRow(situation, row) !== value);
 }
 
 export function solveWithOutcomes(
@@ -46,7 +63,7 @@ export function solveWithOutcomes(
   if ('expected' in plain || outcomes.length === 0) return plain;
   const denials = outcomes.filter(({ isDenied }) => isDenied);
   const affirmed = outcomes.filter(({ isDenied }) => !isDenied);
-  const [conflict] = denials.flatMap((denial) => findConflict(denial, affirmed, situation, form) ?? []);
+  const conflict = findConflict(outcomes, situation, form);
   if (conflict) return withoutQuestions(conflict);
   const hasDecisions = form.columns.some(({ decision }) => decision !== undefined);
   const isPlaced = hasDecisions && plain.reachable.answer !== 'no';
@@ -54,30 +71,38 @@ export function solveWithOutcomes(
   return { ...solution, questions: solution.questions.map((question) => applyDenials(question, denials)) };
 }
 
-/** Another outcome, or a cell, that says the opposite of this denial. */
+/** Two outcomes that exclude each other, or a denial of what a cell says. */
 function findConflict(
-  denial: Outcome,
-  affirmed: readonly Outcome[],
+  outcomes: readonly Outcome[],
   situation: Situation,
   form: SituationForm,
 ): Explanation | undefined {
-  const opposite = affirmed.find((outcome) => outcome.verb === denial.verb && isCommitOf(denial, outcome));
-  if (opposite) {
-    const reason = `${quoteSentences([opposite.text, denial.text])} cannot both be true.`;
-    return {
-      answer: 'no',
-      argument: 'stated-outcome',
-      headline: 'No, your text contradicts itself.',
-      reason,
-    };
+  const { rows, bugs } = situation;
+  const liars = rows.filter(([role]) => role === 'lies').length;
+  const hasAgreement = bugs.length === 0 && liars <= byzantineCluster.faultsOf(rows.length);
+  for (const one of outcomes.filter(({ isDenied }) => !isDenied)) {
+    const other = outcomes.find((each) =>
+      each.isDenied
+        ? each.verb === one.verb && isCommitOf(each, one)
+        : hasAgreement && each.value !== one.value,
+    );
+    if (other === undefined) continue;
+    const rule = other.isDenied ? '' : ', because the protocol decides only one value';
+    const reason = `${quoteSentences([one.text, other.text])} cannot both be true${rule}.`;
+    return { answer: 'no', argument: 'stated-outcome', headline: 'No, two of your facts conflict.', reason };
   }
+  const denials = outcomes.filter(({ isDenied }) => isDenied);
+  return denials.map((denial) => refuteDenial(denial, situation, form)).find(Boolean);
+}
+
+function refuteDenial(denial: Outcome, situation: Situation, form: SituationForm): Explanation | undefined {
   // A replica may have decided a value without having executed it, although ours never do.
   if (['executed', 'applied'].includes(denial.verb)) return undefined;
   const cells = listDecisionCells(situation, form);
   const cell = cells.find(({ value }) => value !== UNKNOWN && isCommitOf(denial, { value }));
   if (cell === undefined) return undefined;
   const reason = `It says that ${nameOfRow(situation, cell.row)} has ${denial.verb} ${cell.value}.`;
-  return refuteOutcomes([denial], { reason, marks: { clash: [{ row: cell.row, column: cell.column }] } });
+  return refuteOutcome(denial, { reason, marks: { clash: [{ row: cell.row, column: cell.column }] } });
 }
 
 /** A denial answers the question whether its subject may have been executed. */

@@ -24,8 +24,6 @@ const SENTENCES = [
   `(?:the )?${VERB}(?: value)?(?: ?[:=]| is| was) ?${SUBJECT}`,
   `(?:the|a) learner (?:has )?${VERB} ${SUBJECT}`,
 ].map((source) => new RegExp(`^(?:(?:suppose|assume|we know) (?:that )?)?${source}\\.?$`, 'i'));
-/** A value that no cell shows. The papers write m and v for whichever value is meant. */
-const NEW_VALUE = /^(?![mv]$)\p{L}(?:\w*\d\w*)?$/u;
 
 export function isOutcome(text: string): boolean {
   return SENTENCES.some((sentence) => sentence.test(text));
@@ -44,8 +42,7 @@ function readOutcome(text: string, { rows, firstIndex = 1 }: Situation): Outcome
   if (index) return Number(index) < firstIndex ? null : { ...outcome, column: Number(index) - firstIndex };
   const words = rows.flat().flatMap((cell) => cell.split(' '));
   const similar = words.find((word) => word.toLowerCase() === name.toLowerCase());
-  if (similar === undefined) return NEW_VALUE.test(name) ? { ...outcome, value: name } : null;
-  return { ...outcome, value: words.includes(name) ? name : similar };
+  return { ...outcome, value: words.includes(name) ? name : (similar ?? name) };
 }
 
 /** Whether a commit of `committed` is also one of `subject`. An entry commits all those before it. */
@@ -58,12 +55,11 @@ export function quoteSentences(texts: readonly string[]): string {
   return joinWithAnd(texts.map((text) => `“${text}”`));
 }
 
-/** The "no" for a table that could happen, but not with these outcomes. */
-export function refuteOutcomes(
-  outcomes: readonly Outcome[],
+/** The "no" for a table that could happen, but not with this outcome. */
+export function refuteOutcome(
+  { text }: Outcome,
   objection: Pick<Explanation, 'reason' | 'marks' | 'groups'>,
 ): Explanation {
-  const quoted = quoteSentences(outcomes.map(({ text }) => text));
-  const headline = `No, the table rules out ${quoted}${outcomes.length > 1 ? ' together' : ''}.`;
+  const headline = `No, the table rules out “${text}”.`;
   return { ...objection, answer: 'no', argument: 'stated-outcome', headline };
 }

@@ -17,8 +17,8 @@ export interface Solver<S = unknown> {
   readonly notation: Notation;
   /** Its arguments do not allow for these planted bugs, so a situation with one of them gets no answer. */
   readonly unsupportedBugs?: readonly string[];
-  /** Whether the cells alone make this outcome true, although no replica need know it. */
-  implies?(situation: Situation, outcome: Outcome): boolean;
+  /** For an outcome that can hold although no replica knows it: do the cells make it true, or may they? */
+  implies?(situation: Situation, outcome: Outcome): Explanation['answer'];
   /** A long search calls `onProgress` now and then, with the number of plans that it has tried. */
   solve(situation: Situation, onProgress: (tried: number) => void): Solution<S> | CellMistake;
 }

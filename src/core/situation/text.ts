@@ -1,6 +1,6 @@
 /** Writes a situation as text: a few settings, and one line for each replica. `reader/` reads it back. */
 import { nameOfRow, numberColumns, unknownRow } from './cells.ts';
-import { LEADS, listLeaders, NOW } from './leaders.ts';
+import { LEADS, listLeaders, NOW, ROLE } from './leaders.ts';
 import { type Situation, UNKNOWN } from './situation.ts';
 import type { Solver } from './solver.ts';
 
@@ -34,6 +34,8 @@ function printRow(situation: Situation, row: number, { notation, form }: Solver)
     .map(({ turn }) =>
       turn === NOW ? 'leader' : `${notation.rotates ? 'leads' : 'led'} ${notation.turn} ${turn}`,
     );
+  const role = details[ROLE]?.[row];
+  if (role && notation.rotates) roles.push(role);
   const label = roles.length > 0 ? `${name} (${roles.join(', ')})` : name;
   return `${label}: ${[down.includes(row) ? 'down' : '', state].filter(Boolean).join(', ')}`.trimEnd();
 }

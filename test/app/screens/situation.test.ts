@@ -96,7 +96,7 @@ describe('changes', () => {
         ['lies', 'X'],
         ['', '-'],
       ],
-      { down: [1], details: { term: ['2', ''] } },
+      { down: [1], details: { term: ['2', ''] }, sentences: ['A was chosen'] },
     );
     expect(clear(fixed, full)).toEqual(
       table(
@@ -104,7 +104,7 @@ describe('changes', () => {
           ['', '?'],
           ['', '?'],
         ],
-        { down: [], details: {} },
+        { down: [], details: {}, sentences: [] },
       ),
     );
     expect([full, clear(fixed, full)].map((each) => listValues(fixed, each))).toEqual([['X'], []]);

@@ -33,7 +33,11 @@ it.each([
   ['raft', 'S1: 1 1, commit index 1\nS2: 1 1\nS3: 1', 'Entry 2 is not committed.', 'Nothing is committed.'],
   ['raft', 'S1: 1; S2: ?; S3: ?', 'Entry 2 is committed.', 'Entry 2 is committed. Entry 1 is not committed.'],
   ['raft', 'S1: 1 2; S2: 1 2; S3: 1 2', 'Nothing is committed.', 'Entry 3 is committed.'],
-  ['tendermint', 'Validators: A, B, C, D\nA: decided X', 'X was decided.', 'X has not been decided.'],
+  ['tendermint', 'Validators: A, B, C, D\nA: decided X', 'Decided value: X', 'X has not been decided.'],
+  ['raft', '1 2\n1\n1', 'Given that entry 1 is committed, who can lead?', 'Entry 2 is committed.'],
+  ['paxos', 'A: (1, X); B: (2, Y); C: ⊥', 'Nothing was chosen.', 'A learner learned Z.'],
+  ['paxos', 'n = 7\nA1: 1 1 x', 'x was chosen.', 'x was chosen. y was chosen.'],
+  ['pbft', PBFT_PREPARED, 'Request A is not committed.', 'A is committed. A is not committed.'],
   ['pbft', PBFT_PREPARED, 'Request A is committed.', 'Request B is committed.'],
   ['pbft', PBFT_COMMITTED, 'Request A was executed.', 'Request B was executed.'],
   ['pbft', PBFT_COMMITTED, 'Request B is not committed.', 'No request has been committed.'],
@@ -51,6 +55,11 @@ it.each([
 it('adds no view in which a replica does what it is said not to have done', async () => {
   const { report } = await ask('pbft', 'n = 4\nR0 and R1 have not prepared.\nRequest Q was executed.');
   expect(report.reachable.answer).not.toBe('yes');
+});
+
+it('leaves a field under a name to that replica', async () => {
+  const fields = await parse('tendermint', 'V1:\n  decided value: A\nV2:\n  decided value: none');
+  expect(fields).toEqual(await parse('tendermint', 'V1: decided A\nV2: undecided'));
 });
 
 const OPEN_TABLES = [
@@ -91,6 +100,10 @@ it.each([
   ['pbft', `${PBFT_PREPARED}\nThe request was executed.`, 'The request was executed'],
   ['raft', 'S1: 1\nS2: 1\nS3: 1\nThere is no leader.', 'There is no leader'],
   ['raft', 'There are 3 servers, and the network is split.\nS1: 1', 'network is split'],
+  ['paxos', 'A: (1, x); B: ?; C: ?\nThe cluster chose x.', 'chose x'],
+  ['paxos', 'S1: (1, x); S2: ?; S3: ?\nS1 was chosen.', 'S1 was chosen'],
+  ['tendermint', 'n = 4\nV1: locked A in round 1, decided A\nBlock 1 was committed.', 'Block 1'],
+  ['pbft', 'R0: prepared a; R1: pp a; R2: ?; R3: nothing\nRequest a is committed.', 'Request a'],
   ['raft', 'S1: 1, nextIndex=2\nS2: 1\nS3: 1', 'S1: nextIndex=2'],
   ['raft', 'S1 (old leader): 1\nS2: 1\nS3: 1', 'S1: old leader'],
   ['tendermint', 'n = 4\nV1: locked X in round 0, round 2', 'V1: round 2'],

@@ -3,7 +3,7 @@ import { expect, type Locator } from '@playwright/test';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { button } from '../support/page.ts';
 import { visit } from '../support/screens.ts';
-import { editor } from '../support/situation.ts';
+import { editor, expectAnswers } from '../support/situation.ts';
 
 async function expectOwnTerms(area: Locator): Promise<void> {
   await expect(area.locator('.replica-name')).toHaveText(['R1', 'R2', 'R3']);
@@ -34,6 +34,18 @@ test(
       await expectOwnTerms(page.locator('[data-screen=sandbox]'));
       await button(page, 'Log and ledger').click();
       await expect(page.locator('.side-key')).toContainText('slot 20');
+    },
+    'a stated outcome binds after a reload, until it is removed': async (page) => {
+      await visit(page, '#/situation/paxos');
+      await button(page, 'Paste or edit text').click();
+      await editor(page).fill('A: 1 1 X\nB: ?\nC: ?\nX was chosen.');
+      await button(page, 'Preview the table').click();
+      await button(page, 'Use this table').click();
+      await expect(page).toHaveURL(/also=/);
+      await page.reload();
+      await expectAnswers(page, ['yes', 'no', 'yes']);
+      await button(page, 'Remove “X was chosen”').click();
+      await expectAnswers(page, ['yes', 'yes', 'yes']);
     },
   }),
 );

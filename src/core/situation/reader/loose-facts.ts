@@ -5,14 +5,16 @@ import { NOUN } from './names.ts';
 import type { Replica } from './replicas.ts';
 import { anyOf, pattern } from './scan.ts';
 import { NUMBER, toCount } from './size.ts';
-import { LEADER, takeStatus } from './status.ts';
+import { LEADER, LIAR, takeStatus } from './status.ts';
 
 const GROUP = pattern`(?: of (?:them|which|whom|the(?: ${NUMBER})?))?(?: ${NOUN})?`;
 const START = /(?:^|[,;] |\b(?:and|but|which|that|suppose|assume) )(?:exactly |only )?/;
 const COUNTED = pattern`${START}(${NUMBER}|some|a majority|a quorum)${GROUP} ((?:is|are|has|have|\w+ed)\b.*)`;
 const VERB = /\w (?:is|are|was|were|has|have|had|got|sent|holds?|knows?|cannot|\w{3,}ed)\b|\wn['’]t\b/;
-/** Questions and tasks. */
-const NO_FACT = /[?:]$|\b(?:if|whether|what|why|show|explain|below|following|these)\b/i;
+const KEYWORD = pattern`\b(?:chosen?|committed|decided|executed|applied|client|majority|quorum|${LIAR})\b`;
+const TASK = /\?$|\b(?:if|whether|what|why|show|explain)\b/i;
+const PREMISE = /^(?:given|assuming|knowing|since)(?: that)? ([^,]+),.*\?$/i;
+const INTRODUCTION = /:$|\b(?:below|following|these)\b/i;
 /** A caption, or a sentence that explains how the state is written. */
 const LEGEND = anyOf(
   /\b(?:figure|table|example|written|shown|listed|labell?ed|given as|defined|pairs?|tuples?|follows)\b/,
@@ -20,21 +22,25 @@ const LEGEND = anyOf(
 );
 
 /** It errs towards yes, because a title that passes for a fact costs only a remark. */
-export function statesFact({ text }: Phrase, { stateWord }: Notation): boolean {
-  if (isOutcome(toSentence(text))) return true;
-  if (NO_FACT.test(text) || LEGEND.test(text)) return false;
+export function statesFact(aside: Phrase, { stateWord }: Notation): boolean {
+  const text = toSentence(aside.text);
+  if (isOutcome(text)) return true;
+  if (TASK.test(text)) return false;
+  if (KEYWORD.test(text) && !text.endsWith(':')) return true;
+  if (INTRODUCTION.test(text) || LEGEND.test(text)) return false;
   return VERB.test(text) || pattern`^(?:no |(?:${stateWord}|${LEADER})[\w ]*[:=])`.test(text);
 }
 
 /** A link separates sentences with bars, and may lose a full stop at its end. */
 export function toSentence(text: string): string {
-  return text.replace(/[\s|]+/g, ' ').replace(/^[ ,]*(?:and |but )?|[ ,.]+$/g, '');
+  const fact = PREMISE.exec(text)?.[1] ?? text;
+  return fact.replace(/[\s|]+/g, ' ').replace(/^[ ,]*(?:and |but )?|[ ,.]+$/g, '');
 }
 
 /** Refuses the sentence if the table would be another one with it. */
 export function checkLooseFact(aside: Phrase, replicas: readonly Replica[], notation: Notation): void {
   const { text } = aside;
-  if (NO_FACT.test(text) || /\b(?:when|once)\b/i.test(text)) return;
+  if (TASK.test(text) || INTRODUCTION.test(text) || /\b(?:when|once)\b/i.test(text)) return;
   const [, number = '', claim = ''] = COUNTED.exec(text) ?? [];
   const { isDown, lies } = takeStatus(claim).status;
   const faulty = replicas.filter((replica) => replica.isDown || (lies && replica.lies));

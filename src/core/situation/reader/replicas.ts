@@ -2,6 +2,7 @@
 import { joinWithAnd } from '../../text/names.ts';
 import { NOW, ROLE } from '../leaders.ts';
 import { Contradiction, type Phrase, type Remarks, type Statement, TextMistake } from '../notation.ts';
+import type { SituationDetail } from '../situation.ts';
 import type { Solver } from '../solver.ts';
 import { checkBackups, findTurns, listTurns, resolveLeader } from './leader.ts';
 import { EVERYBODY, isPronoun, type Mention, type Mentions, THE_LEADER, THE_OTHERS } from './mention.ts';
@@ -60,6 +61,12 @@ export function collectReplicas(
   }
   const split = (some: readonly Mention[], owner: string): readonly (readonly SplitPhrase[])[] =>
     some.map(({ phrases }) => phrases.map((one) => splitStatus({ ...one, owner }, remarks)));
+  const namesLeader = mentions.some(({ phrases }) =>
+    phrases.some(({ text }) => takeStatus(text).status.leads[0]),
+  );
+  // Where the replicas lead in turn, a named leader settles all other roles.
+  const roleDetail =
+    notation.rotates && namesLeader ? undefined : form.details?.find(({ id }) => id === ROLE);
   const replicas = rows.map(({ name, own }) => {
     const ownParts = split(own.length > 0 ? own : about(THE_OTHERS), name);
     const parts = [...ownParts, ...split(about(EVERYBODY), name)];
@@ -74,7 +81,7 @@ export function collectReplicas(
       isDown: all.some(({ status }) => status.isDown),
       lies,
       backup: all.find(({ status }) => status.roles.some((role) => /backup/i.test(role)))?.written,
-      role: findRole(name, all, form, remarks),
+      role: findRole(name, all, roleDetail, remarks),
       roles: all.flatMap(({ status, written }) => status.leads.map((role) => ({ ...written, text: role }))),
       isOpen: ownParts.flat().every(({ rest, written }) => rest === null && !/[:)]$/.test(written.text)),
       statements: lies ? [] : statements.filter((statement) => statement.length > 0),
@@ -90,7 +97,7 @@ export function collectReplicas(
     );
   return replicas.map((replica, row) => {
     const leads = turns[row] ?? '';
-    if (!leads.includes(NOW) || !form.details?.some(({ id }) => id === ROLE)) return { ...replica, leads };
+    if (!leads.includes(NOW) || roleDetail === undefined) return { ...replica, leads };
     const past = leads.split(' ').filter((word) => word !== NOW);
     return { ...replica, role: 'leader', leads: past.join(' ') };
   });
@@ -114,8 +121,13 @@ function checkStatus(name: string, all: readonly SplitPhrase[], hasLiars: boolea
 }
 
 /** A role other than the leader's. It is skipped if the table has no place for it. */
-function findRole(name: string, all: readonly SplitPhrase[], form: Solver['form'], remarks: Remarks): string {
-  const { choices = [] } = form.details?.find(({ id }) => id === ROLE) ?? {};
+function findRole(
+  name: string,
+  all: readonly SplitPhrase[],
+  detail: SituationDetail | undefined,
+  remarks: Remarks,
+): string {
+  const { choices = [] } = detail ?? {};
   const toRole = ({ text }: Phrase): string => text.toLowerCase().replace(/s$/, '');
   const list = (key: 'roles' | 'leads'): readonly Phrase[] =>
     all.flatMap(({ status, written }) => status[key].map((text) => ({ ...written, text })));

@@ -12,7 +12,7 @@ import { isStatus } from './status.ts';
 import { readSubjects, skipToSubject, TURN } from './subjects.ts';
 import { readUnnamedRows } from './unnamed.ts';
 
-const SENTENCE_END = /(?<=[^\d\s]\.|[^.\s]\d\.|\s\d\.|[\p{L}\d]\?)\s+(?=\p{Lu}|\p{L}\d)/u;
+const SENTENCE_END = /(?<=[^\d\s]\.|[^.\s]\d\.|\s\d\.|[\p{L}\d]\?)\s+(?=\p{Lu}|\p{L}\d|\p{L} (?:is|was) )/u;
 /** The "1." or "(a)" before a name. */
 const LIST_MARKER = pattern`^(?:\(?[a-z\d]\)|\d\.)\s+(?=${NUMBERED}|${NOUN} )`;
 /** The bars around a row, or the brace before the first key of an object. */
@@ -30,7 +30,8 @@ export function readSentences(
   notation: Notation,
 ): Mentions {
   const all = lines.flatMap(splitSentences);
-  const outcomes = all.filter(isAboutValue);
+  const hasNameLines = all.some(({ text }) => /^\s*\w+(?: \w+)?(?: \(.*\))?:?$/.test(text));
+  const outcomes = all.filter((sentence) => isAboutValue(sentence, hasNameLines));
   const split = all.filter((one) => !outcomes.includes(one)).map((one) => splitOpening(one, notation));
   const sentences = split.flatMap(({ rest }) => rest ?? []).map(spellOutPlural);
   const asides = [...outcomes, ...split.flatMap(({ opening }) => opening ?? [])];
@@ -67,10 +68,13 @@ export function readSentences(
 }
 
 /** "B is committed" may be about a replica, but "B was decided" and "Block B is committed" are not. */
-function isAboutValue({ text }: Phrase): boolean {
-  const hasNoun = /\b(?:chosen|value|block|request|entry|index|nothing)\b/i.test(text);
+function isAboutValue({ text }: Phrase, hasNameLines: boolean): boolean {
+  // "decided value: A" may be a field of the replica above it.
+  const mayBeField = /[:=]/.test(text) && (hasNameLines || !/^\w+ /.test(text));
+  if (mayBeField && !/^(?:the )?chosen/i.test(text)) return false;
+  const hasNoun = /\b(?:chosen|value|block|request|entry|index|nothing|learner)\b/i.test(text);
   const isPassive = /^\s*\p{L} (?:.* )?(?:was|been) .*(?:decided|executed|learn)/u.test(text);
-  return (hasNoun || isPassive) && isOutcome(text.trim()) && !/^\s*(?!chosen)\w+\s*[:=]/i.test(text);
+  return (hasNoun || isPassive) && isOutcome(text.trim());
 }
 
 /** The first sentence of a line keeps its indent. */

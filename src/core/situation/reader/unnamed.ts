@@ -1,5 +1,6 @@
 /** Reads a text without names. Each line is a replica, and so is each part of `1 1; 1` or `[[1, 1], [1]]`. */
 import { type Notation, type Phrase, TextMistake } from '../notation.ts';
+import { isOutcome } from '../outcomes.ts';
 import { countsUp, isIndexLine, isQuestion } from './asides.ts';
 import type { Mentions } from './mention.ts';
 import { isWhole, pattern } from './scan.ts';
@@ -17,7 +18,7 @@ export function readUnnamedRows(written: readonly Phrase[], notation: Notation):
 function isTitle(text: string, { heading }: Notation): boolean {
   if (!/^\|?\s*\p{L}/u.test(text)) return false;
   const isSetting = isWhole(pattern`(?=current)${heading}:\s*\d+`, text);
-  return isQuestion(text) || /^[^;]*:$/.test(text) || isIndexLine(text) || isSetting;
+  return isQuestion(text) || isOutcome(text) || /^[^;]*:$/.test(text) || isIndexLine(text) || isSetting;
 }
 
 function splitRows({ line, text }: Phrase): readonly Phrase[] {

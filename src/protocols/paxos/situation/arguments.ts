@@ -14,6 +14,7 @@ import {
   holdersOf,
   idsOf,
   listProposals,
+  valuesOf,
 } from './acceptors.ts';
 import { againstMajority } from './groups.ts';
 import { PROMISE } from './rows.ts';
@@ -99,7 +100,8 @@ function chosenReplaced(cluster: Cluster, { ballot, value }: Accepted): Explanat
   };
 }
 
-function tooManyValues({ acceptors, quorum, values }: Cluster): Explanation | null {
+function tooManyValues({ acceptors, quorum }: Cluster): Explanation | null {
+  const values = valuesOf(acceptors);
   const others = acceptors.length - quorum;
   // With two acceptors, the next argument gives a simpler reason.
   if (others === 0 || values.length <= others + 1) return null;

@@ -1,5 +1,5 @@
 /** Keeps only the tables and histories that fit sentences such as "X was chosen" or "Nothing is chosen". */
-import { isCommitOf, type Outcome, refuteOutcomes } from '../../../core/situation/outcomes.ts';
+import { isCommitOf, type Outcome, refuteOutcome } from '../../../core/situation/outcomes.ts';
 import type { Explanation } from '../../../core/situation/situation.ts';
 import {
   acceptedCells,
@@ -18,7 +18,7 @@ import type { Ballot, Demand, Planner } from './plan.ts';
 export function findFalseOutcome(cluster: Cluster): Explanation | null {
   for (const outcome of cluster.outcomes) {
     const objection = outcome.isDenied ? null : refuteExecuted(cluster, outcome.value ?? '');
-    if (objection !== null) return refuteOutcomes([outcome], objection);
+    if (objection !== null) return refuteOutcome(outcome, objection);
   }
   const chosen = findChosen(cluster);
   const denial = chosen && findDenial(cluster, chosen.value);
@@ -27,7 +27,7 @@ export function findFalseOutcome(cluster: Cluster): Explanation | null {
   const reason =
     `${cluster.names(idsOf(holders))} accepted ${cluster.ballotName(chosen.ballot)}. ` +
     'That is a majority, so its value is chosen, even if nobody knows it.';
-  return refuteOutcomes([denial], { reason, marks: { clash: acceptedCells(holders) } });
+  return refuteOutcome(denial, { reason, marks: { clash: acceptedCells(holders) } });
 }
 
 export function findStated({ outcomes }: Cluster): Outcome | undefined {

@@ -1,5 +1,5 @@
 /** The table in which the user sets up a situation of PBFT, and its examples. */
-import { LEADS } from '../../../core/situation/leaders.ts';
+import { LEADS, ROLE } from '../../../core/situation/leaders.ts';
 import type { SituationForm } from '../../../core/situation/situation.ts';
 import { BELOW, MIN_VIEWS, PHASES } from './table.ts';
 
@@ -31,7 +31,10 @@ export const form: SituationForm = {
       decision: 'committed ',
     })),
   ],
-  details: [{ id: LEADS, title: 'leads view' }],
+  details: [
+    { id: LEADS, title: 'leads view' },
+    { id: ROLE, title: 'role', choices: ['backup'] },
+  ],
   hasLiars: true,
   examples: [
     {

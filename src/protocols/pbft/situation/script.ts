@@ -2,7 +2,7 @@
 
 import type { Effect } from '../../../core/kernel/effect.ts';
 import type { TraceEvent } from '../../../core/kernel/trace.ts';
-import { LEADS } from '../../../core/situation/leaders.ts';
+import { LEADS, ROLE } from '../../../core/situation/leaders.ts';
 import type { ObservedRow, RunScript } from '../../../core/situation/solver.ts';
 import { type Digest, type Request, requestDigest } from '../../kit/index.ts';
 import { nullDigest, type Proposal } from '../messages.ts';
@@ -13,7 +13,17 @@ import type { Plan } from './plan.ts';
 import { playPlan } from './play.ts';
 import { renumber } from './renumber.ts';
 import { listRequests, nameRequests } from './requests.ts';
-import { BELOW, type Cell, type Column, isOpen, MAX_VIEWS, NULL, type Phase, type Table } from './table.ts';
+import {
+  BELOW,
+  type Cell,
+  type Column,
+  isOpen,
+  isPrimary,
+  MAX_VIEWS,
+  NULL,
+  type Phase,
+  type Table,
+} from './table.ts';
 
 /** A replica resends after half of its timeout, so this is over twice the length of a planned view. */
 const TIMEOUT_MS_PER_VIEW = 400;
@@ -59,10 +69,11 @@ export function createScript(
 
 function observeRow(table: Table, found: ReadonlyMap<string, Cell>, replica: number): ObservedRow {
   const cells = Array.from({ length: MAX_VIEWS }, (_, view) => found.get(`${replica}/${view}`) ?? 'nothing');
+  const role = isPrimary(table, table.order[replica] ?? replica) ? 'primary' : 'backup';
   return {
     cells: ['', ...cells.map(formatCell)],
     implied: [[], ...cells.map((cell) => listTrueCells(table, cell))],
-    details: { [LEADS]: String(table.firstView + replica) },
+    details: { [LEADS]: String(table.firstView + replica), [ROLE]: role },
     leadsEvery: table.replicas,
   };
 }

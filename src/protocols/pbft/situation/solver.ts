@@ -2,6 +2,7 @@
  * Answers questions about one slot of PBFT. A "no" comes from an argument, and a "yes" from a planned run.
  */
 
+import { ROLE } from '../../../core/situation/leaders.ts';
 import type { Outcome } from '../../../core/situation/outcomes.ts';
 import {
   addCondition,
@@ -10,7 +11,7 @@ import {
   listOtherOrders,
   refuteLeaders,
 } from '../../../core/situation/rotation.ts';
-import type { Situation } from '../../../core/situation/situation.ts';
+import type { Explanation, Situation } from '../../../core/situation/situation.ts';
 import {
   type CellMistake,
   type Claim,
@@ -21,6 +22,7 @@ import {
 import { numberWord, plural } from '../../../core/text/names.ts';
 import type { PbftState } from '../state.ts';
 import { UNDECIDED } from './decisions.ts';
+import { isUnexecuted } from './executed.ts';
 import { fillSituation } from './filled.ts';
 import { listFollowUps } from './follow-ups.ts';
 import { form } from './form.ts';
@@ -29,7 +31,17 @@ import { findPlan } from './plan.ts';
 import { parseTable } from './rows.ts';
 import { createScript } from './script.ts';
 import { describeHistory } from './story.ts';
-import { formatView, leaderOf, liarsTolerated, listValues, type Table, whoReached } from './table.ts';
+import {
+  type Column,
+  formatView,
+  isPrimary,
+  leaderOf,
+  liarsTolerated,
+  listUnknown,
+  listValues,
+  type Table,
+  whoReached,
+} from './table.ts';
 import { refuteTable } from './view-arguments.ts';
 
 export const solver: Solver<PbftState> = {
@@ -41,10 +53,15 @@ export const solver: Solver<PbftState> = {
 };
 
 /** The paper calls a request committed as soon as f + 1 honest replicas have prepared it (§4.2). */
-function implies(situation: Situation, { verb, value = '', isDenied }: Outcome): boolean {
+function implies(situation: Situation, { verb, value = '', isDenied }: Outcome): Explanation['answer'] {
   const table = parseTable(situation);
-  if ('expected' in table || verb !== 'committed' || isDenied) return false;
-  return table.columns.some((column) => whoReached(column, 'prepared', value).length > table.faults);
+  if ('expected' in table || verb !== 'committed' || isDenied) return 'no';
+  const countMissing = (column: Column): number =>
+    table.faults + 1 - whoReached(column, 'prepared', value).length;
+  const columns = table.columns.filter((column) => listValues(column).includes(value));
+  if (columns.some((column) => countMissing(column) <= 0)) return 'yes';
+  const isOpen = columns.some((column) => countMissing(column) <= listUnknown(column, 'prepared').length);
+  return isOpen && isUnexecuted(table, value) ? 'unknown' : 'no';
 }
 
 function solve(situation: Situation): Solution<PbftState> | CellMistake {
@@ -74,7 +91,8 @@ function solve(situation: Situation): Solution<PbftState> | CellMistake {
 function listUnrefutedOrders(situation: Situation, table: Table): readonly Table[] {
   if (situation.names === undefined) return [];
   const others = listOtherOrders(situation, table.order).map((order) => ({ ...table, order }));
-  return others.filter((other) => refuteTable(other) === null);
+  const backups = (situation.details?.[ROLE] ?? []).flatMap((role, row) => (role ? row : []));
+  return others.filter((other) => !backups.some((row) => isPrimary(other, row)) && !refuteTable(other));
 }
 
 function describeLeader(table: Table): string {

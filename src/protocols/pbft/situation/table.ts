@@ -210,3 +210,9 @@ export function formatView({ firstView }: Table, view: View): string {
 export function formatValue(value: string): string {
   return value === NULL ? 'the null request' : value;
 }
+
+/** Whether the row leads every view in which the table has a value, so that nobody would call it a backup. */
+export function isPrimary(table: Table, row: ReplicaId): boolean {
+  const views = table.columns.flatMap((column, view) => (listValues(column).length > 0 ? view : []));
+  return views.length > 0 && views.every((view) => leaderOf(table, view) === row);
+}

@@ -1,5 +1,5 @@
 /** Keeps only the cases that fit sentences such as "Entry 2 is committed", which name no replica. */
-import { type Outcome, refuteOutcomes } from '../../../core/situation/outcomes.ts';
+import { type Outcome, refuteOutcome } from '../../../core/situation/outcomes.ts';
 import type { Explanation } from '../../../core/situation/situation.ts';
 import { listCases, type Search, supposeCommitted } from './cases.ts';
 import { objectToCommit } from './commit-rule.ts';
@@ -36,7 +36,7 @@ function refuteDenial({ commits, offset, name }: Table, outcome: Outcome): Expla
   const row = commits.findIndex((commit) => (commit ?? 0) >= indexOf(outcome));
   if (!outcome.isDenied || outcome.verb !== 'committed' || row < 0) return undefined;
   const reason = `It says that ${name(row)} has commit index ${(commits[row] ?? 0) + offset}.`;
-  return refuteOutcomes([outcome], { reason, marks: { clash: [{ row, detail: 'commit' }] } });
+  return refuteOutcome(outcome, { reason, marks: { clash: [{ row, detail: 'commit' }] } });
 }
 
 /** If the table shows entries at this index, the user means one of those. */
@@ -58,7 +58,7 @@ function explainUncommitted(table: Table, outcome: Outcome): Explanation {
     (entry) => objectToCommit(table, entry) ?? [],
   );
   const reasons = objections.map(({ reason }) => reason).join(' ');
-  return refuteOutcomes([outcome], {
+  return refuteOutcome(outcome, {
     reason: reasons || 'No history that ends in these logs has this entry on a majority.',
     marks: { clash: objections.flatMap(({ clash }) => clash) },
   });

@@ -38,6 +38,11 @@ describe('can this happen?', () => {
     expect(report.reachable.answer).toBe('unknown');
   });
 
+  it('does not let a stated backup lead', async () => {
+    const { report } = await askText('A: nothing; B (backup): prepared m; C: pp m; D: pp m');
+    expect(report.reachable.run.session.session.scenario.names.replicas[0]).toBe('C');
+  });
+
   it('does not quote a supposed commit as a stated one', async () => {
     const { answers } = await (await askText('?; prepared A; pp A; pp A')).fate('lose-A');
     expect(answers.at(-1)).toMatchObject({ answer: 'no', reason: expect.not.stringContaining('table says') });

@@ -1,8 +1,8 @@
 /** Asks about situations as the page does. */
 import { askSituation, parseSituation } from '../../../../assembly/situation/ask.ts';
 
-export async function askRows(rows, bugs = [], names = undefined, down = []) {
-  const asked = await askSituation({ protocol: 'pbft', rows, bugs, names, down });
+export async function askRows(rows, bugs = [], names = undefined, down = [], details = {}) {
+  const asked = await askSituation({ protocol: 'pbft', rows, bugs, names, down, details });
   if (!asked.ok) throw new Error(asked.problem);
   return asked.value;
 }
@@ -10,5 +10,6 @@ export async function askRows(rows, bugs = [], names = undefined, down = []) {
 export async function askText(text, bugs = []) {
   const situation = await parseSituation(text, 'pbft');
   if (!situation.ok) throw new Error(situation.problem);
-  return askRows(situation.value.rows, bugs, situation.value.names, situation.value.down);
+  const { rows, names, down, details } = situation.value;
+  return askRows(rows, bugs, names, down, details);
 }
