@@ -4,13 +4,14 @@ import type { Claim } from '../../../../core/situation/solver.ts';
 import type { ReplicaId } from '../../../kit/index.ts';
 import type { TendermintState } from '../../state.ts';
 import { createScript } from '../run/script.ts';
-import { findHistories, type Search } from '../search/histories.ts';
-import { hasOpenRounds } from '../search/other-rounds.ts';
+import { findHistories, findSimpleHistories, type Search } from '../search/histories.ts';
+import { addOtherRounds, blocksValueForGood, hasOpenRounds } from '../search/other-rounds.ts';
 import { listAttempts, type Plan, planDecision, planOldDecision, planTable } from '../search/plan.ts';
 import { findPlaces, formatRound, idsOf, type Table } from '../table.ts';
 import { CANNOT_TELL, formatValue, withVerb } from '../wording.ts';
 import { explainNoOldDecision, explainNoPolka, explainWithoutSearch, type Goal } from './later-arguments.ts';
 import { describeLaterRound, describeOldDecision } from './later-story.ts';
+import { findArgument } from './table-arguments.ts';
 
 type Answer = Claim<TendermintState>;
 
@@ -74,12 +75,31 @@ export function answerExecuted(search: Search, value: string): Answer {
   const { table } = search;
   const isKnown = listDeciders(table, value).length > 0;
   const plan = isKnown ? planTable(search) : planOldDecision(search, value, listDeciders(table, UNKNOWN));
-  if (plan === null)
-    return search.isComplete ? { answer: 'no', ...explainNoOldDecision(search, value) } : CANNOT_TELL;
+  if (plan === null) {
+    if (!search.isComplete) return CANNOT_TELL;
+    return answerFromOtherRounds(table, value) ?? { answer: 'no', ...explainNoOldDecision(search, value) };
+  }
   const headline = isKnown
     ? 'Yes, the table says so.'
     : `Yes, in ${formatRound(table, plan.decisions.at(-1)?.round ?? 0)}.`;
   return { ...answerYes(table, plan, value, 'Watch it get decided'), headline };
+}
+
+/** A cell without its round leaves room for a decision outside the search. Null if we find none. */
+function answerFromOtherRounds(table: Table, value: string): Answer | null {
+  const [decider] = listDeciders(table, UNKNOWN);
+  if (decider === undefined || !hasOpenRounds(table)) return null;
+  const rows = table.rows.map((row) => (row.replica === decider ? { ...row, decision: value } : row));
+  const supposed = { ...table, rows };
+  if (findArgument(supposed) !== undefined || blocksValueForGood(supposed)) return null;
+  const { histories } = findSimpleHistories(addOtherRounds(supposed));
+  if (histories.length === 0) return null;
+  const longer = { table: addOtherRounds(table), isComplete: false };
+  const undecided = histories.map((history) => ({
+    ...history,
+    decisions: history.decisions.filter(({ replica }) => replica !== decider),
+  }));
+  return answerExecuted({ ...longer, histories: undecided }, value);
 }
 
 /** A value is lost if an honest replica decides another one. */

@@ -251,7 +251,7 @@ describe('what an answer tells', () => {
   });
 
   it('a no names its rounds if a lock could be from a later one', async () => {
-    const { answers } = await (await ask('X2, Y?, ?, ?')).fate('lose-Y');
+    const { answers } = await (await ask('X2, Y?, -, ?')).fate('lose-Y');
     expect(answers.at(-1).reason.match(/round \d/g)).toEqual(['round 0', 'round 2']);
   });
 

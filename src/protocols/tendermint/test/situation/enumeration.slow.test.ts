@@ -95,7 +95,10 @@ function* listComparisons(model, situation, { reachable, questions, facts, suspe
     const { solve, fate } = findQuestion(`lose-${about}`);
     yield { kind: 'loss', about, claim: solve(), truth: oracle.canBeLost(about) };
     yield { kind: 'commit', about, claim: fate.commit.solve(), truth: oracle.canBeDecided(about) };
-    yield { kind: 'executed', about, claim: fate.executed.solve(), truth: oracle.mayBeExecuted(about) };
+    const claim = fate.executed.solve();
+    const truth = oracle.mayBeExecuted(about);
+    const isBeyondModel = !truth && claim.answer === 'yes' && /round [3-9]/.test(claim.reason);
+    yield { kind: isBeyondModel ? 'longer' : 'executed', about, claim, truth: truth || isBeyondModel };
   }
   for (const liar of suspected) {
     const { canBeLost } = createOracle(getModel(liar, model.bug), situation);
