@@ -106,7 +106,7 @@ it.each([
   ['pbft', 'R0: prepared a; R1: pp a; R2: ?; R3: nothing\nRequest a is committed.', 'Request a'],
   ['raft', 'S1: 1, nextIndex=2\nS2: 1\nS3: 1', 'S1: nextIndex=2'],
   ['raft', 'S1 (old leader): 1\nS2: 1\nS3: 1', 'S1: old leader'],
-  ['tendermint', 'n = 4\nV1: locked X in round 0, round 2', 'V1: round 2'],
+  ['tendermint', 'n = 4\nV1: locked X in round 0, step prevote', 'V1: step prevote'],
   ['tendermint', 'n = 4\nV1: locked X in round 0, prevoted Y in round 1', 'V1: prevoted Y'],
   ['raft', 'n = 5, f = 1\nS1: 1', 'f = 1'],
 ])('%s, %j: names what it cannot check, also after saving or sharing', async (protocol, text, words) => {

@@ -1,6 +1,7 @@
 /** The table in which the user sets up a situation of Tendermint, and its examples. */
 import { LEADS } from '../../../core/situation/leaders.ts';
 import { type SituationForm, UNKNOWN } from '../../../core/situation/situation.ts';
+import { CURRENT_ROUND, DECISION_ROUND } from './table.ts';
 
 export const form: SituationForm = {
   title: 'Set up the locks',
@@ -9,12 +10,17 @@ export const form: SituationForm = {
     'The rows lead in turn. The first leads round 0, unless the table or the answer names a leader.',
     'A quorum is more than two thirds of the replicas.',
     'The table’s rounds are over, but their votes may still arrive. No later round has begun.',
+    'The round of a decision is that of its PRECOMMITs.',
     'A replica that is down stays down, and one that has decided no longer votes.',
     'Only the named liars lie, except in the question about further liars.',
   ],
   minReplicas: 4,
   maxReplicas: 10,
-  details: [{ id: LEADS, title: 'leads round' }],
+  details: [
+    { id: DECISION_ROUND, title: 'decision round' },
+    { id: CURRENT_ROUND, title: 'current round' },
+    { id: LEADS, title: 'leads round' },
+  ],
   hasLiars: true,
   columns: [
     { title: 'liar', choices: ['lies'] },

@@ -9,10 +9,14 @@ import { moreThanTwoThirds } from '../../kit/index.ts';
 import {
   type Cell,
   COLUMNS,
+  CURRENT_ROUND,
+  DECISION_ROUND,
   formatRound,
-  hasDecided,
+  hasOpenDecision,
+  knownDecision,
   lacksRound,
   listValues,
+  MAX_ROUNDS,
   MIN_ROUNDS,
   OPEN,
   type Row,
@@ -21,7 +25,6 @@ import {
 } from './table.ts';
 
 const NAME = /^[\p{L}\d][\p{L}\d_'’′*=+-]{0,11}$/u;
-const MAX_ROUNDS = 12;
 const NIL = /^(nil|none|nothing|null|[-–—−⊥])$/i;
 
 export function parseTable(situation: Situation): Table | CellMistake {
@@ -38,13 +41,35 @@ export function parseTable(situation: Situation): Table | CellMistake {
     }
     const row = parseRow(replica, cells);
     if ('expected' in row) return row;
-    rows.push(row);
+    rows.push({ ...row, decisionRound: readRound(situation, DECISION_ROUND, replica) });
   }
   if (rows.length === 0) {
     const place = { row: liars.length - 1, column: COLUMNS.liar };
     return { expected: 'at least one honest replica', found: 'lies', place };
   }
-  return checkLeaders(situation, 'round') ?? checkLength(createTable(situation, rows, liars));
+  const mistake = checkLeaders(situation, 'round') ?? checkRounds(situation);
+  if (mistake) return mistake;
+  const table = createTable(situation, rows, liars);
+  if (table.namedRound <= MAX_ROUNDS) return table;
+  // If only a decision is too far away, the answer leaves its round out, and says so.
+  const undated = rows.map((row) => ({ ...row, decisionRound: undefined }));
+  return checkLength(createTable(situation, undated, liars));
+}
+
+/** The user's number in one of a row's details, if it has one. */
+export function readRound({ details }: Situation, detail: string, row: number): number | undefined {
+  const text = details?.[detail]?.[row]?.trim() ?? '';
+  return TURN_NUMBER.test(text) ? Number(text) : undefined;
+}
+
+function checkRounds(situation: Situation): CellMistake | null {
+  for (const detail of [DECISION_ROUND, CURRENT_ROUND]) {
+    for (const [row, found] of (situation.details?.[detail] ?? []).entries()) {
+      if (!['', UNKNOWN].includes(found.trim()) && readRound(situation, detail, row) === undefined)
+        return { expected: 'the number of a round', found, place: { row, detail } };
+    }
+  }
+  return null;
 }
 
 function checkLength(table: Table): Table | CellMistake {
@@ -61,12 +86,18 @@ function findFirstRound(rounds: readonly number[]): number {
 }
 
 function createTable(situation: Situation, rows: readonly Row[], liars: readonly number[]): Table {
-  const cells = rows.flatMap(({ lock, valid }) => [lock, valid]).filter((cell) => cell !== null);
+  const cells = rows
+    .flatMap((row) => [row.lock, row.valid, knownDecision(row)])
+    .filter((cell) => cell !== null);
   const rounds = cells.flatMap(({ round }) => (round === UNKNOWN ? [] : round));
   const led = listLeaders(situation).map(({ turn }) => Number(turn));
-  const firstRound = findFirstRound(rounds.length > 0 ? rounds : led);
+  // Values without rounds need room before the current round.
+  const recent = rows
+    .flatMap(({ replica }) => readRound(situation, CURRENT_ROUND, replica) ?? [])
+    .map((round) => round - 1);
+  const firstRound = findFirstRound([rounds, recent].find((list) => list.length > 0) ?? led);
   const namedRound = Math.max(firstRound, ...rounds);
-  const isOpen = cells.some(lacksRound) || rows.some(hasDecided);
+  const isOpen = cells.some(lacksRound) || hasOpenDecision(rows);
   const values = listValues(rows);
   const table: Table = {
     replicas: situation.rows.length,

@@ -12,6 +12,7 @@ import {
 } from '../../../core/situation/rotation.ts';
 import type { Explanation, Situation } from '../../../core/situation/situation.ts';
 import {
+  type Amendment,
   type CellMistake,
   type Claim,
   type Solution,
@@ -23,15 +24,24 @@ import { findClash } from './answers/clash.ts';
 import { fillTable } from './answers/filled.ts';
 import { listFollowUps } from './answers/follow-ups.ts';
 import { findArgument } from './answers/table-arguments.ts';
+import { refuteCurrentRounds, searchCurrentRounds } from './current-rounds.ts';
 import { form } from './form.ts';
 import { notation } from './notation/notation.ts';
-import { parseTable } from './rows.ts';
+import { parseTable, readRound } from './rows.ts';
 import { createScript } from './run/script.ts';
 import { describeHistory } from './run/story.ts';
 import { findHistories, findSimpleHistories, probe, type Search } from './search/histories.ts';
 import { addOtherRounds, blocksValueForGood, hasOpenRounds } from './search/other-rounds.ts';
 import { planTable } from './search/plan.ts';
-import { formatRound, leaderOf, liarsTolerated, type Table } from './table.ts';
+import {
+  CURRENT_ROUND,
+  DECISION_ROUND,
+  findCurrentRound,
+  formatRound,
+  leaderOf,
+  liarsTolerated,
+  type Table,
+} from './table.ts';
 import { CANNOT_TELL } from './wording.ts';
 
 export const solver: Solver<TendermintState> = {
@@ -44,8 +54,29 @@ export const solver: Solver<TendermintState> = {
 function solve(situation: Situation): Solution<TendermintState> | CellMistake {
   const table = parseTable(situation);
   if ('expected' in table) return table;
-  const conflict = refuteLeaders(situation, 'round');
+  const conflict = refuteLeaders(situation, 'round') ?? refuteCurrentRounds(situation, table);
   if (conflict !== null) return withoutQuestions(conflict);
+  const amendment =
+    leaveOut(situation, table, CURRENT_ROUND, 'current round') ??
+    leaveOut(situation, table, DECISION_ROUND, 'decision round');
+  return { ...solveTable(situation, table), amendment };
+}
+
+function leaveOut(situation: Situation, table: Table, detail: string, title: string): Amendment | undefined {
+  const facts = situation.rows.flatMap((_, row) => {
+    const round = readRound(situation, detail, row);
+    return round === undefined ? [] : `${table.names([row])}: ${title} ${round}`;
+  });
+  if (facts.length === 0) return undefined;
+  return {
+    situation: { ...situation, details: { ...situation.details, [detail]: [] } },
+    condition: `we leave out the ${title}s`,
+    leftOut: facts.join(', '),
+    reason: `We found no run with the stated ${title}s, so they may be impossible.`,
+  };
+}
+
+function solveTable(situation: Situation, table: Table): Solution<TendermintState> {
   const usual = judge(table);
   if ('histories' in usual) return answerYes(situation, usual);
   const others = listOtherOrders(situation, table.order).map((order) => ({ ...table, order }));
@@ -61,6 +92,7 @@ function solve(situation: Situation): Solution<TendermintState> | CellMistake {
     const result = judge(each);
     if ('histories' in result) {
       const solution = answerYes(situation, result);
+      if (solution.reachable.answer !== 'yes') return solution;
       return { ...solution, reachable: addCondition(solution.reachable, describeLeader(each)) };
     }
     if (result.answer === 'unknown') return withoutQuestions(CANNOT_TELL);
@@ -89,21 +121,24 @@ function describeLeader(table: Table): string {
 }
 
 function answerYes(situation: Situation, search: Search): Solution<TendermintState> {
-  const { table } = search;
+  const exact = searchCurrentRounds(situation, search.table);
+  const { table } = exact ?? search;
   const { liars, replicas } = table;
-  const plan = planTable(search);
+  const plan = planTable(exact ?? search);
   if (plan === null) return withoutQuestions(CANNOT_TELL);
   const filled = fillTable(situation, table, plan);
+  const lastRound = Math.max(plan.polkas.length - 1, findCurrentRound(table));
   const tolerated = liarsTolerated(table);
   const sentences = [
     describeHistory(table, plan),
     describeOrder(situation, table.order, table.firstRound, 'round'),
+    exact && 'Each replica ends in its stated round, but the further answers leave these rounds out.',
     liars.length > tolerated &&
       `Note that ${liars.length} replicas lie, but agreement among ${replicas} tolerates only ${tolerated}.`,
   ];
   const reachable: Claim<TendermintState> = {
     answer: 'yes',
-    headline: `Yes, by the end of ${formatRound(table, plan.polkas.length - 1)}.`,
+    headline: `Yes, by the end of ${formatRound(table, lastRound)}.`,
     reason: sentences.filter(Boolean).join(' '),
     ...(filled && { filled }),
     script: createScript('Watch it happen', table, plan),

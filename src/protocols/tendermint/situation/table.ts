@@ -6,9 +6,13 @@ import { isPlanted } from '../rules.ts';
 
 /** A decision, or a value without its round, is first looked for in at least so many rounds. */
 export const MIN_ROUNDS = 3;
+export const MAX_ROUNDS = 12;
 export const OPEN = { value: UNKNOWN, round: UNKNOWN } as const;
 /** The column of each value. The round of a lock or a valid value stands in the next one. */
 export const COLUMNS = { liar: 0, lock: 1, valid: 3, decision: 5 } as const;
+/** The ids of the form's details. */
+export const DECISION_ROUND = 'decided';
+export const CURRENT_ROUND = 'round';
 
 /** A locked or valid value, with the round of its polka. */
 export interface Polka {
@@ -26,6 +30,10 @@ export interface Row {
   readonly valid: Cell;
   /** It may be unknown. Null: the replica has not decided. */
   readonly decision: string | null;
+  /** The round of the PRECOMMITs behind its decision, if that is stated. */
+  readonly decisionRound?: View | undefined;
+  /** The last round that it has entered. Only `current-rounds.ts` sets it. */
+  readonly currentRound?: View | undefined;
 }
 
 export interface Table {
@@ -72,6 +80,23 @@ export function hasDecided(row: Row): row is Row & { readonly decision: string }
   return row.decision !== null && row.decision !== UNKNOWN;
 }
 
+/** The row's decision and its round, if it names both. */
+export function knownDecision(row: Row): Polka | null {
+  if (!hasDecided(row) || row.decisionRound === undefined) return null;
+  return { value: row.decision, round: row.decisionRound };
+}
+
+/** True if some value is decided, and no row says in which round. */
+export function hasOpenDecision(rows: readonly Row[]): boolean {
+  const dated = rows.map((row) => knownDecision(row)?.value);
+  return rows.some((row) => hasDecided(row) && !dated.includes(row.decision));
+}
+
+/** The highest round that some replica has to be in. */
+export function findCurrentRound({ rows }: Table): View {
+  return Math.max(0, ...rows.map(({ currentRound = 0 }) => currentRound));
+}
+
 /** True if the replica can still propose and vote at this height. */
 export function isActive(table: Table, row: Row): boolean {
   return !hasDecided(row) && !table.down.includes(row.replica);
@@ -113,7 +138,12 @@ export function startAt(table: Table, firstRound: number): Table {
     ...table,
     firstRound,
     order: rotate(table.order, -shift),
-    rows: table.rows.map((row) => ({ ...row, lock: move(row.lock), valid: move(row.valid) })),
+    rows: table.rows.map((row) => ({
+      ...row,
+      lock: move(row.lock),
+      valid: move(row.valid),
+      decisionRound: row.decisionRound === undefined ? undefined : row.decisionRound + shift,
+    })),
     namedRound: table.namedRound + shift,
     maxRound: table.maxRound + shift,
   };

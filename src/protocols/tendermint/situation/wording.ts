@@ -45,7 +45,12 @@ export function againstQuorum(table: Table, group: RowGroup): readonly [RowGroup
 }
 
 /** Why a value cannot have been decided, if at most these replicas have precommitted it in one round. */
-export function describeTooFewPrecommits(table: Table, value: string, voters: readonly ReplicaId[]) {
+export function describeTooFewPrecommits(
+  table: Table,
+  value: string,
+  voters: readonly ReplicaId[],
+  when = 'one round',
+) {
   const needed = decisionQuorum(table);
   const others = listReplicas(table).filter((id) => !voters.includes(id));
   const groups: readonly [RowGroup, RowGroup] = [
@@ -57,7 +62,7 @@ export function describeTooFewPrecommits(table: Table, value: string, voters: re
     headline: `No, too few replicas have locked ${value}.`,
     reason:
       `A decision needs ${needed} PRECOMMITs from one round, and an honest replica locks the value that ` +
-      `it precommits. At best, ${onlyNames(table, voters)} can have precommitted ${value} in one round.`,
+      `it precommits. At best, ${onlyNames(table, voters)} can have precommitted ${value} in ${when}.`,
     groups,
   };
 }

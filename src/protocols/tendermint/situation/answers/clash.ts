@@ -67,7 +67,10 @@ export function describePlaces(table: Table, places: readonly Place[]): string {
 
 function describeCell(table: Table, row: Row, kind: Kind): string {
   const name = table.names([row.replica]);
-  if (kind === 'decision') return `${name} has decided ${row.decision}`;
+  if (kind === 'decision') {
+    const when = row.decisionRound === undefined ? '' : ` in ${formatRound(table, row.decisionRound)}`;
+    return `${name} has decided ${row.decision}${when}`;
+  }
   const cell = row[kind];
   const noun = kind === 'lock' ? 'lock' : 'valid value';
   if (cell === null) return `${name} has no ${noun}`;

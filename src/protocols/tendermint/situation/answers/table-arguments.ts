@@ -18,11 +18,13 @@ import {
   formatRound,
   hasDecided,
   idsOf,
+  knownDecision,
   knownPolka,
   leaderOf,
   listRounds,
   maxPolkas,
   type Polka,
+  precommitsNeeded,
   prevotesNeeded,
   type Row,
   type Table,
@@ -51,16 +53,18 @@ function listRefutations(table: Table): readonly (Refutation | undefined)[] {
     ...table.rows.map((row) => refuteRow(table, row)),
     ...listRounds(table.maxRound).map((round) => refuteTwoPolkas(table, round)),
     refuteTwoDecisions(table),
-    ...decided.map(({ decision }) => refuteDecision(table, decision)),
+    ...decided.map(({ decision, decisionRound }) => refuteDecision(table, decision, decisionRound)),
     ...polkas.map((polka) => refutePolka(table, polka)),
     ...polkas.map((polka) => refuteLaterRound(table, polka)),
   ];
 }
 
-function listPolkas({ rows }: Table): readonly NamedPolka[] {
-  const polkas = rows.flatMap((row) =>
-    (['lock', 'valid'] as const).flatMap((kind) => {
-      const polka = knownPolka(row[kind]);
+function listPolkas(table: Table): readonly NamedPolka[] {
+  const polkas = table.rows.flatMap((row) =>
+    (['lock', 'valid', 'decision'] as const).flatMap((kind) => {
+      // Liars that can decide by themselves need no polka.
+      if (kind === 'decision' && precommitsNeeded(table) <= 0) return [];
+      const polka = kind === 'decision' ? knownDecision(row) : knownPolka(row[kind]);
       return polka === null ? [] : { ...polka, place: { row: row.replica, column: COLUMNS[kind] } };
     }),
   );
@@ -145,9 +149,10 @@ function mayHavePrecommitted(table: Table, { lock }: Row, polka: Polka): boolean
   return latest > polka.round || fits(lock, polka);
 }
 
-function refuteDecision(table: Table, value: string): Refutation | undefined {
+function refuteDecision(table: Table, value: string, stated?: View): Refutation | undefined {
   const needed = decisionQuorum(table);
-  const candidates = listRounds(table.maxRound).map((round) => {
+  const rounds = stated === undefined ? listRounds(table.maxRound) : [stated];
+  const candidates = rounds.map((round) => {
     const honest = table.rows.filter((row) => mayHavePrecommitted(table, row, { value, round }));
     return { round, voters: withLiars(table, idsOf(honest)) };
   });
@@ -157,12 +162,13 @@ function refuteDecision(table: Table, value: string): Refutation | undefined {
     const { voters } = candidates.reduce((a, b) => (b.voters.length > a.voters.length ? b : a));
     const others = idsOf(table.rows).filter((id) => !voters.includes(id));
     const clash = [...decisions, ...toPlaces(others, 'lock')];
-    return { ...describeTooFewPrecommits(table, value, voters), clash };
+    const when = stated === undefined ? undefined : formatRound(table, stated);
+    return { ...describeTooFewPrecommits(table, value, voters, when), clash };
   }
   const rival = listPolkas(table).findLast((polka) => polka.value !== value && polka.round >= latest.round);
   if (rival === undefined || !decisionsBind(table)) return undefined;
-  const when =
-    table.firstRound + latest.round === 0 ? 'round 0' : `${formatRound(table, latest.round)} at the latest`;
+  const isExact = stated !== undefined || table.firstRound + latest.round === 0;
+  const when = `${formatRound(table, latest.round)}${isExact ? '' : ' at the latest'}`;
   return {
     argument: 'decision-locks',
     headline: `No, the decision for ${value} rules out the polka for ${rival.value}.`,

@@ -20,7 +20,7 @@ import {
   withHeading,
 } from '../../../../core/situation/reader/scan.ts';
 import { NOTHING, UNKNOWN } from '../../../../core/situation/situation.ts';
-import { COLUMNS } from '../table.ts';
+import { COLUMNS, CURRENT_ROUND, DECISION_ROUND } from '../table.ts';
 import * as words from './words.ts';
 
 /** The round of the lock and of the valid value stands in the column after the value. */
@@ -44,6 +44,8 @@ interface Progress {
   readonly cells: string[];
   /** By column: the words that filled it. */
   readonly sources: Phrase[];
+  /** The rounds that go into the form's details. */
+  readonly rounds: { readonly detail: string; readonly round: string; readonly source: Phrase }[];
   column: number | null;
   phrase: Phrase;
 }
@@ -55,6 +57,7 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
     const progress: Progress = {
       cells: ['', '', '', '', '', ''],
       sources: [],
+      rounds: [],
       column: null,
       phrase: { line: 0, text: '' },
     };
@@ -67,8 +70,22 @@ function read(text: SortedText, remarks: Remarks): readonly Row[] {
     const mentionsRound = hasRoundTitle || phrases.some((one) => /^round:? \d/i.test(withHeading(one).text));
     if (mentionsRound && /^[^-?]/.test(cells[LOCK] ?? '') && cells[roundOf(LOCK)] === '')
       throw new TextMistake('the round after its lock, as in "locked X in round 0"', progress.phrase);
-    return { cells, ...(firstIndex !== 1 && { numbers: { firstIndex } }) };
+    return {
+      cells,
+      details: collectRounds(progress, remarks),
+      ...(firstIndex !== 1 && { numbers: { firstIndex } }),
+    };
   });
+}
+
+/** A detail holds one round. If the text gives it several, the answer names them all as left out. */
+function collectRounds({ rounds }: Progress, remarks: Remarks): Readonly<Record<string, string>> {
+  const details: Record<string, string> = {};
+  for (const { detail, round, source } of rounds) {
+    if (rounds.some((other) => other.detail === detail && other.round !== round)) remarks.keep(source);
+    else if (round !== '') details[detail] = round;
+  }
+  return details;
 }
 
 function findHeight({ rows, asides }: SortedText, remarks: Remarks): number {
@@ -108,7 +125,10 @@ function readPhrase(progress: Progress, written: Phrase, remarks: Remarks): void
   if (heading !== undefined && isWhole(/round/, heading) && lacksRound(progress)) {
     scanPhrase(progress, phrase, remarks);
   } else if (heading !== undefined && isWhole(words.POSITION_HEADING, heading)) {
-    remarks.keep(withHeading(written));
+    const source = withHeading(written);
+    if (/round/i.test(heading) && /^\d+$/.test(text))
+      progress.rounds.push({ detail: CURRENT_ROUND, round: text, source });
+    else remarks.keep(source);
   } else {
     progress.column = null;
     scanPhrase(
@@ -137,11 +157,24 @@ function scanPhrase(progress: Progress, phrase: Phrase, remarks: Remarks): void 
     if (progress.column === null) throw new TextMistake(EXPECTED, phrase);
     return progress.column;
   };
-  const keep = (text: string): void => remarks.keep({ ...phrase, text });
-  // A round that belongs to no lock or valid value says where the replica stands, or when it decided.
+  const keep = (text: string): void => {
+    remarks.keep({ ...phrase, text });
+    // In "decided X, timed out in round 2", the round is not that of the decision.
+    if (progress.column === DECISION && progress.cells[DECISION]) label(null);
+  };
+  const addRound = (detail: string, text: string, round: string): void =>
+    void progress.rounds.push({ detail, round, source: { ...phrase, text } });
+  const attachRound = (text: string, round: string): void => {
+    if (progress.column === DECISION && progress.cells[DECISION] !== NOTHING)
+      addRound(DECISION_ROUND, text, round);
+    else if (lacksRound(progress) || text === round) set(progress, roundOf(labelled()), round);
+    else keep(text);
+  };
   const setRound = (text: string, round: string): void =>
-    lacksRound(progress) || text === round ? set(progress, roundOf(labelled()), round) : keep(text);
+    lacksRound(progress) || text === round ? attachRound(text, round) : addRound(CURRENT_ROUND, text, round);
   const rules: readonly Rule[] = [
+    [words.DECISION_ROUND, (text, round) => addRound(DECISION_ROUND, text, round)],
+    [words.CURRENT_ROUND, (text, round) => addRound(CURRENT_ROUND, text, round)],
     [words.NO_LOCK, () => setNone(LOCK)],
     [words.NO_VALID_VALUE, () => setNone(VALID)],
     [words.NO_DECISION, () => setNone(DECISION)],
@@ -153,6 +186,7 @@ function scanPhrase(progress: Progress, phrase: Phrase, remarks: Remarks): void 
     [words.VOTE, keep],
     [words.PASSING, keep],
     [words.NUMBER_AS_NAME, (name) => set(progress, labelled(), name)],
+    [words.ATTACHED_ROUND, attachRound],
     [words.ROUND, setRound],
     [pattern`(?:in round |@)${NOT_KNOWN}`, () => set(progress, roundOf(labelled()), UNKNOWN)],
     [NOT_KNOWN, () => setNext(progress, UNKNOWN)],
@@ -207,7 +241,9 @@ function complete(cells: readonly string[]): readonly string[] {
   });
 }
 
-function print({ cells }: Row): string {
+function print({ cells, details = {} }: Row): string {
+  const describeDetail = (id: string, title: string): string =>
+    details[id] && details[id] !== UNKNOWN ? `${title} ${details[id]}` : '';
   const describe = (column: number, word: string, none: string): string => {
     const [value = '', round = ''] = cells.slice(column, column + 2);
     if (value === NOTHING && !/\d/.test(round)) return none;
@@ -218,6 +254,8 @@ function print({ cells }: Row): string {
     describe(LOCK, 'locked', 'no lock'),
     describe(VALID, 'valid', 'no valid value'),
     describe(DECISION, 'decided', 'undecided'),
+    describeDetail(DECISION_ROUND, 'decision round'),
+    describeDetail(CURRENT_ROUND, 'current round'),
   ];
   return parts.filter(Boolean).join(', ');
 }

@@ -1,5 +1,5 @@
 /** The words that the paper and lecture notes use for a replica's lock, valid value and decision. */
-import { anyOf, NO, NO_NAME, pattern, YES } from '../../../../core/situation/reader/scan.ts';
+import { anyOf, NO, NO_NAME, NONE, pattern, YES } from '../../../../core/situation/reader/scan.ts';
 
 const END = /(?![\p{L}\d_])/u;
 const HAS = /(?:(?:has|have|had|is|are|was|its|it|also|still|already|holds?|with|the|an?) )*/;
@@ -15,7 +15,7 @@ const VALID_ROUND = pattern`valid[ _]?(?:round|rnd)${INDEX}|vr`;
 const VALID_VALUE = pattern`valid${VALUE}?${INDEX}|vv`;
 const DECIDED = pattern`(?:decision|decided|decides|committed)${VALUE}?${INDEX}`;
 
-/** Where a replica stands now. The table describes the moment at which its rounds are over. */
+/** Where a replica stands now. */
 export const POSITION_HEADING = pattern`(?:current )?(?:round|step|height|h)${INDEX}`;
 /** A row of the tables that the quiz prints. */
 export const VOTES_HEADING = /round \d+,? (?:prevote|precommit)/;
@@ -25,6 +25,7 @@ export const HEADING = anyOf(
   LOCKED_VALUE,
   VALID_ROUND,
   VALID_VALUE,
+  /decision round/,
   pattern`${DECIDED}\??`,
   POSITION_HEADING,
 );
@@ -46,9 +47,12 @@ const BEFORE_NAME = /(?:locked|valid|decided|decision|on|block|value)[\s:=(]*/;
 /** A number straight after the label of a value, unless it is the round of a pair such as "(0, X)". */
 export const NUMBER_AS_NAME = pattern`(?<=${BEFORE_NAME})\d+\b(?!, ?${NAME}\))`;
 export const ROUND = /(?:(?:in|at|since|from) |@ ?)?(?:(?:round(?:_p)?|r)\s*[=:]?\s*)?(\d+)(?![\p{L}\d])/u;
+const CLAUSE_START = /(?:^|[,;]|\band|\bbut)\s*/;
+/** A round that belongs to the words before it, as in "decided X in round 2" or "decided X (round 2)". */
+export const ATTACHED_ROUND = pattern`(?<!${CLAUSE_START})(?:(?=in|at|since|from|@)|(?<=\())${ROUND}`;
+export const DECISION_ROUND = pattern`decision round[\s=:]+(?:(\d+)\b|${NONE}|\?)`;
+const NOW_IN = /(?:(?:is|are|now|still|currently|moved|on) )+(?:in|to) round/;
+export const CURRENT_ROUND = pattern`(?:current round${INDEX}|round_?[pi]|${NOW_IN})[\s=:]+(\d+)\b`;
 export const VOTE = pattern`${HAS}(?:prevoted|precommitted(?= nil)) (?:for )?${NAME}(?: in round \d+)?`;
 /** These leave no trace in a lock, a valid value or a decision. */
-export const PASSING = anyOf(
-  pattern`(?:step|height|h|current round)${INDEX}[\s=:]+\w+`,
-  /(?:(?:is|are|now|moved|on) )+(?:in|to) round \d+|timed out/,
-);
+export const PASSING = anyOf(pattern`(?:step|height|h|current round)${INDEX}[\s=:]+\w+`, /timed out/);

@@ -7,13 +7,14 @@ import type { ScenarioCommandBody } from '../../../../core/scenario/types.ts';
 import type { ReplicaId } from '../../../kit/index.ts';
 import { isScheduled, stepOf } from '../../state.ts';
 import { type Decision, groupDecisions } from '../search/demands.ts';
-import { hasLyingLeader, idsOf, leaderOf, type Table } from '../table.ts';
+import { findCurrentRound, hasLyingLeader, idsOf, leaderOf, type Table } from '../table.ts';
 import { sayPolka, sayProof, sayProposal, sayVotes } from './lies.ts';
 import { chooseFate, deliverAll, deliverOnce, type Playback } from './network.ts';
 import { type ScheduledRound, whoSeesLate, whoVotes } from './schedule.ts';
 import {
   describeCrashes,
   describeDecisions,
+  describeEntry,
   describeProposals,
   describeRequests,
   describeRestarts,
@@ -26,10 +27,21 @@ export function playSituation(run: Playback, rounds: readonly ScheduledRound[]):
   driver.give(...table.liars.map((replica) => ({ do: 'behave' as const, replica, as: 'silent' })));
   sendRequests(run);
   for (const scheduled of rounds) playRound(run, scheduled);
+  enterCurrentRound(run);
   decide(run, plan.decisions);
   if (table.down.length === 0) return;
   driver.say(describeCrashes(table.down));
   driver.give(...table.down.map((replica) => ({ do: 'crash' as const, replica })));
+}
+
+/** Nothing needs to happen in the highest current round, unless the plan has played it already. */
+function enterCurrentRound(run: Playback): void {
+  const round = findCurrentRound(run.table);
+  if (round <= run.round) return;
+  const replicas = idsOf(run.table.rows.filter(({ currentRound }) => currentRound === round));
+  leaveRound(run, replicas, describeEntry(replicas, round));
+  run.round = round;
+  deliverAll(run);
 }
 
 export function playSequel(run: Playback, rounds: readonly ScheduledRound[]): void {
@@ -67,7 +79,7 @@ function sendRequests(run: Playback): void {
 function playRound(run: Playback, scheduled: ScheduledRound): void {
   const { round, parts } = scheduled;
   const restarting = idsOf(parts.filter(({ restarts }) => restarts));
-  if (round > 0) leaveRound(run, scheduled);
+  if (round > 0) leaveRound(run, idsOf(parts), describeProposals(run.table, scheduled));
   run.round = round;
   run.isLate = false;
   const restartingLater = listLaterRestarts(run);
@@ -121,9 +133,8 @@ function restart(run: Playback, replicas: readonly ReplicaId[]): void {
 }
 
 /** L47 and L65–L67 take the replicas of the next round there. */
-function leaveRound(run: Playback, next: ScheduledRound): void {
+function leaveRound(run: Playback, replicas: readonly ReplicaId[], caption: string): void {
   const { driver } = run;
-  const replicas = idsOf(next.parts);
   restart(run, run.pendingRestarts);
   run.pendingRestarts = [];
   const missing = findMissingRequest(run);
@@ -135,7 +146,7 @@ function leaveRound(run: Playback, next: ScheduledRound): void {
   const waiting = replicas.filter((replica) => !isScheduled(driver.state(replica), 'timeoutPrecommit'));
   driver.give(...sayVotes(run, 'PRECOMMIT', run.round, null, waiting));
   deliverAll(run);
-  driver.say(describeProposals(run.table, next));
+  driver.say(caption);
   driver.give(...expire(replicas, 'timeoutPrecommit'));
 }
 
@@ -172,7 +183,7 @@ function playProposals(run: Playback, scheduled: ScheduledRound): void {
   driver.give(...expire(whoIsIn(run, scheduled, 'propose'), 'timeoutPropose'));
 }
 
-/** Afterwards every replica has precommitted. */
+/** Afterwards every replica has precommitted, unless it waits for the PREVOTE of one that stays behind. */
 function playPrevotes(run: Playback, scheduled: ScheduledRound): void {
   const { driver } = run;
   const { round, proposals } = scheduled;
@@ -183,14 +194,13 @@ function playPrevotes(run: Playback, scheduled: ScheduledRound): void {
     ),
   );
   deliverOnce(run);
-  const waiting = whoIsIn(run, scheduled, 'prevote').filter(
-    (replica) => !isScheduled(driver.state(replica), 'timeoutPrevote'),
-  );
+  const hasTimer = (replica: ReplicaId): boolean => isScheduled(driver.state(replica), 'timeoutPrevote');
+  const waiting = whoIsIn(run, scheduled, 'prevote').filter((replica) => !hasTimer(replica));
   if (waiting.length > 0) {
     driver.give(...sayVotes(run, 'PREVOTE', round, null, waiting));
     deliverOnce(run);
   }
-  driver.give(...expire(whoIsIn(run, scheduled, 'prevote'), 'timeoutPrevote'));
+  driver.give(...expire(whoIsIn(run, scheduled, 'prevote').filter(hasTimer), 'timeoutPrevote'));
 }
 
 function playLatePrevotes(run: Playback, scheduled: ScheduledRound): void {

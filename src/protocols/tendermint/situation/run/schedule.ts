@@ -3,7 +3,15 @@ import type { ReplicaId, View } from '../../../kit/index.ts';
 import { staysBehind } from '../search/demands.ts';
 import { IDLE, type Proposal, type Step } from '../search/paths.ts';
 import { type LaterRound, listOldDecisions, type Plan } from '../search/plan.ts';
-import { idsOf, isActive, leaderOf, listRounds, prevotesNeeded, type Table } from '../table.ts';
+import {
+  findCurrentRound,
+  idsOf,
+  isActive,
+  leaderOf,
+  listRounds,
+  prevotesNeeded,
+  type Table,
+} from '../table.ts';
 
 export interface Part extends Step {
   readonly replica: ReplicaId;
@@ -38,7 +46,7 @@ export function createSchedule(table: Table, plan: Plan): Schedule {
   const last = before.findLastIndex(
     ({ proposals, parts }) => proposals.length > 0 || parts.some(({ restarts }) => restarts),
   );
-  return { before: before.slice(0, Math.max(0, last) + 1), after: [] };
+  return { before: before.slice(0, Math.max(0, last, findCurrentRound(table) - 1) + 1), after: [] };
 }
 
 /**

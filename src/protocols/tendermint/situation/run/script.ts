@@ -9,7 +9,7 @@ import { id } from '../../messages.ts';
 import { isPlanted } from '../../rules.ts';
 import type { Decision, SavedRound, TendermintState } from '../../state.ts';
 import { listOldDecisions, type Plan } from '../search/plan.ts';
-import { fits, type Polka, type Table } from '../table.ts';
+import { CURRENT_ROUND, DECISION_ROUND, fits, type Polka, type Table } from '../table.ts';
 import type { Playback } from './network.ts';
 import { playSequel, playSituation } from './play.ts';
 import { renumber } from './renumber.ts';
@@ -22,6 +22,8 @@ interface Holdings {
   readonly lock: Polka | null;
   readonly valid: Polka | null;
   readonly decision: string | null;
+  readonly decisionRound?: number;
+  readonly round: number;
 }
 
 export function createScript(label: string, stated: Table, found: Plan): RunScript<TendermintState> {
@@ -72,12 +74,22 @@ export function createScript(label: string, stated: Table, found: Plan): RunScri
       driver.give({ do: 'lift' });
     },
     observe({ events }, replica): ObservedRow {
-      const { lock, valid, decision } = readHoldings(table, events, nameDigests(events, requests), replica);
+      const { lock, valid, decision, decisionRound, round } = readHoldings(
+        table,
+        events,
+        nameDigests(events, requests),
+        replica,
+      );
       const toCells = (polka: Polka | null): readonly string[] =>
         polka === null ? ['', ''] : [polka.value, String(stated.firstRound + polka.round)];
       return {
         cells: ['', ...toCells(lock), ...toCells(valid), decision ?? ''],
-        details: { [LEADS]: String(stated.firstRound + replica) },
+        details: {
+          [LEADS]: String(stated.firstRound + replica),
+          [CURRENT_ROUND]: String(stated.firstRound + round),
+          [DECISION_ROUND]:
+            decisionRound === undefined ? 'undecided' : String(stated.firstRound + decisionRound),
+        },
         leadsEvery: table.replicas,
       };
     },
@@ -111,7 +123,7 @@ function nameDigests(
   return names;
 }
 
-/** A replica forgets its lock when it decides, so all this comes from what it wrote to its disk. */
+/** A replica forgets its lock and its round when it decides, so all this comes from the trace. */
 function readHoldings(
   table: Table,
   events: readonly TraceEvent[],
@@ -120,21 +132,23 @@ function readHoldings(
 ): Holdings {
   const toPolka = ({ round, digest }: SavedRound['locked']): Polka | null =>
     round === -1 ? null : { value: names.get(digest) ?? '', round };
-  let held: Omit<Holdings, 'decision'> = { lock: null, valid: null };
+  let round = 0;
+  let held: Pick<Holdings, 'lock' | 'valid'> = { lock: null, valid: null };
   for (const event of events) {
     if (event.kind !== 'replica' || event.replica !== replica) continue;
     if (event.input.kind === 'recover' && isPlanted(table, 'lock-forgotten'))
       held = { lock: null, valid: null };
     for (const effect of event.effects) {
+      if (effect.kind === 'cite' && effect.rule === 'tendermint/round') round = Number(effect.because.round);
       if (effect.kind !== 'persist') continue;
       if (effect.key === 'decided/1') {
         const { proposal } = effect.value as unknown as Decision; // `keepDecision` writes this record
-        return { ...held, decision: names.get(id(proposal)) ?? '' };
+        return { ...held, round, decision: names.get(id(proposal)) ?? '', decisionRound: proposal.round };
       }
       if (effect.key !== 'round') continue;
       const saved = effect.value as unknown as SavedRound; // `saveRound` writes this record
       if (saved.slot === 1) held = { lock: toPolka(saved.locked), valid: toPolka(saved.valid) };
     }
   }
-  return { ...held, decision: null };
+  return { ...held, round, decision: null };
 }

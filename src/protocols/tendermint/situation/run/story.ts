@@ -93,6 +93,10 @@ export function describeRestarts(table: Table, replicas: readonly ReplicaId[]): 
   return `${withVerb(table, replicas, 'restarts', 'restart')}. ${lost} are not on disk, so they are lost.`;
 }
 
+export function describeEntry(replicas: readonly ReplicaId[], round: number): string {
+  return `${withVerb(picture, replicas, 'moves', 'move')} on to round ${round}.`;
+}
+
 export function describeCrashes(replicas: readonly ReplicaId[]): string {
   return `${withVerb(picture, replicas, 'crashes', 'crash')}.`;
 }

@@ -14,15 +14,13 @@ export interface Decision {
   readonly round: View;
 }
 
-/** The replicas that decide each value. They do so with the PRECOMMITs of one round. */
+/** The replicas that decide each value with the PRECOMMITs of each round. */
 export function groupDecisions(decisions: readonly Decision[]) {
-  return decisions
-    .filter(({ value }, index) => decisions.findIndex((each) => each.value === value) === index)
-    .map(({ value, round }) => ({
-      value,
-      round,
-      replicas: idsOf(decisions.filter((each) => each.value === value)),
-    }));
+  return decisions.flatMap((decision) => {
+    const { value, round } = decision;
+    const group = decisions.filter((each) => each.value === value && each.round === round);
+    return group[0] === decision ? { value, round, replicas: idsOf(group) } : [];
+  });
 }
 
 /** The rounds up to a situation, with all paths that take each honest replica to its row. */
@@ -39,8 +37,8 @@ export interface Demand {
 }
 
 /**
- * A replica may learn a decision many rounds later, and vote until then. Only if old rounds decide nothing
- * must it stay behind in the round of its decision.
+ * A replica takes no part after its current round. It may learn a decision many rounds later, and vote until
+ * then. Only if old rounds decide nothing must it stay behind in the round of its decision.
  */
 export function staysBehind(
   table: Table,
@@ -48,6 +46,7 @@ export function staysBehind(
   replica: ReplicaId,
   round: View,
 ): boolean {
+  if (table.rows.some((row) => row.replica === replica && (row.currentRound ?? round) < round)) return true;
   if (!isPlanted(table, 'current-round-only')) return false;
   return decisions.some((decision) => decision.replica === replica && decision.round < round);
 }
@@ -79,7 +78,8 @@ function isPlayable(table: Table, { polkas, decisions }: History, { replica, ste
   return steps.every((step, round) => {
     if (!staysBehind(table, decisions, replica, round)) return true;
     const proposes = leaderOf(table, round) === replica && polkas[round]?.length !== 0;
-    return !proposes && step.sees === null && !step.restarts;
+    const decides = decisions.some((decision) => decision.replica === replica && decision.round === round);
+    return !proposes && !decides && step.sees === null && !step.restarts;
   });
 }
 

@@ -6,6 +6,7 @@
 import {
   countPolkasLeft,
   hasDecided,
+  knownDecision,
   listRounds,
   listValues,
   maxPolkas,
@@ -114,8 +115,8 @@ function isSimpleEnough(table: Table, polkas: Polkas, { unnamedPolkas }: Limits)
 }
 
 function isNamed({ rows }: Table, value: string, round: number): boolean {
-  return rows.some(({ lock, valid }) =>
-    [lock, valid].some((cell) => cell?.value === value && cell.round === round),
+  return rows.some((row) =>
+    [row.lock, row.valid, knownDecision(row)].some((cell) => cell?.value === value && cell.round === round),
   );
 }
 
@@ -156,15 +157,18 @@ function finish(table: Table, { polkas, options }: Beginning): readonly History[
     .filter((history) => choosePaths(table, history) !== null);
 }
 
-/** Replicas that decide the same value can all do so with the PRECOMMITs of one round, the latest first. */
+/** Unless their rounds are stated, all who decide a value can do so in one round, the latest first. */
 function listDecisions(rows: readonly Row[], polkas: Polkas): readonly (readonly Decision[])[] {
   const decided = rows.filter(hasDecided);
   let ways: readonly (readonly Decision[])[] = [[]];
   for (const value of new Set(decided.map(({ decision }) => decision))) {
     const deciders = decided.filter(({ decision }) => decision === value);
-    const byRound = findPolkaRounds(polkas, value)
-      .toReversed()
-      .map((round) => deciders.map(({ replica }) => ({ replica, value, round })));
+    const rounds = findPolkaRounds(polkas, value).toReversed();
+    const stated = deciders.flatMap(({ decisionRound }) => decisionRound ?? []);
+    if (!stated.every((round) => rounds.includes(round))) return [];
+    const byRound = rounds.map((round) =>
+      deciders.map(({ replica, decisionRound }) => ({ replica, value, round: decisionRound ?? round })),
+    );
     ways = ways.flatMap((way) => byRound.map((decisions) => [...way, ...decisions]));
   }
   return ways;

@@ -7,7 +7,7 @@ import { isPlanted } from '../../rules.ts';
 import {
   type Cell,
   decisionsBind,
-  hasDecided,
+  hasOpenDecision,
   lacksRound,
   OPEN,
   precommitsNeeded,
@@ -29,7 +29,7 @@ export function addOtherRounds(table: Table): Table {
 export function hasOpenRounds(table: Table): boolean {
   const { rows } = table;
   if (rows.some(({ lock, valid }) => lacksRound(lock) || lacksRound(valid))) return true;
-  if (!rows.some(hasDecided)) return false;
+  if (!hasOpenDecision(rows)) return false;
   if (isPlanted(table, 'lock-forgotten') || (table.firstRound > 0 && !decisionsBind(table))) return true;
   // A decision in a later round would have left its locks.
   return rows.filter(({ lock }) => lock?.round === UNKNOWN).length >= precommitsNeeded(table);

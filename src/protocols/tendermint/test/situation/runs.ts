@@ -110,7 +110,7 @@ export function readReplica(driver, id) {
   const none = { digest: nil, round: -1 };
   const { round = 0, locked = none, valid = none } = event?.effects.findLast(isRecord).value ?? {};
   const cells = toCells(locked, valid, digestOf(decision.proposal));
-  return { round: Math.max(round, decision.proposal.round), cells };
+  return { round: Math.max(round, decision.proposal.round), decisionRound: decision.proposal.round, cells };
 }
 
 function toCells(locked, valid, decided) {
