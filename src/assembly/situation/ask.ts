@@ -3,7 +3,6 @@ import { invariant } from '../../core/kernel/assert.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../core/scenario/problem.ts';
 import { maxReplicasOf, nameOfRow, numberColumns, openEmptyCells } from '../../core/situation/cells.ts';
 import { readSituationLink } from '../../core/situation/link.ts';
-import { quoteSentences } from '../../core/situation/outcomes.ts';
 import { findProtocol } from '../../core/situation/reader/lines.ts';
 import {
   type Fate,
@@ -27,7 +26,8 @@ import { known } from '../on-demand/known.ts';
 import { loadEverything, loadPack } from '../on-demand/load.ts';
 import { confirmClaim } from './confirm.ts';
 import { findFate, type Solved } from './fate.ts';
-import { solveWithOutcomes, sortSentences } from './outcomes.ts';
+import { solveWithOutcomes } from './outcomes.ts';
+import { nameUnchecked, sortSentences } from './sentences.ts';
 
 export interface AskedSituation {
   /** What the answers are about. Its empty cells are unknown if the report has `asWritten`. */
@@ -83,16 +83,6 @@ export async function askSituation(
   return asked.ok ? accept({ ...asked.value, report: nameUnchecked(asked.value.report, unchecked) }) : asked;
 }
 
-/** A "no" holds whatever else is stated, but a "yes" does not. */
-function nameUnchecked(report: SituationReport, unchecked: readonly string[]): SituationReport {
-  const { reachable, leftOut = [] } = report;
-  if (unchecked.length === 0 || reachable.answer === 'no') return report;
-  const isPlainYes = reachable.answer === 'yes' && !reachable.headline.startsWith('Yes, if');
-  const headline = isPlainYes ? 'Yes, as far as we can check.' : reachable.headline;
-  const reason = `All answers leave out ${quoteSentences(unchecked)}, which we cannot check. ${reachable.reason}`;
-  return { ...report, reachable: { ...reachable, headline, reason }, leftOut: [...leftOut, ...unchecked] };
-}
-
 async function askSolver(
   situation: Situation,
   solver: Solver,
@@ -134,13 +124,13 @@ async function askAmended(
   const asked = await askSituation(situation, onProgress);
   if (!asked.ok) return null;
   const { report } = asked.value;
-  if (report.reachable.answer !== 'yes') return null;
-  const further = /^Yes, (if .*)\.$/.exec(report.reachable.headline)?.[1];
-  const reachable = {
-    ...report.reachable,
-    headline: `Yes, if ${condition}${further ? `, and ${further}` : ''}.`,
-    reason: `${reason} ${report.reachable.reason}`,
-  };
+  const { answer, headline, run } = report.reachable;
+  if (answer === 'no' || run === undefined) return null;
+  const further = /^Yes, (if .*)\.$/.exec(headline)?.[1];
+  const verdict = condition
+    ? { headline: `Yes, if ${condition}${further ? `, and ${further}` : ''}.` }
+    : ({ answer: 'unknown', headline: 'We could not tell.' } as const);
+  const reachable = { ...report.reachable, ...verdict, reason: `${reason} ${report.reachable.reason}` };
   return { ...asked.value, report: { ...report, reachable, leftOut: [leftOut, ...(report.leftOut ?? [])] } };
 }
 
@@ -155,7 +145,8 @@ function declineBug(protocol: string, bug: string): Solution<unknown> {
   return withoutQuestions(reachable);
 }
 
-function blamesEmptyCell({ marks }: SituationAnswer, { rows }: Situation): boolean {
+function blamesEmptyCell({ argument, marks }: SituationAnswer, { rows }: Situation): boolean {
+  if (argument === 'stated-outcome' && marks === undefined) return true;
   return marks?.clash?.some(({ row, column }) => column !== undefined && !rows[row]?.[column]) ?? false;
 }
 

@@ -59,7 +59,7 @@ export function placeOutcomes(outcomes: readonly Outcome[], attempt: Attempt): S
     const fits = answer === 'yes' && !overridesDenial(filled?.rows ?? rows, attempt);
     if (fits) return withCase(solution, cell.row, { rows, condition });
     if (answer !== 'no') isRefuted = false;
-    example ||= ` No unknown cell can hide it either. Suppose, for example, that ${condition}. ${reason}`;
+    example ||= ` No way to fill in the table helps. Suppose, for example, that ${condition}. ${reason}`;
   }
   // The check of the run has the last word on this solution.
   if (!isRefuted) return plain;

@@ -3,7 +3,7 @@
  * outcomes itself. Either way, `confirm.ts` checks each run against them.
  */
 import { byzantineCluster } from '../../core/kernel/cluster.ts';
-import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
+import { nameOfRow } from '../../core/situation/cells.ts';
 import {
   isCommitOf,
   listOutcomes,
@@ -17,41 +17,8 @@ import {
   type SituationForm,
   UNKNOWN,
 } from '../../core/situation/situation.ts';
-import { type Question, type Solver, withoutQuestions } from '../../core/situation/solver.ts';
+import { type Question, withoutQuestions } from '../../core/situation/solver.ts';
 import { listDecisionCells, placeOutcomes, type Solve } from './decision-cells.ts';
-
-interface SortedSentences {
-  /** The outcomes that add something to the table. */
-  readonly binding: readonly string[];
-  readonly unchecked: readonly string[];
-}
-
-/** A value that no cell shows. The papers write m and v for whichever value is meant. */
-const NEW_VALUE = /^(?![mv]$)\p{L}(?:\w*\d\w*)?$/u;
-
-export function sortSentences(situation: Situation, { form, implies }: Solver): SortedSentences {
-  const outcomes = listOutcomes(situation).filter((outcome) => hasSubject(outcome, situation, form));
-  const hasConflict = findConflict(outcomes, situation, form) !== undefined;
-  const binding: string[] = [];
-  const unchecked = new Set(situation.sentences);
-  for (const outcome of outcomes) {
-    const implied = hasConflict || implies === undefined ? 'no' : implies(situation, outcome);
-    if (implied === 'no') binding.push(outcome.text);
-    if (implied !== 'unknown') unchecked.delete(outcome.text);
-  }
-  return { binding, unchecked: [...unchecked] };
-}
-
-/** "Block 1" may give a height, and "S1 was chosen" may speak of a leader. */
-function hasSubject({ value, column }: Outcome, situation: Situation, form: SituationForm): boolean {
-  const { columns, isList } = numberColumns(form, situation);
-  if (isList) return value === undefined && (column ?? 0) < columns.length;
-  if (value === undefined) return column === undefined;
-  const { rows } = situation;
-  const cells = rows.flatMap((row) => row.filter((_, at) => columns[at]?.input === 'name'));
-  if (cells.some((cell) => cell.split(' ').at(-1) === value)) return true;
-  return NEW_VALUE.test(value) && rows.every((_, row) => nameOfRow(situation, row) !== value);
-}
 
 export function solveWithOutcomes(
   situation: Situation,
@@ -72,7 +39,7 @@ export function solveWithOutcomes(
 }
 
 /** Two outcomes that exclude each other, or a denial of what a cell says. */
-function findConflict(
+export function findConflict(
   outcomes: readonly Outcome[],
   situation: Situation,
   form: SituationForm,

@@ -49,8 +49,8 @@ export function withoutQuestions<S>(reachable: Explanation): Solution<S> {
 /** The closest state that our replicas can reach. */
 export interface Amendment {
   readonly situation: Situation;
-  /** Continues "Yes, if", and says how it differs from the user's state. */
-  readonly condition: string;
+  /** Continues "Yes, if", and says how it differs from the user's state. Absent: the answer stays unknown. */
+  readonly condition?: string;
   /** The stated fact that it gives up. */
   readonly leftOut: string;
   readonly reason: string;

@@ -119,6 +119,15 @@ it.each([
     expect((await parse(protocol, saved)).sentences).toEqual(leftOut);
 });
 
+it.each([
+  ['The client got a reply for entry 2.', 'unknown'],
+  ['No leader was elected in term 2.', 'unknown'],
+  ['The third disk was slow.', 'yes'],
+])('with %j, the answer is %s, and the table keeps its run', async (sentence, answer) => {
+  const { report } = await ask('raft', `S1: 1 2; S2: 1; S3: 1\n${sentence}`);
+  expect(report.reachable).toMatchObject({ answer, run: expect.anything() });
+});
+
 it.each(['Question 3', 'Each number is the term of an entry.', 'Is entry 1 committed?', '# It was slow'])(
   'does not take %j for a fact',
   async (title) => {

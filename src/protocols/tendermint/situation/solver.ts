@@ -70,9 +70,8 @@ function leaveOut(situation: Situation, table: Table, detail: string, title: str
   if (facts.length === 0) return undefined;
   return {
     situation: { ...situation, details: { ...situation.details, [detail]: [] } },
-    condition: `we leave out the ${title}s`,
     leftOut: facts.join(', '),
-    reason: `We found no run with the stated ${title}s, so they may be impossible.`,
+    reason: `We found no run with the stated ${title}s, so this run and the further answers leave them out.`,
   };
 }
 

@@ -63,7 +63,7 @@ it.each([
   ['R0: locked X in round 0, round 900', 'R0: current round 900'],
   ['R0: locked X in round 0, decided X in round 900', 'R0: decision round 900'],
 ])('%j: names the round that it cannot play', async (text, fact) => {
-  expect((await ask(text)).report).toMatchObject({ reachable: { answer: 'yes' }, leftOut: [fact] });
+  expect((await ask(text)).report).toMatchObject({ reachable: { answer: 'unknown' }, leftOut: [fact] });
 });
 
 it('finds a decision after the last named round, if a lock lacks its round', async () => {
