@@ -18,7 +18,8 @@ const INTRODUCTION = /:$|\b(?:below|following|these)\b/i;
 /** A caption, or a sentence that explains how the state is written. */
 const LEGEND = anyOf(
   /\b(?:figure|table|example|written|shown|listed|labell?ed|given as|defined|pairs?|tuples?|follows)\b/,
-  /\b(?:each|every) (?:number|box|cell|row|column|(?:log )?entry is an?)\b|\bis [(<⟨]|\b(?:marks|means|denotes)\b/,
+  /\b(?:each|every) (?:number|box|cell|row|column|(?:log )?entry is an?)\b/,
+  /\bis [(<⟨]|\b(?:marks|means|denotes)\b/,
 );
 
 /** It errs towards yes, because a title that passes for a fact costs only a remark. */
