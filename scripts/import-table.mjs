@@ -118,6 +118,7 @@ export const IMPORT_TABLE = [
     imports: [
       'protocols/*',
       'protocols/kit/index.ts',
+      'core/kernel/form.ts',
       'core/situation',
       'core/scenario',
       'core/text',

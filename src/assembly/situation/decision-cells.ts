@@ -1,5 +1,5 @@
 /** Writes a stated outcome into an unknown cell, for the protocols whose cells show a replica's decision. */
-import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
+import { nameOfRow, numberColumns, setCell } from '../../core/situation/cells.ts';
 import { type Outcome, refuteOutcome } from '../../core/situation/outcomes.ts';
 import {
   type Filled,
@@ -24,7 +24,9 @@ export function listDecisionCells(situation: Situation, form: SituationForm): re
     situation.rows.flatMap((cells, row) => {
       if (prefix === undefined || cells[0] === 'lies') return [];
       const text = cells[column]?.trim() ?? '';
-      if (text === UNKNOWN || text === unknown) return { row, column, prefix, value: UNKNOWN };
+      // An empty row holds nothing, and so do the empty views after a row's last entry.
+      const isOmitted = text === '' && cells.slice(form.hasViews ? column : 0).some(Boolean);
+      if (isOmitted || text === UNKNOWN || text === unknown) return { row, column, prefix, value: UNKNOWN };
       if (isNone(text) || !text.startsWith(prefix)) return [];
       return { row, column, prefix, value: text.slice(prefix.length) };
     }),
@@ -49,9 +51,7 @@ export function placeOutcomes(outcomes: readonly Outcome[], attempt: Attempt): S
   let isRefuted = situation.bugs.length === 0;
   let example = '';
   for (const cell of cells.filter((one) => one.value === UNKNOWN)) {
-    const rows = situation.rows.map((own, row) =>
-      row === cell.row ? own.with(cell.column, cell.prefix + value) : own,
-    );
+    const { rows } = setCell(situation, cell.row, cell.column, cell.prefix + value);
     const solution = solve({ ...situation, rows });
     if ('expected' in solution) return plain;
     const { answer, reason, filled } = solution.reachable;

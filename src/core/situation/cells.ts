@@ -14,6 +14,12 @@ export function nameRows(situation: Pick<Situation, 'names'>, rows: readonly num
   return `${names[0]?.split(' ')[0]}s ${joinWithAnd(numbers)}`;
 }
 
+export function setCell(situation: Situation, row: number, column: number, text: string): Situation {
+  const cells = situation.rows[row] ?? [];
+  const padded = Array.from({ length: Math.max(cells.length, column + 1) }, (_, at) => cells[at] ?? '');
+  return { ...situation, rows: situation.rows.with(row, padded.with(column, text)) };
+}
+
 export function maxReplicasOf({ maxReplicas = 7 }: SituationForm): number {
   return maxReplicas;
 }

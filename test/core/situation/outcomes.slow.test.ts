@@ -62,6 +62,12 @@ it('leaves a field under a name to that replica', async () => {
   expect(fields).toEqual(await parse('tendermint', 'V1: decided A\nV2: undecided'));
 });
 
+it('takes a decision that a row of Tendermint omits as unknown', async () => {
+  const situation = await parse('tendermint', 'V1, V2 and V3 locked X in round 0. V4: -\nX was decided.');
+  const { report } = await ask('tendermint', writeSituationHash(situation));
+  expect([report.reachable.answer, report.asWritten]).toEqual(['yes', undefined]);
+});
+
 const OPEN_TABLES = [
   ['paxos', 'A: 1 1 X; B: ?; C: ?', 'X was chosen', 'lose-X'],
   ['raft', 'S1: 1 1; S2: ?; S3: ?', 'Entry 2 was committed', 'lose-2-1'],

@@ -1,6 +1,7 @@
 /** The line below the table. It explains the signs, and offers those that a phone's number pad lacks. */
 import { Check, Minus, Plus, VenetianMask, X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { setCell } from '../../../core/situation/cells.ts';
 import {
   type FateAnswer,
   NOTHING,
@@ -10,7 +11,7 @@ import {
   UNKNOWN,
 } from '../../../core/situation/situation.ts';
 import { Button } from '../../widgets/button.tsx';
-import { setCell, setDetail, setNothing } from './edits.ts';
+import { setDetail, setNothing } from './edits.ts';
 
 interface BoardKeyProps {
   readonly form: SituationForm;

@@ -2,7 +2,7 @@
 
 import { Check, Crown, VenetianMask, X } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
-import { nameOfRow, numberColumns } from '../../../core/situation/cells.ts';
+import { nameOfRow, numberColumns, setCell } from '../../../core/situation/cells.ts';
 import { LEADS } from '../../../core/situation/leaders.ts';
 import {
   type FateAnswer,
@@ -18,7 +18,7 @@ import {
 import type { ValueColour } from '../../theme/tokens.ts';
 import { BoardKey } from './board-key.tsx';
 import { Cell, NEXT_ENTRY, Tick } from './cell.tsx';
-import { colourOfName, listValues, setCell, setCells, setDetail, setDown, valueInCell } from './edits.ts';
+import { colourOfName, listValues, setCells, setDetail, setDown, valueInCell } from './edits.ts';
 import { Sentences } from './sentences.tsx';
 import './board.css';
 

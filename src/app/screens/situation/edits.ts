@@ -1,15 +1,9 @@
 /** The changes that the user makes to the table of a situation. */
-import { nameOfRow, numberColumns, unknownRow } from '../../../core/situation/cells.ts';
+import { nameOfRow, numberColumns, setCell, unknownRow } from '../../../core/situation/cells.ts';
 import { NOTHING, type Situation, type SituationForm, UNKNOWN } from '../../../core/situation/situation.ts';
 import { VALUE_COLOURS, type ValueColour } from '../../theme/tokens.ts';
 
 export const MAX_TYPED = 100;
-
-export function setCell(situation: Situation, row: number, column: number, text: string): Situation {
-  const cells = situation.rows[row] ?? [];
-  const padded = Array.from({ length: Math.max(cells.length, column + 1) }, (_, at) => cells[at] ?? '');
-  return { ...situation, rows: situation.rows.with(row, padded.with(column, text)) };
-}
 
 /** Text such as "1 1 2" fills a cell and those after it. What is typed beside a question mark replaces it. */
 export function setCells(situation: Situation, row: number, column: number, text: string): Situation {
