@@ -33,6 +33,7 @@ it.each([
   ['paxos', 'Promised: A1 = 5, A2 = none\nAccepted: A1 = (3, X), A2 = none', 'A1: 5 3 X; A2: - - -'],
   ['paxos', 'A1 (leader): -\nA2: 1', 'A1: leader, nothing\nA2: 1'],
   ['pbft', 'R0 (primary): -\nR1: ?', 'R0: primary, nothing\nR1: ?'],
+  ['pbft', 'R0: primary, crashed, prepared A\nR1: ?', 'R0 (primary): down, prepared A in view 0\nR1: ?'],
   ['tendermint', 'R0 (honest): -\nR1: ?', 'R0: -\nR1: ?'],
   ['raft', 'S1 (follower): []\nS2 (down): -', 'S1: follower, empty\nS2: down, empty'],
   ['raft', '    21 22\nS1: 3  4\nS2: 3', 'first index: 21\nS1: 3 4\nS2: 3'],

@@ -45,7 +45,9 @@ const NO_VALUE = /(?<!accepted ?\(\d+, ?)/;
 /** The status is replaced by spaces, so the rest of the text keeps its place. */
 export function takeStatus(text: string): { readonly status: Status; readonly rest: string } {
   const clauses: string[] = [];
-  const finder = new RegExp(pattern`(?:(?:<-+|←|—|–|-)\s+)?${BEFORE}${NO_VALUE}${CLAUSE}${AFTER}`, 'giu');
+  const whole = pattern`(?:(?:<-+|←|—|–|-)\s+)?${BEFORE}${NO_VALUE}${CLAUSE}${AFTER}`;
+  // Between two commas, it takes one of them along, because they would otherwise make an empty cell.
+  const finder = new RegExp(pattern`(?<=,\s*)${whole},|${whole}`, 'giu');
   const rest = text.replace(finder, (clause) => {
     clauses.push(clause);
     return ' '.repeat(clause.length);
