@@ -72,8 +72,9 @@ export function placeOutcomes(outcomes: readonly Outcome[], attempt: Attempt): S
  */
 function overridesDenial(rows: Situation['rows'], { situation, form }: Attempt): boolean {
   const { plainChoices = [], unknown } = form.columns[1] ?? {};
+  const ends = situation.rows.map((cells) => cells.findLastIndex((cell) => cell !== '' && cell !== unknown));
+  const last = Math.max(...ends);
   return situation.rows.some((cells, row) => {
-    const last = cells.findLastIndex((cell) => cell !== '' && cell !== unknown);
     const added = rows[row]?.slice(last + 1) ?? [];
     const holdsMore = added.some((cell) => cell !== '' && !plainChoices.includes(cell));
     return holdsMore && plainChoices.includes(cells[last] ?? '');

@@ -68,6 +68,11 @@ it('takes a decision that a row of Tendermint omits as unknown', async () => {
   expect([report.reachable.answer, report.asWritten]).toEqual(['yes', undefined]);
 });
 
+it('lets a replica with nothing in one view take part in the next one of the table', async () => {
+  const text = 'n = 4\nR1: nothing in view 0\nR2: prepared Q in view 1\nRequest Q was executed.';
+  expect((await ask('pbft', text)).report.reachable.answer).toBe('yes');
+});
+
 const OPEN_TABLES = [
   ['paxos', 'A: 1 1 X; B: ?; C: ?', 'X was chosen', 'lose-X'],
   ['raft', 'S1: 1 1; S2: ?; S3: ?', 'Entry 2 was committed', 'lose-2-1'],
