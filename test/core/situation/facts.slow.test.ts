@@ -34,6 +34,7 @@ it.each([
   ['paxos', 'A1 (leader): -\nA2: 1', 'A1: leader, nothing\nA2: 1'],
   ['pbft', 'R0 (primary): -\nR1: ?', 'R0: primary, nothing\nR1: ?'],
   ['pbft', 'R0: primary, crashed, prepared A\nR1: ?', 'R0 (primary): down, prepared A in view 0\nR1: ?'],
+  ['paxos', 'A1: 1\n\u001b[31malso\u00a0stated: X was chosen\0', 'A1: 1\nX was chosen.'],
   ['tendermint', 'R0 (honest): -\nR1: ?', 'R0: -\nR1: ?'],
   ['raft', 'S1 (follower): []\nS2 (down): -', 'S1: follower, empty\nS2: down, empty'],
   ['raft', '    21 22\nS1: 3  4\nS2: 3', 'first index: 21\nS1: 3 4\nS2: 3'],

@@ -15,7 +15,7 @@ export interface Line extends Phrase {
 
 const MAX_LINE = 1000;
 const SETTING = /^\s*"?(protocol|bugs)"?\s*[:=,;\t ]\s*(.*?)[,;\s]*$/i;
-const SENTENCE = /^\s*also stated:(.*)$/i;
+const SENTENCE = /^\s*also stated:/i;
 const COMMENT = /(?:^|\s)(?:#+(?![\d#]|\s*[|\t])|\/\/)(.*)$/;
 /** A code fence, a lone bracket, an empty row, or a border of a table. */
 const DECORATION = /^(```\w*|[[\]{}][,;]?|[,;|\s]*|[|\s:+=─-╿-]*[-=─━═]{3}[|\s:+=─-╿-]*)$/;
@@ -28,13 +28,13 @@ export function splitLines(text: string): SituationLines {
   const sentences: string[] = [];
   const lines: Line[] = [];
   for (const [index, written] of text.split(/\r\n?|\n/).entries()) {
-    const [, sentence] = SENTENCE.exec(written) ?? [];
-    if (sentence !== undefined) {
-      sentences.push(sentence);
-      continue;
-    }
     const line = index + 1;
     const { text, comment } = clean(written.slice(0, MAX_LINE));
+    if (SENTENCE.test(text)) {
+      // The label may take a saved sentence over the limit of a line.
+      sentences.push(clean(written).text.replace(SENTENCE, ''));
+      continue;
+    }
     if (written.length > MAX_LINE && comment === '')
       throw new TextMistake(`a line of at most ${MAX_LINE} characters`, { line, text: written });
     const [, key = '', value = ''] = SETTING.exec(text) ?? [];

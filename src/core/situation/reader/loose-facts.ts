@@ -35,7 +35,7 @@ export function statesFact(aside: Phrase, { stateWord }: Notation): boolean {
 /** A link separates sentences with bars, and may lose a full stop at its end. */
 export function toSentence(text: string): string {
   const fact = PREMISE.exec(text)?.[1] ?? text;
-  return fact.replace(/[\s|]+/g, ' ').replace(/^[ ,]*(?:and |but )?|[ ,.]+$/g, '');
+  return fact.replace(/[\s\p{Cc}|]+/gu, ' ').replace(/^[ ,]*(?:and |but )?|[ ,.]+$/g, '');
 }
 
 /** Refuses the sentence if the table would be another one with it. */
