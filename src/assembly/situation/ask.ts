@@ -27,7 +27,7 @@ import { loadEverything, loadPack } from '../on-demand/load.ts';
 import { confirmClaim } from './confirm.ts';
 import { findFate, type Solved } from './fate.ts';
 import { solveWithOutcomes } from './outcomes.ts';
-import { nameUnchecked, sortSentences } from './sentences.ts';
+import { classifySentences, nameUnchecked } from './sentences.ts';
 
 export interface AskedSituation {
   /** What the answers are about. Its empty cells are unknown if the report has `asWritten`. */
@@ -78,7 +78,7 @@ export async function askSituation(
   const problem = findProblem(situation, solver.value);
   if (problem !== null) return refuse(problem);
   if (situation.sentences === undefined) return askSolver(situation, solver.value, onProgress);
-  const { binding, unchecked } = sortSentences(situation, solver.value);
+  const { binding, unchecked } = classifySentences(situation, solver.value);
   const asked = await askSolver({ ...situation, sentences: binding }, solver.value, onProgress);
   return asked.ok ? accept({ ...asked.value, report: nameUnchecked(asked.value.report, unchecked) }) : asked;
 }

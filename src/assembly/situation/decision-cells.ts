@@ -1,6 +1,6 @@
 /** Writes a stated outcome into an unknown cell, for the protocols whose cells show a replica's decision. */
 import { nameOfRow, numberColumns, setCell } from '../../core/situation/cells.ts';
-import { type Outcome, refuteOutcome } from '../../core/situation/outcomes.ts';
+import { refuteOutcome, type StatedOutcome } from '../../core/situation/outcomes.ts';
 import {
   type Filled,
   type Place,
@@ -42,7 +42,7 @@ interface Attempt {
 }
 
 /** Once a value is decided, its fate does not depend on who knows it, so one case stands for all. */
-export function placeOutcomes(outcomes: readonly Outcome[], attempt: Attempt): Solution<unknown> {
+export function placeOutcomes(outcomes: readonly StatedOutcome[], attempt: Attempt): Solution<unknown> {
   const { situation, form, solve, plain } = attempt;
   const cells = listDecisionCells(situation, form);
   const outcome = outcomes.find(({ value }) => cells.every((cell) => cell.value !== value));

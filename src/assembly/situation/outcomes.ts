@@ -7,9 +7,9 @@ import { nameOfRow } from '../../core/situation/cells.ts';
 import {
   isCommitOf,
   listOutcomes,
-  type Outcome,
   quoteSentences,
   refuteOutcome,
+  type StatedOutcome,
 } from '../../core/situation/outcomes.ts';
 import {
   type Explanation,
@@ -40,7 +40,7 @@ export function solveWithOutcomes(
 
 /** Two outcomes that exclude each other, or a denial of what a cell says. */
 export function findConflict(
-  outcomes: readonly Outcome[],
+  outcomes: readonly StatedOutcome[],
   situation: Situation,
   form: SituationForm,
 ): Explanation | undefined {
@@ -62,7 +62,11 @@ export function findConflict(
   return denials.map((denial) => refuteDenial(denial, situation, form)).find(Boolean);
 }
 
-function refuteDenial(denial: Outcome, situation: Situation, form: SituationForm): Explanation | undefined {
+function refuteDenial(
+  denial: StatedOutcome,
+  situation: Situation,
+  form: SituationForm,
+): Explanation | undefined {
   // A replica may have decided a value without having executed it, although ours never do.
   if (['executed', 'applied'].includes(denial.verb)) return undefined;
   const cells = listDecisionCells(situation, form);
@@ -73,7 +77,7 @@ function refuteDenial(denial: Outcome, situation: Situation, form: SituationForm
 }
 
 /** A denial answers the question whether its subject may have been executed. */
-function applyDenials(question: Question<unknown>, denials: readonly Outcome[]): Question<unknown> {
+function applyDenials(question: Question<unknown>, denials: readonly StatedOutcome[]): Question<unknown> {
   const { fate, label, places } = question;
   const denial = denials.find((one) => isCommitOf(one, { value: label, column: places[0]?.column }));
   if (fate === undefined || denial === undefined) return question;

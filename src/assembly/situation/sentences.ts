@@ -1,6 +1,6 @@
-/** Tells the stated outcomes from the sentences that we cannot check, and names those in the answer. */
+/** Separates the stated outcomes from the sentences that we cannot check, which the answer then quotes. */
 import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
-import { listOutcomes, type Outcome, quoteSentences } from '../../core/situation/outcomes.ts';
+import { listOutcomes, quoteSentences, type StatedOutcome } from '../../core/situation/outcomes.ts';
 import type {
   Situation,
   SituationAnswer,
@@ -10,7 +10,7 @@ import type {
 import type { Solver } from '../../core/situation/solver.ts';
 import { findConflict } from './outcomes.ts';
 
-interface SortedSentences {
+interface ClassifiedSentences {
   /** The outcomes that add something to the table. */
   readonly binding: readonly string[];
   readonly unchecked: readonly string[];
@@ -22,7 +22,7 @@ const NEW_VALUE = /^(?![mv]$)\p{L}(?:\w*\d\w*)?$/u;
 const DECISIVE =
   /chose|commit|deci[ds]|execut|applied|learn|consensus|client|leader|elect|vot[ei]|polka|quorum|majority/i;
 
-export function sortSentences(situation: Situation, { form, implies }: Solver): SortedSentences {
+export function classifySentences(situation: Situation, { form, implies }: Solver): ClassifiedSentences {
   const outcomes = listOutcomes(situation).filter((outcome) => hasSubject(outcome, situation, form));
   const hasConflict = findConflict(outcomes, situation, form) !== undefined;
   const binding: string[] = [];
@@ -36,7 +36,7 @@ export function sortSentences(situation: Situation, { form, implies }: Solver): 
 }
 
 /** "Block 1" may give a height, and "S1 was chosen" may speak of a leader. */
-function hasSubject({ value, column }: Outcome, situation: Situation, form: SituationForm): boolean {
+function hasSubject({ value, column }: StatedOutcome, situation: Situation, form: SituationForm): boolean {
   const { columns, isList } = numberColumns(form, situation);
   if (isList) return value === undefined && (column ?? 0) < columns.length;
   if (value === undefined) return column === undefined;

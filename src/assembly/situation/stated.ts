@@ -5,7 +5,7 @@
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { nameOfRow, numberColumns } from '../../core/situation/cells.ts';
 import { LEADS, listLeaders } from '../../core/situation/leaders.ts';
-import { isCommitOf, type Outcome } from '../../core/situation/outcomes.ts';
+import { isCommitOf, type StatedOutcome } from '../../core/situation/outcomes.ts';
 import { NOTHING, type Situation, type SituationForm } from '../../core/situation/situation.ts';
 import type { ObservedRow, RunScript, RunView } from '../../core/situation/solver.ts';
 
@@ -39,10 +39,10 @@ export function findBrokenFact(
 
 /** @param values the names of the run's values, by client */
 export function findBrokenOutcome(
-  outcomes: readonly Outcome[],
+  outcomes: readonly StatedOutcome[],
   events: readonly TraceEvent[],
   values: readonly string[] = [],
-): Outcome | undefined {
+): StatedOutcome | undefined {
   const liars = events.flatMap((event) =>
     event.kind === 'command' && event.command.do === 'behave' ? event.command.replica : [],
   );

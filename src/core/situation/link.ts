@@ -15,8 +15,8 @@ export interface Inquiry {
 type Parameters = ReadonlyMap<string, readonly string[]>;
 
 const MAX_LIST = 400;
-/** In characters. A sentence may repeat the name and the heading of its cell. */
-const MAX_SENTENCES = 2 * SITUATION_LIMITS.characters;
+/** A sentence may repeat the name and the heading of its cell. */
+const MAX_SENTENCES_LENGTH = 2 * SITUATION_LIMITS.characters;
 const ROWS = Array.from({ length: SITUATION_LIMITS.replicas }, (_, row) => `R${row}`);
 const KEYS = [...ROWS, 'names', 'bugs', 'down', 'index', 'view', 'also', 'ask'];
 const DETAIL = /^detail\.([a-z][\w-]{0,30})$/i;
@@ -55,12 +55,8 @@ export function readSituationHash(hash: string, fallback: string): Checked<Inqui
   const view = lists.get('view')?.join() ?? '0';
   if (!/^\d{1,9}$/.test(view)) return refuse(`expected a whole number, found ${show(view)}, at "view"`);
   const names = lists.get('names');
-  const sentences = new Set(
-    lists
-      .get('also')
-      ?.join()
-      .match(/[^|\r\n]+/g),
-  );
+  const also = lists.get('also')?.join() ?? '';
+  const sentences = new Set(also.match(/[^|\r\n]+/g));
   const situation: Situation = {
     protocol: match[1] || (lists.get('protocol')?.join() ?? fallback),
     rows,
@@ -86,7 +82,7 @@ function readQuery(query: string): Checked<Parameters> {
       const known = `"R0" to "${ROWS.at(-1)}", "names", "bugs", "down", "index", "view", "also", "detail.…"`;
       return refuse(`expected only ${known} and "ask", found ${show(key)}`);
     }
-    const limit = key === 'also' ? MAX_SENTENCES : MAX_LIST;
+    const limit = key === 'also' ? MAX_SENTENCES_LENGTH : MAX_LIST;
     if (text.length > limit)
       return refuse(`expected at most ${limit} characters, found ${show(text)}, at ${show(key)}`);
     if (!lists.has(key)) lists.set(key, text === '' ? [] : text.split(','));

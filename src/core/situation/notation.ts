@@ -59,7 +59,7 @@ export interface Phrase {
 export interface Remarks {
   /** Names words that have no effect on the table. */
   skip(phrase: Phrase): void;
-  /** Keeps a fact that no cell holds among the situation's sentences. */
+  /** Adds a fact without a cell to the situation's sentences. */
   keep(phrase: Phrase): void;
   /** Says in a sentence how something was understood. */
   explain(sentence: string): void;

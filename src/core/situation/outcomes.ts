@@ -8,7 +8,7 @@ export interface Subject {
   readonly column?: number | undefined;
 }
 
-export interface Outcome extends Subject {
+export interface StatedOutcome extends Subject {
   readonly text: string;
   readonly verb: string;
   readonly isDenied: boolean;
@@ -29,11 +29,11 @@ export function isOutcome(text: string): boolean {
   return SENTENCES.some((sentence) => sentence.test(text));
 }
 
-export function listOutcomes(situation: Situation): readonly Outcome[] {
+export function listOutcomes(situation: Situation): readonly StatedOutcome[] {
   return (situation.sentences ?? []).flatMap((text) => readOutcome(text, situation) ?? []);
 }
 
-function readOutcome(text: string, { rows, firstIndex = 1 }: Situation): Outcome | null {
+function readOutcome(text: string, { rows, firstIndex = 1 }: Situation): StatedOutcome | null {
   const groups = SENTENCES.map((sentence) => sentence.exec(text)?.groups).find(Boolean);
   if (groups === undefined) return null;
   const { verb = '', name = '', index, none, not } = groups;
@@ -57,7 +57,7 @@ export function quoteSentences(texts: readonly string[]): string {
 
 /** The "no" for a table that could happen, but not with this outcome. */
 export function refuteOutcome(
-  { text }: Outcome,
+  { text }: StatedOutcome,
   objection: Pick<Explanation, 'reason' | 'marks' | 'groups'>,
 ): Explanation {
   const headline = `No, the table rules out “${text}”.`;

@@ -8,7 +8,7 @@ import type { Envelope, TraceEvent } from '../kernel/trace.ts';
 import type { ScenarioSource } from '../scenario/schema.ts';
 import type { ScenarioCommandBody } from '../scenario/types.ts';
 import type { Notation, Row } from './notation.ts';
-import type { Outcome } from './outcomes.ts';
+import type { StatedOutcome } from './outcomes.ts';
 import type { Explanation, FollowUp, Place, Situation, SituationForm, SituationReport } from './situation.ts';
 
 /** `S` is the state of one replica. */
@@ -18,7 +18,7 @@ export interface Solver<S = unknown> {
   /** Its arguments do not allow for these planted bugs, so a situation with one of them gets no answer. */
   readonly unsupportedBugs?: readonly string[];
   /** For an outcome that can hold although no replica knows it: do the cells make it true, or may they? */
-  implies?(situation: Situation, outcome: Outcome): Explanation['answer'];
+  implies?(situation: Situation, outcome: StatedOutcome): Explanation['answer'];
   /** A long search calls `onProgress` now and then, with the number of plans that it has tried. */
   solve(situation: Situation, onProgress: (tried: number) => void): Solution<S> | CellMistake;
 }

@@ -22,7 +22,7 @@ const LEGEND = anyOf(
   /\bis [(<⟨]|\b(?:marks|means|denotes)\b/,
 );
 
-/** It errs towards yes, because a title that passes for a fact costs only a remark. */
+/** In doubt it says yes, because a dropped fact can make an answer false. */
 export function statesFact(aside: Phrase, { stateWord }: Notation): boolean {
   const text = toSentence(aside.text);
   if (isOutcome(text)) return true;
@@ -38,7 +38,7 @@ export function toSentence(text: string): string {
   return fact.replace(/[\s\p{Cc}|]+/gu, ' ').replace(/^[ ,]*(?:and |but )?|[ ,.]+$/g, '');
 }
 
-/** Refuses the sentence if the table would be another one with it. */
+/** Refuses the sentence if it would change the table. */
 export function checkLooseFact(aside: Phrase, replicas: readonly Replica[], notation: Notation): void {
   const { text } = aside;
   if (TASK.test(text) || INTRODUCTION.test(text) || /\b(?:when|once)\b/i.test(text)) return;

@@ -46,7 +46,7 @@ const NO_VALUE = /(?<!accepted ?\(\d+, ?)/;
 export function takeStatus(text: string): { readonly status: Status; readonly rest: string } {
   const clauses: string[] = [];
   const whole = pattern`(?:(?:<-+|←|—|–|-)\s+)?${BEFORE}${NO_VALUE}${CLAUSE}${AFTER}`;
-  // Between two commas, it takes one of them along, because they would otherwise make an empty cell.
+  // A status between two commas is removed with one of them, so that no empty cell is left.
   const finder = new RegExp(pattern`(?<=,\s*)${whole},|${whole}`, 'giu');
   const rest = text.replace(finder, (clause) => {
     clauses.push(clause);

@@ -1,5 +1,5 @@
 /** The state of the acceptors for one slot, as far as the table gives it. */
-import type { Outcome } from '../../../core/situation/outcomes.ts';
+import type { StatedOutcome } from '../../../core/situation/outcomes.ts';
 import { type Place, UNKNOWN } from '../../../core/situation/situation.ts';
 import { letterOfNumber } from '../../../core/text/letters.ts';
 import type { ReplicaId } from '../../kit/index.ts';
@@ -37,7 +37,7 @@ export interface Cluster {
   readonly acceptors: readonly Acceptor[];
   readonly quorum: number;
   readonly leaders: readonly Leader[];
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly StatedOutcome[];
   /** The known values, in the order of the rows, and then those that are said to be chosen. */
   readonly values: readonly string[];
   /** Ballots such as 3.1 are multiplied by 10. */

@@ -1,5 +1,5 @@
 /** Keeps only the tables and histories that fit sentences such as "X was chosen" or "Nothing is chosen". */
-import { isCommitOf, type Outcome, refuteOutcome } from '../../../core/situation/outcomes.ts';
+import { isCommitOf, refuteOutcome, type StatedOutcome } from '../../../core/situation/outcomes.ts';
 import type { Explanation } from '../../../core/situation/situation.ts';
 import {
   acceptedCells,
@@ -30,12 +30,12 @@ export function findFalseOutcome(cluster: Cluster): Explanation | null {
   return refuteOutcome(denial, { reason, marks: { clash: acceptedCells(holders) } });
 }
 
-export function findStated({ outcomes }: Cluster): Outcome | undefined {
+export function findStated({ outcomes }: Cluster): StatedOutcome | undefined {
   return outcomes.find(({ isDenied }) => !isDenied);
 }
 
 /** A value can be chosen without being learned or executed. */
-function findDenial({ outcomes }: Cluster, value: string): Outcome | undefined {
+function findDenial({ outcomes }: Cluster, value: string): StatedOutcome | undefined {
   return outcomes.find((one) => one.isDenied && one.verb === 'chosen' && isCommitOf(one, { value }));
 }
 

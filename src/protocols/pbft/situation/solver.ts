@@ -3,7 +3,7 @@
  */
 
 import { ROLE } from '../../../core/situation/leaders.ts';
-import type { Outcome } from '../../../core/situation/outcomes.ts';
+import type { StatedOutcome } from '../../../core/situation/outcomes.ts';
 import {
   addCondition,
   describeOrder,
@@ -53,7 +53,7 @@ export const solver: Solver<PbftState> = {
 };
 
 /** The paper calls a request committed as soon as f + 1 honest replicas have prepared it (§4.2). */
-function implies(situation: Situation, { verb, value = '', isDenied }: Outcome): Explanation['answer'] {
+function implies(situation: Situation, { verb, value = '', isDenied }: StatedOutcome): Explanation['answer'] {
   const table = parseTable(situation);
   if ('expected' in table || verb !== 'committed' || isDenied) return 'no';
   const countMissing = (column: Column): number =>

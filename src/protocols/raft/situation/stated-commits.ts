@@ -1,5 +1,5 @@
 /** Keeps only the cases that fit sentences such as "Entry 2 is committed", which name no replica. */
-import { type Outcome, refuteOutcome } from '../../../core/situation/outcomes.ts';
+import { refuteOutcome, type StatedOutcome } from '../../../core/situation/outcomes.ts';
 import type { Explanation } from '../../../core/situation/situation.ts';
 import { listCases, type Search, supposeCommitted } from './cases.ts';
 import { objectToCommit } from './commit-rule.ts';
@@ -8,7 +8,7 @@ import { entriesOf, type Log, logOf } from './logs.ts';
 import { ANY, type Table } from './table.ts';
 
 /** Returns a "no" if no case is left. */
-export function applyOutcomes(problem: Problem, outcomes: readonly Outcome[]): Problem | Explanation {
+export function applyOutcomes(problem: Problem, outcomes: readonly StatedOutcome[]): Problem | Explanation {
   const { table, search } = problem;
   const [example] = problem.cases;
   if (example === undefined || outcomes.length === 0) return problem;
@@ -24,7 +24,7 @@ export function applyOutcomes(problem: Problem, outcomes: readonly Outcome[]): P
   return explainCase(table, example, explainUncommitted(example, last));
 }
 
-function indexOf({ column = 0 }: Outcome): number {
+function indexOf({ column = 0 }: StatedOutcome): number {
   return column + 1;
 }
 
@@ -32,7 +32,7 @@ function entriesAt({ logs }: Table, index: number): readonly Log[] {
   return entriesOf(logs).filter(({ length }) => length === index);
 }
 
-function refuteDenial({ commits, offset, name }: Table, outcome: Outcome): Explanation | undefined {
+function refuteDenial({ commits, offset, name }: Table, outcome: StatedOutcome): Explanation | undefined {
   const row = commits.findIndex((commit) => (commit ?? 0) >= indexOf(outcome));
   if (!outcome.isDenied || outcome.verb !== 'committed' || row < 0) return undefined;
   const reason = `It says that ${name(row)} has commit index ${(commits[row] ?? 0) + offset}.`;
@@ -53,7 +53,7 @@ function* supposeIndex(table: Table, index: number, search: Search): Generator<T
   }
 }
 
-function explainUncommitted(table: Table, outcome: Outcome): Explanation {
+function explainUncommitted(table: Table, outcome: StatedOutcome): Explanation {
   const objections = entriesAt(table, indexOf(outcome)).flatMap(
     (entry) => objectToCommit(table, entry) ?? [],
   );
