@@ -86,7 +86,7 @@ export function explainByCommit(table: Table, committed: Log, headline: string, 
     argument: 'commit-rule',
     headline,
     reason:
-      `The commit indexes show that ${entryName(table, committed)} is committed, so every future ` +
+      `Your facts show that ${entryName(table, committed)} is committed, so every future ` +
       `leader has the log up to there (Leader Completeness). ${result}`,
     groups: besideMajority(
       table,
