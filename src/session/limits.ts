@@ -45,6 +45,10 @@ export const limits = {
   eventsInReach: 20_000,
   /** The simulated microseconds in which a lagging replica may catch up with routine messages alone. */
   catchUpTime: 10_000_000,
+  /** Play pauses whenever a fault has had consequences for so many more simulated microseconds. */
+  consequenceTime: 10_000_000,
+  /** The simulated microseconds that pass when the user lets time pass, unless something happens sooner. */
+  waitTime: 1_000_000,
   /** The request timeouts that the copies of a liar get to cause something, after all is answered. */
   timeoutsOfTwins: 2,
   /** The most instants that are examined to take a delivery back. */
@@ -55,6 +59,8 @@ export const limits = {
   followedMessages: 4,
   /** How far back the search for an earlier copy of a dropped message goes, in events. */
   copySearch: 300,
+  /** The most dropped or delayed messages to one receiver whose repair is awaited. The latest are kept. */
+  lossesPerReceiver: 64,
   /** The most facts or replicas that the narrator examines for one kind of reason to draw. */
   reasonsTried: 16,
   /** The most rounds of resends and waiting that one Deliver passes over in the sandbox. */

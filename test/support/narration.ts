@@ -96,6 +96,14 @@ function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
       const meant = past.flatMap(({ sent }) => sent).find(isMeant);
       return meant !== undefined && (meant.rules !== undefined || past.some(isFault));
     }
+    case 'repair': {
+      const isLost = (envelope) =>
+        fact.repair.lostIds.includes(envelopeId(envelope)) &&
+        fact.others.includes(envelope.to) &&
+        (envelope.rules || past.some(({ command }) => command?.message === envelopeId(envelope)));
+      const isOnItsWay = (envelope) => envelope.lost === null && fact.others.includes(envelope.to);
+      return past.some(({ sent }) => sent.some(isLost)) && own.some(({ sent }) => sent.some(isOnItsWay));
+    }
     case 'request':
     case 'retry':
       return own.some(({ action }) => action.kind === (fact.kind === 'retry' ? 'retried' : 'submitted'));

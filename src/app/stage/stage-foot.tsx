@@ -14,7 +14,9 @@ import { lazyPart } from '../widgets/lazy-part.tsx';
 import { GstStatus } from './gst-status.tsx';
 import './stage-foot.css';
 
-const CorruptionButton = lazyPart(() => import('./corruption-button.tsx'), 'CorruptionButton');
+const CorruptionButton = lazyPart(() => import('./story-buttons.tsx'), 'CorruptionButton');
+const KeepLosingButton = lazyPart(() => import('./story-buttons.tsx'), 'KeepLosingButton');
+const WaitButton = lazyPart(() => import('./story-buttons.tsx'), 'WaitButton');
 const WithoutFaultButton = lazyPart(() => import('../guarantees/fault-list.tsx'), 'WithoutFaultButton');
 
 export function StageFoot() {
@@ -24,6 +26,7 @@ export function StageFoot() {
   return (
     <div className="stage-foot flex-line">
       <div className="stage-foot-notes flex-row">
+        {frame.narration?.repairs && <KeepLosingButton />}
         {frame.corruption && <CorruptionButton />}
         <GstStatus frame={frame} info={info} />
         <PinnedSlot />
@@ -46,9 +49,10 @@ function PinnedSlot() {
   return <LinkButton onClick={() => pinSlot(null)}>Slot {pinned} stays: follow the run</LinkButton>;
 }
 
-/** Why the run stopped. The caption describes a violation, and a choice has its own buttons. */
+/** Why the run stopped. The caption describes a violation and the end, and a choice has its own buttons. */
 function Remark({ frame }: { readonly frame: Frame }) {
   const stopped = useUi((state) => state.stopped);
+  if (stopped?.kind === 'done' && ['round', 'quiet'].includes(stopped.sought.kind)) return <WaitButton />;
   return (
     stopped !== null &&
     stopped.kind !== 'choice' &&

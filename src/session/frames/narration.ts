@@ -1,4 +1,5 @@
 /** What the narrator finds in a trace, as data, and what it tells of that at one moment. */
+import type { MessagePattern } from '../../core/kernel/commands/types.ts';
 import type { Because } from '../../core/kernel/effect.ts';
 import type { ClientId, Digest, Endpoint, Slot, View } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
@@ -11,6 +12,7 @@ export const FACT_KINDS = [
   'equivocation',
   'lie',
   'command',
+  'repair',
   'decision',
   'gap',
   'takeover',
@@ -74,6 +76,24 @@ export interface Fact {
   readonly timer?: string;
   /** For `leader`: the view change is not complete yet. */
   readonly isPending?: boolean;
+  /** For `repair`, whose `message` is the one that the user has dropped or delayed. */
+  readonly repair?: Repair;
+}
+
+/** A message in flight that will undo the user's drop or delay. */
+export interface Repair {
+  readonly id: string;
+  /** Undefined if repairs of several types are told as one. */
+  readonly type: string | undefined;
+  /** `replaced`: it does not hold the lost message, but lets its receiver decide without that. */
+  readonly way: 'resent' | 'relayed' | 'replaced';
+  readonly fault: 'dropped' | 'delayed';
+  /** The messages that it makes up for. */
+  readonly lostIds: readonly string[];
+  /** The type of the receiver's message that it answers, if any. */
+  readonly answers: string | undefined;
+  /** A standing rule with this pattern loses it, and its later copies. */
+  readonly pattern: MessagePattern;
 }
 
 export interface Narration {
@@ -89,6 +109,8 @@ export interface Narration {
   readonly consequence?: string;
   /** The request whose replies are the news of this delivery. */
   readonly request?: { readonly client: ClientId; readonly timestamp: number } | undefined;
+  /** The repairs in flight, and the patterns of the standing rules that would lose them. */
+  readonly repairs?: { readonly ids: readonly string[]; readonly patterns: readonly MessagePattern[] };
   /** The most important reason of this delivery, which the stage draws. Absent: none was recorded. */
   readonly reason?: ShownReason;
 }

@@ -19,6 +19,8 @@ export type StopReason =
   | Alarm
   /** A liar that the user controls is about to say something. */
   | { readonly kind: 'choice' }
+  /** The move has arrived, but a fault has kept the replicas busy for so long that Play pauses. */
+  | { readonly kind: 'endless'; readonly lasted: TimeUs }
   /** A replica cannot know what stopped the run. */
   | { readonly kind: 'unknown' }
   /** Everything asked for is done, before or after the playhead, and nothing of this kind came until then. */

@@ -1,9 +1,11 @@
 /** Deliver and Back in the sandbox. They pass over rounds that hold only resends and waiting. */
+import type { StopReason } from '../frames/stop.ts';
 import { limits } from '../limits.ts';
 import type { Arrival } from '../playback/move.ts';
 import { alarmAt, moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { startCursor } from '../run/run-start.ts';
+import { hasConsequences } from './consequences.ts';
 import { deliveryEnd, deliveryStart } from './deliveries.ts';
 
 export async function deliver(run: PageRun, from: number, back: boolean): Promise<Arrival> {
@@ -18,27 +20,30 @@ export async function deliver(run: PageRun, from: number, back: boolean): Promis
     if (arrival.cursor === cursor) break;
     [routineUntil, cursor] = [cursor, arrival.cursor];
     const end = deliveryEnd(run, from, cursor);
-    if (end !== undefined) return { cursor: end, stopped: alarmAt(run, end - 1), routineUntil };
+    const endless = arrival.stopped?.kind === 'endless' ? arrival.stopped : null;
+    if (end !== undefined) return { cursor: end, stopped: alarmAt(run, end - 1) ?? endless, routineUntil };
     if (arrival.stopped !== null) return { ...arrival, routineUntil };
   }
   return { cursor, stopped: null, routineUntil };
 }
 
-/** A run rests when nobody can win its elections. Here they go on, so that one can watch them fail. */
+/** A run rests when every client has its answer. Here it goes on for as long as a fault has consequences. */
 async function nextRound(run: PageRun, cursor: number): Promise<Arrival> {
   const arrival = await moveFrom(run, cursor, { kind: 'round' });
-  if (arrival.stopped?.kind !== 'done' || !isElecting(run, cursor)) return arrival;
+  if (arrival.stopped?.kind !== 'done' || !(await hasConsequences(run, cursor))) return arrival;
   const end = (): number | undefined => deliveryEnd(run, cursor, run.length);
   await run.extend(() => end() !== undefined || run.length > cursor + limits.activitySearch);
   const found = end();
-  return found === undefined ? arrival : { cursor: found, stopped: null };
+  return found === undefined ? arrival : { cursor: found, stopped: findEndless(run, cursor, found) };
 }
 
-/** True if no running replica leads, and one of them has an election timer. */
-function isElecting(run: PageRun, cursor: number): boolean {
-  const up = run.frame(cursor).replicas.filter(({ status }) => status === 'up');
-  return (
-    !up.some(({ id, glyph }) => glyph?.leaders.includes(id)) &&
-    up.some(({ glyph, timers }) => timers.some(({ name, idle }) => idle && glyph?.armed?.includes(name)))
-  );
+/** A replica that is cut off may time out for ever, so Play pauses at regular times after the last news. */
+function findEndless({ recording: { log } }: PageRun, from: number, to: number): StopReason | null {
+  const command = log.commands.slice().findLast(({ index }) => index < to);
+  const answer = log.marks.findLast(({ kind, cursor }) => kind === 'accepted' && cursor <= to);
+  const since = log.index.timeOf(Math.max(command?.index ?? 0, (answer?.cursor ?? 0) - 1));
+  const periodsAt = (cursor: number): number =>
+    Math.max(0, Math.floor((log.index.timeOf(cursor - 1) - since) / limits.consequenceTime));
+  const periods = periodsAt(to);
+  return periods > periodsAt(from) ? { kind: 'endless', lasted: periods * limits.consequenceTime } : null;
 }

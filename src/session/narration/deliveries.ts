@@ -13,6 +13,7 @@ import { alarmAt } from '../playback/moves.ts';
 import { type RoundWatch, watchRound } from '../playback/round.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { FactReader } from './fact-reader.ts';
+import { RepairReader } from './repairs/repair-reader.ts';
 import { replyFacts } from './reply-facts.ts';
 
 /** The two sections of each run that were read last. A move may cross from one into the other. */
@@ -36,6 +37,15 @@ export function factsBefore(run: PageRun, cursor: number): readonly Fact[] {
   return sectionOf(run, cursor - 1).facts.filter(({ event }) => event < cursor);
 }
 
+/** The facts between two cursors, which are at most one section apart. */
+export function factsBetween(run: PageRun, from: number, to: number): readonly Fact[] {
+  if (from >= to) return [];
+  const first = sectionOf(run, from);
+  first.readThrough(to - 1);
+  const facts = new Set([...first.facts, ...factsBefore(run, to)]);
+  return [...facts].filter(({ event }) => event >= from && event < to);
+}
+
 /** The section with this event, read at least so far. Sections begin and end between two instants. */
 function sectionOf(run: PageRun, event: number): Section {
   const { index } = run.recording.log;
@@ -56,6 +66,8 @@ class Section {
   readonly ends: number[];
   private readonly run: PageRun;
   private readonly reader: FactReader;
+  /** Absent if the user has not acted. */
+  private readonly repairs: RepairReader | undefined;
   /** It ends before the first instant that begins at this index or later. */
   private readonly limit: number;
   /** The picture before the next event. It tells a round which messages are in flight. */
@@ -69,6 +81,7 @@ class Section {
   constructor(run: PageRun, start: number, limit: number) {
     this.run = run;
     this.reader = new FactReader(run, start);
+    if (run.session.interventions.length > 0) this.repairs = new RepairReader(run, start);
     this.limit = limit;
     this.picture = run.recording.pictureAt(start);
     this.next = start;
@@ -98,9 +111,10 @@ class Section {
       this.round = watchRound(this.run, event.index, this.picture);
       this.round.isOverBefore(event);
     }
+    const repairs = this.repairs?.read(event, this.picture) ?? [];
     applyEvent(this.picture, event, { isRefusal: () => false });
     const facts = [...this.reader.read(event), ...replyFacts(this.run, event, this.picture, this.facts)];
-    for (const fact of facts) {
+    for (const fact of [...facts, ...repairs]) {
       this.facts.push(fact);
       this.open.hasNews ||= fact.weight !== 'routine';
       this.open.hasEssential ||= fact.weight === 'essential';

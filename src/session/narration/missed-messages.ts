@@ -2,7 +2,7 @@
  * Follows each message that a command or a standing rule has dropped or delayed, until the message or a copy
  * of it arrives, or its receiver goes on without it.
  */
-import { coversLink, patternId, type StandingRule } from '../../core/kernel/commands/standing-rules.ts';
+import { coversLink, type StandingRule } from '../../core/kernel/commands/standing-rules.ts';
 import type { Endpoint } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import { type CommandEvent, type Envelope, envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
@@ -11,6 +11,7 @@ import type { Fact, FactKind } from '../frames/narration.ts';
 import { receivedMessage } from '../history/taken-in.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { isUsersRule } from './repairs/losses.ts';
 import { isOrdering, listSendings, messageKey, styleOf } from './replica-facts.ts';
 
 /** A fact of kind `missed`. Its `who` is the receiver, and `others` is the sender. */
@@ -142,11 +143,9 @@ function isFollowed(messageId: string, { session }: PageRun): boolean {
 }
 
 /** Only the user's rules are followed. One that catches all messages of a sender is told as its absence. */
-function isFollowedRule({ pattern }: StandingRule, { session }: PageRun): boolean {
-  if (pattern.type === undefined && pattern.to === undefined) return false;
-  return session.interventions.some(
-    (act) => (act.do === 'drop-all' || act.do === 'delay-all') && patternId(act) === patternId(pattern),
-  );
+function isFollowedRule(rule: StandingRule, run: PageRun): boolean {
+  const { type, to } = rule.pattern;
+  return (type !== undefined || to !== undefined) && isUsersRule(rule, run);
 }
 
 /** The `missed` facts among these whose message is still missing, the latest first. */

@@ -13,6 +13,7 @@ import { withoutOpenChoices } from './before-choice.ts';
 import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
+import { repairsInFlight } from './repairs/words.ts';
 import { replicaFacts, type Tallies } from './replica-facts.ts';
 import {
   earlyTimeoutWords,
@@ -56,8 +57,10 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const lastEvent = lastEventWords(telling);
   const consequence = top && survivingCommitWords(top, telling);
   const request = chooseRequest(told.facts, frame, telling.start);
+  const repairs = repairsInFlight(telling.earlier, frame);
   return {
     ...told,
+    ...(repairs && { repairs }),
     ...(request && { request }),
     ...(consequence && { consequence }),
     ...alarm,
@@ -77,7 +80,11 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
     kind === 'gap' && replicas[Number(who[0])]?.glyph?.executedSlot !== Number(because?.open) - 1;
   const isPastShortage = (fact: Fact): boolean =>
     fact.kind === 'replies' && replyWords(fact, frame).length === 0;
-  const lasting = current.filter((fact) => !isClosedGap(fact) && !isPastShortage(fact));
+  const isPastRepair = ({ repair }: Fact): boolean =>
+    repair !== undefined && !frame.inFlight.some(({ id }) => id === repair.id);
+  const lasting = current.filter(
+    (fact) => !isClosedGap(fact) && !isPastShortage(fact) && !isPastRepair(fact),
+  );
   // Two balances show a wrong reply better than two receipts do.
   const isBalance = ({ kind, who }: Fact): boolean =>
     kind === 'replies' && frame.clients.some(({ id, request }) => id === who[0] && request?.balance);
@@ -121,7 +128,7 @@ function tell(top: Fact, telling: Telling): Narration {
     add(refusedPaymentWords(top, telling), true);
   } else if (mayBeStalled(top, telling)) add(quorumTrouble(telling));
   if (outcome === undefined || top.isKey) add(top, true);
-  if (top.isKey || top.kind === 'replies') add(factCause(top, telling), true);
+  if (top.isKey || top.kind === 'replies' || top.kind === 'repair') add(factCause(top, telling), true);
   // A false leader makes its claim with a proposal.
   if (top.code === PRETENCE_RULE)
     add(
@@ -137,7 +144,7 @@ function tell(top: Fact, telling: Telling): Narration {
   for (const fact of ranked)
     if (fact.isKey ? !isOvertaken(fact, telling) : fact.weight === 'essential' && !isTold(fact))
       add(fact, true);
-  if (top.kind === 'violation') return { facts, sentences };
+  if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
   add(missedMessageFact(telling), true);
   const essential = sentences.length;

@@ -3,6 +3,7 @@ import type { Endpoint } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { FACT_KINDS, type Fact, type FactKind } from '../frames/narration.ts';
+import { joinRepairs } from './repairs/words.ts';
 import { messageKey, narrationOf } from './replica-facts.ts';
 
 const WEIGHTS: readonly Fact['weight'][] = ['essential', undefined, 'minor', 'routine'];
@@ -41,6 +42,8 @@ export function sameKey(fact: Fact, manifest: Manifest): string {
   const { kind, code, message, messageId, values, slot, timer, because = {}, event } = fact;
   if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))
     return `${kind} ${event} ${message?.type} ${code}`;
+  if (kind === 'repair')
+    return `${kind} ${message?.type} ${fact.repair?.way === 'replaced'} ${fact.repair?.fault}`;
   if (kind === 'gap') return `${kind} ${slot} ${values} ${because.open}`;
   if (kind === 'replies') return `${code} ${fact.who} ${fact.timestamp}`;
   if (kind === 'retry') return `${kind} ${fact.others}`;
@@ -63,6 +66,7 @@ function join(same: readonly [Fact, ...Fact[]]): Fact {
   return {
     ...first,
     who: [...new Set(same.flatMap(({ who }) => who))],
+    ...(first.repair && { repair: joinRepairs(first.repair, same) }),
     ...(first.others && { others: [...new Set(same.flatMap(({ others = [] }) => others))] }),
   };
 }

@@ -46,7 +46,7 @@ function chooseReplica(run: PageRun, { narration, replicas }: Frame): ReplicaId 
 }
 
 function listConcerned(run: PageRun, { kind, event: index, who, others = [] }: Fact): readonly Endpoint[] {
-  if (kind === 'lost') return others;
+  if (kind === 'lost' || kind === 'repair') return others;
   const event = kind === 'command' ? run.recording.glance(index) : undefined;
   return event?.kind === 'command' && 'replica' in event.command ? [event.command.replica] : who;
 }

@@ -39,7 +39,7 @@ export interface Arrival {
 /**
  * `message`: a message of a type is received. `replica`: a replica acts. `verdict`: a verdict changes.
  * `answer`: a client accepts a result. `execution`: a replica executes a slot. `turn`: it executes something
- * that is unlike the commands around it (src/session/run/narrator.ts).
+ * that is unlike the commands around it (src/session/run/narrator.ts). `wait`: some time has passed.
  */
 export type MoveKind =
   | 'step'
@@ -50,6 +50,7 @@ export type MoveKind =
   | 'verdict'
   | 'replica'
   | 'quiet'
+  | 'wait'
   | 'answer'
   | 'execution'
   | 'turn'

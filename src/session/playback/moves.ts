@@ -10,6 +10,7 @@ import type { Alarm, Sought, StopReason } from '../frames/stop.ts';
 import { lastUpTo } from '../history/last-up-to.ts';
 import type { TimelineMark } from '../history/timeline-mark.ts';
 import type { TraceIndex } from '../history/trace-index.ts';
+import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { startCursor } from '../run/run-start.ts';
 import type { Arrival, PlayheadMove } from './move.ts';
@@ -54,6 +55,8 @@ export async function moveFrom(run: PageRun, cursor: number, move: PlayheadMove)
       return seekNews(search, (index) => verdicts.isChange(index + 1));
     case 'quiet':
       return untilQuiet(search);
+    case 'wait':
+      return letTimePass(run, cursor);
     case 'start':
       await openingCursor(run);
       return { cursor: startCursor(run), stopped: null };
@@ -203,6 +206,22 @@ async function untilTime(run: PageRun, move: PlayheadMove): Promise<Arrival> {
   return { cursor, stopped: cursor === run.length ? arrival.stopped : null };
 }
 
+/** Goes on in a run that rests. It stops early if anybody sends something new. */
+async function letTimePass(run: PageRun, cursor: number): Promise<Arrival> {
+  const { idleTypes } = run.assembly.manifest;
+  const search = createSearch(run, cursor, { kind: 'round' });
+  const until = timeAt(run, cursor) + limits.waitTime;
+  const isNews: WantedAt = (index) =>
+    run.recording
+      .glance(index)
+      ?.sent.some(({ resend, message }) => !resend && !idleTypes.includes(message.type)) ?? false;
+  const found = await seek(search, (index) => isNews(index) || timeAt(run, index + 1) >= until);
+  if (found.stopped !== null) return found;
+  const arrival = await untilTime(run, { kind: 'time', target: timeAt(run, found.cursor) });
+  if (arrival.stopped !== null || isNews(found.cursor - 1)) return arrival;
+  return { ...arrival, stopped: { kind: 'done', sought: search.sought, isAhead: false } };
+}
+
 async function untilQuiet(search: Search): Promise<Arrival> {
   const { run, from } = search;
   const { engine } = run.assembly;
@@ -233,6 +252,7 @@ function moveBack(run: PageRun, cursor: number, move: PlayheadMove, isTurn: Want
     case 'step':
       return Math.max(0, cursor - 1);
     case 'round':
+    case 'wait':
       return roundBack(run, cursor);
     case 'commit':
       return markBefore(marks, 'commit', cursor);

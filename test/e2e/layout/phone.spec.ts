@@ -37,15 +37,15 @@ test(
       await restartWith(page, { 'Replicas (n)': '0' });
       await expect(settings.getByRole('alert')).toBeVisible();
     },
-    'the notice at the end of a run is whole': async (page) => {
+    'the button at the end of a run is whole': async (page) => {
       await resize(page, 390, 664);
       await openPage(page);
-      const notice = page.locator('.stage-remark');
+      const wait = button(page, 'Let time pass');
       await expect(async () => {
         await button(page, 'Deliver').tap();
-        expect(await notice.count()).toBe(1);
+        expect(await wait.count()).toBe(1);
       }).toPass({ intervals: [100] });
-      await expect(notice).toBeInViewport({ ratio: 1 });
+      await expect(wait).toBeInViewport({ ratio: 1 });
       await resize(page, 360, 640);
     },
     'every view of the panel comes into sight, with room for a finger': async (page) => {

@@ -27,7 +27,7 @@ export async function sandbox(id: string, cursor?: number, keeping?: RetentionLi
   const deliver = async (): Promise<boolean> => {
     const before = now.frame.cursor;
     now = await engine.move(before, { kind: 'round', toCaption: true, skipsRoutine: true });
-    return now.frame.cursor > before && now.stopped?.kind !== 'broken';
+    return now.frame.cursor > before && !['broken', 'endless'].includes(now.stopped?.kind);
   };
   return {
     engine,

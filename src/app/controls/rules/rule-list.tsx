@@ -40,10 +40,10 @@ export function RuleList({ editable }: { readonly editable?: boolean | undefined
           {sentenceCase(ruleClause(rule, viewWord))}.
           {editable && (
             <Button
-              aria-label={`Lift the rule for ${patternWords(rule.pattern, viewWord)}`}
+              aria-label={`Let them through: ${patternWords(rule.pattern, viewWord)}`}
               onClick={(click) => lift(rule.pattern, click)}
             >
-              Lift
+              Let them through
             </Button>
           )}
         </li>

@@ -32,7 +32,7 @@ export function listCures({ replicas, cuts, rules = [] }: Frame): readonly Cure[
   return cuts.length === 0 ? cures : [...cures, { label: 'Heal', replicas: [], commands: [{ do: 'heal' }] }];
 }
 
-/** Any other rule has its Lift in the list of rules. */
+/** Any other rule has its button in the list of rules. */
 function liftsOf(rule: StandingRule): readonly Cure[] {
   const sender = ruleSender(rule);
   const label = rule.by === undefined ? 'Stop dropping' : 'Stop delaying';

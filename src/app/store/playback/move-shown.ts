@@ -2,6 +2,7 @@
 
 import { isAllDone } from '../../../session/frames/all-done.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { Moved } from '../../../session/open/call.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { Loop } from '../../widgets/canvas/loop.ts';
@@ -25,11 +26,20 @@ export function isOver(frame: Frame, info: RunInfo): boolean {
   return frame.broken !== undefined || frame.at >= until || isAllDone(frame, info);
 }
 
+/** In the sandbox, the user decides whether a repair arrives, and whether a run without an end goes on. */
+export function pausesPlay({ frame, stopped }: Moved): boolean {
+  const facts = frame.narration?.facts ?? [];
+  return (
+    stopped?.kind === 'endless' ||
+    facts.some(({ kind, weight }) => kind === 'repair' && weight === 'essential')
+  );
+}
+
 /** In ms, at speed 1. Play and videos give each of their rounds as much time as a long move. */
 export function maxDuration(move: PlayheadMove | 'play'): number {
   if (move === 'play') return FAR_MS;
   if (move.kind === 'step') return STEP_MS;
-  return move.kind === 'round' ? ROUND_MS : FAR_MS;
+  return move.kind === 'round' || move.kind === 'wait' ? ROUND_MS : FAR_MS;
 }
 
 /**

@@ -19,7 +19,7 @@ import type { BesideBranch } from './beside.ts';
 import { restingTime, waitForReading } from './caption-pause.ts';
 import { EngineCallQueue } from './engine-call-queue.ts';
 import { moveInParts, nextSize } from './long-move.ts';
-import { maxDuration, pause, roundPause, timeLeft } from './move-shown.ts';
+import { maxDuration, pause, pausesPlay, roundPause, timeLeft } from './move-shown.ts';
 import { playClip } from './play-clip.ts';
 
 const FIRST_STRIDE = 100;
@@ -269,7 +269,7 @@ export class PlaybackController {
     for (let isRead = performance.now() - this.arrivedAt > FRESH_MS; this.isPlaying; isRead = false) {
       if (!isRead && restingTime(this.store.getState()) > 0) await waitForReading(loop, this.store);
       if (!this.isPlaying) return;
-      const { speed, info, offersChoices, frame } = this.store.getState();
+      const { speed, info, offersChoices, frame, skipsRoutine } = this.store.getState();
       const cursor = selectCursor(this.store.getState());
       // Only a round can send a choice.
       isSending ||= !offersChoices && frame?.choices !== undefined;
@@ -293,7 +293,7 @@ export class PlaybackController {
         this.settle(moved);
       else if (this.isPlaying && offersChoices && moved.stopped?.kind === 'choice')
         this.waitForChoice('stopped');
-      else if (moved.frame.cursor === cursor) this.send('pause');
+      else if (moved.frame.cursor === cursor || (skipsRoutine && pausesPlay(moved))) this.send('pause');
     }
   }
 }

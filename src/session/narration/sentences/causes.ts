@@ -14,6 +14,7 @@ import type { Fact } from '../../frames/narration.ts';
 import { reasonWords, resultWords } from '../../frames/text/explain.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
+import { repairCause } from '../repairs/words.ts';
 import { narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName, isAbsent, needsElection } from '../text/replicas.ts';
 import { fillFact, letterOf, type Telling, valueNames } from './facts.ts';
@@ -61,6 +62,8 @@ export function factCause(fact: Fact, telling: Telling): string {
       return about(fact.who, 'Nobody tells {who} about the loss.');
     case 'leader':
       return successionWords(fact, telling);
+    case 'repair':
+      return repairCause(fact);
     case 'retry':
       return fact.others ? 'An answer is guaranteed only to a client that asks all replicas.' : '';
     case 'received':

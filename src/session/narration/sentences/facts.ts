@@ -8,6 +8,7 @@ import type { Frame } from '../../frames/frame.ts';
 import type { Fact, Narration } from '../../frames/narration.ts';
 import { explainEvent } from '../../frames/text/explain.ts';
 import type { PageRun } from '../../run/page-run.ts';
+import { repairWords } from '../repairs/words.ts';
 import { isOrdering, narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
@@ -175,6 +176,8 @@ function generalWords(fact: Fact, telling: Telling): string {
     case 'late':
     case 'spared':
       return missedWords(fact, telling);
+    case 'repair':
+      return repairWords(fact);
     case 'retry':
       return `${client} still {has|have} no answer, so {it asks|they ask} ${asked}again.`;
   }

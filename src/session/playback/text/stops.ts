@@ -16,6 +16,8 @@ export function stopWords(stop: StopReason): string {
       return `${stop.property} is violated: ${stop.because}`;
     case 'choice':
       return 'the liar is waiting for your choice';
+    case 'endless':
+      return `this has gone on for ${stop.lasted / 1_000_000} seconds, and may never end`;
     case 'unknown':
       return 'what stops it is not known from this seat';
     case 'done':

@@ -1,0 +1,46 @@
+/** The buttons that follow a corruption, lose a repair, and let time pass in a run that rests. */
+import { FastForward, Hourglass, MailX } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { patternWords } from '../../core/text/standing-rules.ts';
+import { useActions, useUi } from '../store/hooks/use-store.ts';
+import { FootButton } from './foot-button.tsx';
+
+export function CorruptionButton(): ReactNode {
+  const next = useUi(({ frame }) => frame?.corruption?.next);
+  const { followCorruption } = useActions();
+  if (!next) return null;
+  return (
+    <FootButton
+      icon={FastForward}
+      label={next.label}
+      shortLabel={next.shortLabel}
+      onPress={followCorruption}
+    />
+  );
+}
+
+export function KeepLosingButton(): ReactNode {
+  const patterns = useUi(({ frame }) => frame?.narration?.repairs?.patterns) ?? [];
+  const viewWord = useUi(({ info }) => info?.protocol.viewWord);
+  const { applyFault } = useActions();
+  const [first] = patterns;
+  if (first === undefined) return null;
+  const messages = patterns.length === 1 ? patternWords(first, viewWord) : 'such messages';
+  const commands = patterns.map((pattern) => ({ do: 'drop-all', ...pattern }));
+  return (
+    <FootButton
+      icon={MailX}
+      label={`Keep losing ${messages}`}
+      shortLabel="Keep losing them"
+      onPress={() => applyFault({ commands })}
+    />
+  );
+}
+
+export function WaitButton(): ReactNode {
+  const { move } = useActions();
+  const label = 'Let time pass';
+  return (
+    <FootButton icon={Hourglass} label={label} shortLabel={label} onPress={() => move({ kind: 'wait' })} />
+  );
+}

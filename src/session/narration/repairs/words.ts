@@ -1,0 +1,58 @@
+/** Tells who passes on what in a repair, and finds the standing rules that would lose it too. */
+import { patternId } from '../../../core/kernel/commands/standing-rules.ts';
+import { isClient } from '../../../core/kernel/ids.ts';
+import { pluralOf } from '../../../core/text/names.ts';
+import type { Frame } from '../../frames/frame.ts';
+import type { Fact, Narration, Repair } from '../../frames/narration.ts';
+import { groupName } from '../text/replicas.ts';
+
+/** The headline, with blanks for its senders. */
+export function repairWords({ repair, message, who, others = [] }: Fact): string {
+  if (repair === undefined || message === undefined) return '';
+  const type = message.type === 'REQUEST' ? 'request' : message.type;
+  const isOne = type === 'request' || new Set(repair.lostIds).size === 1;
+  const lost = `the ${isOne ? type : pluralOf(type)} that you ${repair.fault}`;
+  switch (repair.way) {
+    case 'resent':
+      return `${who.some(isClient) ? '{client|clients} ' : ''}{who} {resends|resend} ${lost}.`;
+    case 'relayed':
+      return `{who} {passes|pass} on ${lost}.`;
+    case 'replaced':
+      return `{who} {helps|help} ${groupName(others)} to decide without ${lost}.`;
+  }
+}
+
+export function repairCause({ repair, message, who, others = [] }: Fact): string {
+  if (repair === undefined) return '';
+  if (who.some(isClient)) return 'A client that gets no answer asks again.';
+  const { type, answers } = repair;
+  const carrier = type === undefined || type === message?.type ? 'This' : `The ${type}`;
+  const receivers = groupName(others);
+  return answers === undefined
+    ? `${carrier} will undo your fault when it reaches ${receivers}.`
+    : `${carrier} answers the ${answers} from ${receivers}, and will undo your fault when it arrives.`;
+}
+
+/** Several repairs as one. It keeps only what is true of them all. */
+export function joinRepairs(first: Repair, facts: readonly Fact[]): Repair {
+  const all = facts.flatMap(({ repair }) => repair ?? []);
+  const shared = <K extends keyof Repair>(key: K): Repair[K] | undefined =>
+    all.every((repair) => repair[key] === first[key]) ? first[key] : undefined;
+  return {
+    ...first,
+    way: shared('way') ?? 'relayed',
+    type: shared('type'),
+    answers: shared('answers'),
+    lostIds: all.flatMap(({ lostIds }) => lostIds),
+  };
+}
+
+/** Undefined if no repair is in flight. */
+export function repairsInFlight(facts: readonly Fact[], { inFlight }: Frame): Narration['repairs'] {
+  const repairs = facts.flatMap(({ repair }) =>
+    repair && inFlight.some(({ id }) => id === repair.id) ? repair : [],
+  );
+  if (repairs.length === 0) return undefined;
+  const patterns = new Map(repairs.map(({ pattern }) => [patternId(pattern), pattern]));
+  return { ids: repairs.map(({ id }) => id), patterns: [...patterns.values()] };
+}
