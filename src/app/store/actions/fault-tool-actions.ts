@@ -1,15 +1,44 @@
 /** Picking a fault tool, and then its target. */
-import { partitionOff, whyNotTarget } from '../../../session/frames/fault-tools.ts';
+import { endpointNames } from '../../../core/text/names.ts';
+import { partitionOff, whyNotTarget, whyUnavailable } from '../../../session/frames/fault-tools.ts';
 import { selectCanChoose } from '../state/choosing.ts';
 import { selectPlaying, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
 
-export function createFaultToolActions({
-  getState: get,
-  setState: set,
-}: UiStore): Pick<ToolActions, 'pickTool' | 'pickTarget'> {
+const NO_TARGET = 'You have not chosen anything yet. Press again to go on without this fault.';
+
+/** Cuts off the replicas that Partition has collected. The engine answers any later call after this one. */
+export function applyChosenSide({ getState: get }: UiStore): void {
+  const { activeTool, frame, actions } = get();
+  if (activeTool === null || activeTool.task || activeTool.side.length === 0 || frame === null) return;
+  void actions.applyFault({ commands: [partitionOff(activeTool.side, frame)] });
+}
+
+/**
+ * Before the run goes on, the tool acts on what was chosen and is put away, because its hint would hide the
+ * caption. If nothing was chosen, it asks once more, and the result is false.
+ */
+export function finishTool(store: UiStore): boolean {
+  applyChosenSide(store);
+  const { activeTool, frame } = store.getState();
+  if (activeTool === null) return true;
+  const { tool, task, isBusy, refusal } = activeTool;
+  const needsTarget = !task && !isBusy && frame !== null && whyUnavailable(tool, frame) === null;
+  const asksAgain = needsTarget && refusal !== NO_TARGET;
+  store.setState({ activeTool: asksAgain ? { ...activeTool, refusal: NO_TARGET } : null });
+  return !asksAgain;
+}
+
+export function createFaultToolActions(store: UiStore): Pick<ToolActions, 'pickTool' | 'pickTarget'> {
+  const { getState: get, setState: set } = store;
   return {
     pickTool(tool) {
+      const side = get().activeTool?.side ?? [];
+      if (tool !== null) applyChosenSide(store);
+      else if (side.length > 0) {
+        const text = `You have put Partition away without cutting off ${endpointNames(side)}.`;
+        get().actions.notify('act', { tone: 'info', text });
+      }
       // A moving message is hard to hit.
       if (tool !== null && selectPlaying(get())) get().actions.pause();
       // The pickers would hide what the tool does to the messages, and the button that ends its fault.

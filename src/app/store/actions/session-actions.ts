@@ -24,6 +24,7 @@ import {
   withNotice,
 } from '../state/state.ts';
 import { INITIAL_TOOLS } from '../state/tools.ts';
+import { applyChosenSide, finishTool } from './fault-tool-actions.ts';
 
 export function createSessionActions(dependencies: Dependencies, store: UiStore): MoveActions & RunActions {
   const controller = new PlaybackController(dependencies, store);
@@ -35,8 +36,9 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
   let scrubGoal: PlayheadMove | null = null;
   return {
     move: async (goal) => {
-      // The hint of a tool would hide the caption of the move.
-      set({ activeTool: null });
+      // The user may look for the right moment with a tool in hand.
+      const isSeeking = goal.back || goal.kind === 'event';
+      if (!isSeeking && !finishTool(store)) return false;
       const { choosing, actions } = get();
       const isAnswer = sendsChoice(goal) && selectWaitingChoices(get()).length > 0;
       // All choices of one moment are sent together, so the user sees each of them first.
@@ -53,7 +55,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
     untilGoal: async (back) => {
       const { goal, selection } = get();
       const wanted = moveTo(goal, back, selection);
-      if (wanted !== null) return controller.move(wanted);
+      if (wanted !== null) return (back || finishTool(store)) && controller.move(wanted);
       const text = 'Select a replica first: press its number, or click it.';
       controller.calls.notify('transport', { tone: 'info', text });
       return false;
@@ -81,8 +83,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       }));
     },
     play: () => {
-      set({ activeTool: null });
-      controller.play();
+      if (finishTool(store)) controller.play();
     },
     pause: () => controller.pause(),
     setSpeed: (speed) => set({ speed }),
@@ -106,6 +107,11 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const { engine } = dependencies;
   const { getState: get } = store;
   const again = async (words: string, of: 'undo' | 'redo'): Promise<boolean> => {
+    // A side that is only chosen is the user's last act, so nothing else is undone.
+    if (get().activeTool?.side.length) {
+      get().actions.pickTool(null);
+      return false;
+    }
     const what = () => get().info?.[`${of}es`] ?? null;
     const told = what();
     store.setState({ activeTool: null });
@@ -143,9 +149,11 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       putToolAway();
       return controller.jump(control, () => engine.restart(changes, selectCursor(get())), anew);
     },
-    intervene: (intervention, control = 'faults') =>
-      act(dependencies, store, controller, [intervention], control),
-    interveneAll: (parts, control = 'faults') => act(dependencies, store, controller, parts, control),
+    intervene: (intervention, control) => get().actions.interveneAll([intervention], control),
+    interveneAll: (parts, control = 'faults') => {
+      applyChosenSide(store);
+      return act(dependencies, store, controller, parts, control);
+    },
     applyFault: (fault, control = 'faults') => act(dependencies, store, controller, [fault], control),
     followCorruption: () => {
       putToolAway();

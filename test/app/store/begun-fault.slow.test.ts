@@ -1,0 +1,59 @@
+/** A fault that the user has begun to choose is applied or still asked for, whatever is pressed next. */
+import { expect, it, vi } from 'vitest';
+import { createEngine } from '../../../src/engine/engine.ts';
+import { FAULT_TOOLS } from '../../../src/session/frames/fault-tools.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
+
+const DELIVER = { kind: 'round' } as const;
+
+async function withTool(tool: string, replica?: number) {
+  const real = createEngine();
+  const engine = { ...real, open: (source) => real.open(source, 'inline') };
+  const { store, actions } = pageOnFake({ engine });
+  await actions.open({ kind: 'catalogue', id: 'first-light' });
+  await actions.move(DELIVER);
+  actions.pickTool(tool);
+  if (replica !== undefined) await actions.pickTarget({ kind: 'replica', replica });
+  return { actions, state: store.getState };
+}
+
+it.each([
+  ['Deliver', (actions) => actions.move(DELIVER)],
+  ['Step', (actions) => actions.move({ kind: 'step' })],
+  ['Play', (actions) => actions.play()],
+  ['a run to a goal', (actions) => actions.untilGoal(false)],
+  ['another tool', (actions) => actions.pickTool('crash')],
+  ['a payment', (actions) => actions.intervene({ do: 'submit' })],
+])('%s first cuts off the chosen replica', async (_, press) => {
+  const { actions, state } = await withTool('partition', 3);
+  const { at } = state().frame;
+  await press(actions);
+  await vi.waitUntil(() => state().frame.replicas[3].cutOff, { interval: 1, timeout: 60_000 });
+  actions.pause();
+  const { acts } = state().info.branches.find(({ current }) => current);
+  expect(acts[0]).toMatchObject({ do: 'partition', atMs: at / 1000 });
+});
+
+it('keeps the choice on the way back', async () => {
+  const { actions, state } = await withTool('partition', 3);
+  await actions.move({ ...DELIVER, back: true });
+  expect(state().activeTool.side).toEqual([3]);
+});
+
+it.each([
+  ['Escape', (actions) => actions.pickTool(null)],
+  ['Undo', (actions) => actions.undo()],
+])('%s takes the choice back, and says so', async (_, press) => {
+  const { actions, state } = await withTool('partition', 3);
+  await press(actions);
+  expect(state()).toMatchObject({ activeTool: null, frame: { cuts: [] } });
+  expect(state().notices.act.text).toContain('R3');
+});
+
+it.each(FAULT_TOOLS)('%s asks once more for its target, and then lets the run go on', async (tool) => {
+  const { actions, state } = await withTool(tool);
+  expect(await actions.move(DELIVER)).toBe(false);
+  expect(state().activeTool).toMatchObject({ tool, refusal: expect.any(String) });
+  expect(await actions.move(DELIVER)).toBe(true);
+  expect(state().activeTool).toBeNull();
+});
