@@ -141,6 +141,15 @@ test(
       expect(marks.match(/Z/g)).toHaveLength(3);
       expect(svg).not.toContain('<image');
     },
+    'the ring and the board keep the caption and the sentence about a fault': async (page) => {
+      const rule = { do: 'drop-all', type: 'COMMIT', view: 0 };
+      await page.evaluate((command) => quorumscope.store.getState().actions.intervene(command), rule);
+      await page.evaluate(() => quorumscope.store.getState().actions.move({ kind: 'round' }));
+      const { words } = await inspect(page, await textOf(await save(page, 'Ring and board', 'SVG')));
+      expect(words).toContainEqual(expect.stringMatching(/loses every COMMIT of view.0/));
+      // The headline follows the title and the line about the run.
+      await expect(page.locator('.caption strong')).toHaveText(words[2]);
+    },
     'motion on screen leaves no trace in the file': async (page) => {
       await openPage(page, '#/pbft/primary-crash?at=200');
       const still = await textOf(await save(page, 'Stage', 'SVG'));

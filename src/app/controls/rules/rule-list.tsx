@@ -33,7 +33,7 @@ export function RuleList({ editable }: { readonly editable?: boolean | undefined
   const listed = rules?.filter((rule) => !editable || ruleSender(rule) === null) ?? [];
   if (listed.length + substitutes.length === 0) return null;
   return (
-    <ul className="network-rules" aria-label="Standing rules">
+    <ul className="network-rules" aria-label="Standing rules" data-not-in-figure>
       {listed.map((rule) => (
         <li key={patternId(rule.pattern)}>
           {rule.by === undefined ? <MailX /> : <Hourglass />}

@@ -15,6 +15,7 @@ import { download, fileName } from '../../widgets/download.ts';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
 import { drawFigure, type ExportableFigure, findFigures, findLayouts } from './figure.ts';
+import { describeMoment } from './moment.ts';
 import { type FigureCaption, figureTitle, renderColumnSvg, renderSheetSvg } from './sheet.ts';
 
 /** Longest side of the canvas, px. Browsers refuse larger ones. */
@@ -143,6 +144,7 @@ async function buildCaption(
       `${protocol.title}, n = ${replicas}, ${info.cluster.byWork ? '' : `f = ${faults}, `}seed ${seed}`,
       `t = ${inMs(frame.at)}, event ${cursor}`,
     ].join(' · '),
+    ...(await describeMoment(name, state, engine)),
     foot: [`Quorumscope · trace ${hash.slice(0, 16)}`],
     description: [
       `Trace hash up to this moment: ${hash}.`,

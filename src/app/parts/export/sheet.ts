@@ -7,6 +7,7 @@ import { escapeXml } from '../../../core/text/markup.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import { actionKind } from '../../../session/frames/action-kind.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import type { CaptionWords } from '../../picture/caption/words.ts';
 import type { Drawing } from './figure.ts';
 import { PRINT } from './print-palette.ts';
 import { svgNumber } from './svg-matrix.ts';
@@ -16,6 +17,10 @@ export interface FigureCaption {
   readonly title: string;
   /** Figure, protocol, size and time, in one line. */
   readonly line: string;
+  /** What the page says about this moment, above the figure. */
+  readonly words?: CaptionWords;
+  /** The sentences about the network's faults, below the figure. */
+  readonly faults?: readonly string[];
   readonly foot: readonly string[];
   /** The full description, for readers of the file. */
   readonly description: string;
@@ -33,7 +38,22 @@ export function figureTitle({ scenario, protocol, branches }: RunInfo): string {
 const MAX_ACTS = 4;
 const MARGIN = 16;
 const MIN_WIDTH = 420;
-const LINE = 16;
+const GAP = 8;
+const LEADING = 5;
+
+interface TextStyle {
+  readonly 'font-size': number;
+  readonly 'font-weight'?: number;
+  readonly fill: string;
+}
+
+const STYLES = {
+  title: { 'font-size': 15, 'font-weight': 600, fill: PRINT.ink },
+  line: { 'font-size': 12, fill: PRINT.muted },
+  headline: { 'font-size': 20, 'font-weight': 600, fill: PRINT.ink },
+  sentence: { 'font-size': 15, fill: PRINT.ink },
+  foot: { 'font-size': 11, fill: PRINT.muted },
+} satisfies Record<string, TextStyle>;
 
 const COLUMN_MM = 85;
 
@@ -56,10 +76,25 @@ function about({ title, line, description }: FigureCaption): readonly string[] {
 /** A complete SVG file with title, caption and footer. */
 export function renderSheetSvg({ width, height, markup }: Drawing, caption: FigureCaption): string {
   const room = Math.max(width, MIN_WIDTH - 2 * MARGIN);
-  const heads = wrapText(caption.line.replaceAll(' · ', '\u00a0· '), 12, room);
-  const feet = caption.foot.flatMap((text) => wrapText(text, 11, room));
-  const top = MARGIN + 20 + heads.length * LINE + 8;
-  const total = { width: room + 2 * MARGIN, height: top + height + 8 + feet.length * LINE + MARGIN };
+  const lines: string[] = [];
+  let y = MARGIN - LEADING;
+  const write = (paragraph: string, style: TextStyle): void => {
+    for (const text of wrapText(paragraph, style['font-size'], room).filter(Boolean)) {
+      y += style['font-size'] + LEADING;
+      lines.push(element('text', { x: MARGIN, y: svgNumber(y), ...style }, escapeXml(text)));
+    }
+  };
+  write(caption.title, STYLES.title);
+  write(caption.line.replaceAll(' · ', '\u00a0· '), STYLES.line);
+  y += GAP;
+  write(caption.words?.headline ?? '', STYLES.headline);
+  write(caption.words?.rest ?? '', STYLES.sentence);
+  const top = y + GAP;
+  y = top + height;
+  for (const fault of caption.faults ?? []) write(fault, STYLES.sentence);
+  y += GAP;
+  for (const text of caption.foot) write(text, STYLES.foot);
+  const total = { width: room + 2 * MARGIN, height: y + MARGIN };
   const left = MARGIN + (room - width) / 2;
   const clip = element('rect', { width: svgNumber(width), height: svgNumber(height) });
   const figure = {
@@ -73,20 +108,9 @@ export function renderSheetSvg({ width, height, markup }: Drawing, caption: Figu
     ...about(caption),
     element('clipPath', { id: 'figure' }, clip),
     element('rect', { width: '100%', height: '100%', fill: PRINT.paper }),
-    line(MARGIN + 14, caption.title, { 'font-size': 15, 'font-weight': 600, fill: PRINT.ink }),
-    ...heads.map((text, index) =>
-      line(MARGIN + 20 + 12 + index * LINE, text, { 'font-size': 12, fill: PRINT.muted }),
-    ),
+    ...lines,
     '\n',
     element('g', figure, `\n${markup}\n`),
-    '\n',
-    ...feet.map((text, index) =>
-      line(top + height + 20 + index * LINE, text, { 'font-size': 11, fill: PRINT.muted }),
-    ),
     '\n</svg>\n',
   ].join('');
-}
-
-function line(y: number, text: string, attributes: Readonly<Record<string, string | number>>): string {
-  return element('text', { x: MARGIN, y: svgNumber(y), ...attributes }, escapeXml(text));
 }
