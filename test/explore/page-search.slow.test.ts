@@ -1,6 +1,7 @@
 /** The run that the page shows for a dropped rule, and the step that it marks. */
 import { expect, it } from 'vitest';
 import { ask, askAboutRule } from '../support/rule-run.ts';
+import { isSoak } from '../support/suite.ts';
 
 it('marks the message that makes the failed lemma false', async () => {
   const { run, question } = await askAboutRule('pbft', 'empty-prepared-set');
@@ -49,4 +50,11 @@ it('puts a restart into the column of the promise that it forgets', async () => 
   const restart = entries.find(({ label }) => label === 'restarts');
   const before = entries.filter(({ replica, event }) => replica === restart.replica && event < restart.event);
   expect(restart.column).toBe(before.findLast(({ label }) => label === 'PROMISE').column);
+});
+
+it.runIf(isSoak)('counts the proposals inside a NEW-VIEW when it explains a stall', async () => {
+  const { table } = (await askAboutRule('pbft', 'timeout-fixed')).run.told;
+  expect(table.entries).toContainEqual(expect.objectContaining({ label: 'NEW-VIEW', value: 'A' }));
+  expect(table.notes.join(' ')).toContain('nobody votes');
+  expect(table.notes.join(' ')).not.toContain('nobody proposes');
 });

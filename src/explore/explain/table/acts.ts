@@ -13,7 +13,7 @@ import { inputAt } from '../../../core/kernel/verdicts/values.ts';
 import { endpointName } from '../../../core/text/names.ts';
 import { getReceived } from '../causes.ts';
 import { formatEntry, type TableEntry, type TableReplica } from '../text/table.ts';
-import { describeBriefly, type Naming } from './message-words.ts';
+import { describeBriefly, listOwnProposals, type Naming } from './message-words.ts';
 
 export interface TableRun extends Naming {
   /** The trace from its beginning. */
@@ -93,6 +93,13 @@ export function findKind(manifest: Manifest, message: Message): Act['kind'] {
   const hue = listMessageStyles(manifest).find((style) => style.type === type)?.hue;
   if (hue === 'proposal') return 'proposal';
   return hue?.startsWith('vote') ? 'vote' : 'message';
+}
+
+/** A new leader may also propose inside the message that opens its view. */
+export function isProposing(run: TableRun, { kind, event, label }: Act): boolean {
+  if (kind === 'proposal') return true;
+  const sent = run.events[event]?.sent ?? [];
+  return sent.some(({ message }) => message.type === label && listOwnProposals(run, message).length > 0);
 }
 
 /** The summary of a vote says view 0 even if the vote has no view. */

@@ -12,6 +12,7 @@ import {
   describeInput,
   findNamedView,
   hasRounds,
+  isProposing,
   listActs,
   listReplicas,
   type TableRun,
@@ -86,7 +87,7 @@ export function buildTable(run: TableRun, focus: TableFocus): BuiltTable {
   }
   const legend = [
     ...(acts.length < news.length ? [`The table shows only slot ${slot}.`] : []),
-    ...describeOmitted(columns, kept),
+    ...describeOmitted(run, columns, kept),
     ...(entries.some(({ detail }) => / ×\d+ v\d/.test(detail)) ? [tableWords.lists] : []),
   ];
   const isLocked = deadlock.locks.length > 0;
@@ -193,7 +194,11 @@ function countRest(cell: readonly Act[], fitting: readonly Act[], column: number
   return { replica, column, event, kind: 'other', label, value: null, detail: '', isFatal: false };
 }
 
-function describeOmitted(columns: readonly Column[], kept: readonly Column[]): readonly string[] {
+function describeOmitted(
+  run: TableRun,
+  columns: readonly Column[],
+  kept: readonly Column[],
+): readonly string[] {
   const omitted = columns.filter((column) => !kept.includes(column));
   if (omitted.length === 0) return [];
   // Omitted columns that stand side by side have the same number of kept ones before them.
@@ -202,7 +207,9 @@ function describeOmitted(columns: readonly Column[], kept: readonly Column[]): r
     [...gaps.values()].map((gap) => (gap.length > 1 ? `${gap[0].name} to ${gap.at(-1)?.name}` : gap[0].name)),
   );
   const decides = omitted.some(({ acts }) => acts.some(({ kind }) => kind === 'decision'));
-  const nobody = omitted.every(isQuiet) ? ', in which nobody proposes or votes' : ', in which nobody decides';
+  const proposes = omitted.some(({ acts }) => acts.some((act) => isProposing(run, act)));
+  const nobody =
+    omitted.every(isQuiet) && !proposes ? ', in which nobody proposes or votes' : ', in which nobody decides';
   return [`The table leaves out ${which}${decides ? '' : nobody}.`];
 }
 

@@ -7,7 +7,7 @@ import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { endpointNames, joinWithAnd } from '../../../core/text/names.ts';
 import { getReceived } from '../causes.ts';
 import type { TableReplica } from '../text/table.ts';
-import { type Act, findKind, placeOf, type TableRun } from './acts.ts';
+import { type Act, findKind, isProposing, placeOf, type TableRun } from './acts.ts';
 import { describeBriefly } from './message-words.ts';
 
 export interface Deadlock {
@@ -107,11 +107,12 @@ function describeSilent(run: TableRun, replicas: readonly TableReplica[], acts: 
 }
 
 /** The views go on, but nobody votes for a value in them. */
-function describeIdleViews({ manifest: { viewWord = 'view' } }: TableRun, acts: readonly Act[]): string[] {
+function describeIdleViews(run: TableRun, acts: readonly Act[]): string[] {
+  const { viewWord = 'view' } = run.manifest;
   const from = findLastView(acts.filter(isVoteForValue)) + 1;
   // In some protocols, no vote ever names a value.
   if (from === 0 || !lastsSince(acts, from)) return [];
-  const isProposed = acts.some(({ kind, view }) => kind === 'proposal' && view >= from);
+  const isProposed = acts.some((act) => act.view >= from && isProposing(run, act));
   return [`From ${viewWord} ${from} on, nobody ${isProposed ? 'votes for' : 'proposes'} a value.`];
 }
 

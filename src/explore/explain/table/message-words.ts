@@ -75,9 +75,13 @@ export function readCarried(naming: Naming, message: Message): Carried {
 
 /** The one proposal for the shown slot that a new leader sends along with its reports. */
 export function findOwnProposal(naming: Naming, message: Message): Message | undefined {
-  const carried = Object.values(message).flat().filter(isCarriedMessage);
-  const proposals = carried.filter((part) => isBareProposal(naming, part) && isOfShownSlot(naming, part));
+  const proposals = listOwnProposals(naming, message);
   return proposals.length === 1 ? proposals[0] : undefined;
+}
+
+export function listOwnProposals(naming: Naming, message: Message): readonly Message[] {
+  const carried = Object.values(message).flat().filter(isCarriedMessage);
+  return carried.filter((part) => isBareProposal(naming, part) && isOfShownSlot(naming, part));
 }
 
 function findValue({ manifest, nameValue }: Naming, message: Message): string | null {
