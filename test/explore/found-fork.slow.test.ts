@@ -33,7 +33,7 @@ it.each([
 
 it('shows no groups where two leaders of one term cause the fork', async () => {
   const { frame, last } = await watchFork('raft', 3, { electionQuorum: 1 });
-  expect(frame.narration.reason).toBeUndefined();
+  expect(frame.narration.reason.parts.map(({ form }) => form)).not.toContain('quorums');
   expect(last).not.toContain('quorums');
 });
 

@@ -162,9 +162,8 @@ function addMark(
 }
 
 /** One unit of the time axis in microseconds. With a GST, the first screen reaches past it. */
-export function axisUnit({ gst, delayMs, scenario, planned }: RunInfo): number {
-  // The search takes all steps of an attack within one network delay.
-  if (scenario.id === 'attack' && planned && planned < delayMs.max * 1000) return planned / 5 + 1;
+export function axisUnit({ gst, delayMs, isHurried, planned }: RunInfo): number {
+  if (isHurried && planned) return planned / 5 + 1;
   const unitMs = gst ? Math.max(gst.deltaMs, gst.atMs / 12) : Number.POSITIVE_INFINITY;
   return Math.max(1, Math.min(delayMs.max, unitMs) * 1000);
 }

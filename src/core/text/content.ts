@@ -20,7 +20,8 @@ export function contentWords(message: unknown): string {
 }
 
 function recordWords({ type, replica: _signer, signature: _signature, ...fields }: Members): string {
-  const words = Object.entries(fields).map(([name, value]) => fieldWords(name, value));
+  // A proposal names its request twice: by its digest, and in full.
+  const words = [...new Set(Object.entries(fields).map(([name, value]) => fieldWords(name, value)))];
   return [typeof type === 'string' && type, words.length > 0 && `(${words.join(', ')})`]
     .filter(Boolean)
     .join(' ');

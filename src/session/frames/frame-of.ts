@@ -42,6 +42,8 @@ export interface FrameSource extends ReplySource {
   onDisk?(replica: ReplicaId): { readonly protocol: unknown } | null;
   /** What has gone wrong up to the cursor. */
   readonly faults: Faults;
+  /** True if commands send messages in this replica's name. */
+  isScripted(replica: ReplicaId): boolean;
   readonly members: MembersFrame;
   /** The letters of contested values at the cursor. */
   readonly contested: readonly ContestedValue[];
@@ -226,7 +228,7 @@ function buildReplicaFrame(
   return {
     id,
     status: replica.status,
-    behaviour: replica.behaviour,
+    behaviour: replica.behaviour === 'silent' && source.isScripted(id) ? 'scripted' : replica.behaviour,
     ...(replica.also && { also: replica.also }),
     corrupted: source.faults.damaged.includes(id) && !source.faults.lied.includes(id),
     cutOff: isCutOff(picture, id, config.replicas),

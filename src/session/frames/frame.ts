@@ -186,7 +186,7 @@ export interface ContestedValue {
 export interface ReplicaFrame {
   readonly id: ReplicaId;
   readonly status: 'up' | 'crashed' | 'paused';
-  /** `honest`, or the id of the behaviour. */
+  /** `honest`, the id of the behaviour, or `scripted` for a silenced liar for which commands speak. */
   readonly behaviour: string;
   /** The lies that it tells besides that one. Absent: none. */
   readonly also?: readonly string[];

@@ -34,5 +34,5 @@ export function isMouthpiece(
   task: InputTask | undefined,
   replica: { readonly behaviour: string } | undefined,
 ): boolean {
-  return task !== undefined && replica?.behaviour === 'silent';
+  return task !== undefined && (replica?.behaviour === 'silent' || replica?.behaviour === 'scripted');
 }

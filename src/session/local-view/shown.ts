@@ -12,7 +12,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import { runInfo } from '../open/run-info-of.ts';
 
 export function frameAt(
-  { run, view, told, narration, choices, corruption, lastAct, retelling, localView }: OpenSession,
+  { run, view, told, narration, choices, corruption, lastAct, localView }: OpenSession,
   cursor: number,
   isNarrated = true,
 ): Frame {
@@ -27,7 +27,7 @@ export function frameAt(
   const isSilent = narration === null || view?.hidesLiar || cursor === 0;
   const narrated = isSilent || !isNarrated ? shown : { ...shown, narration: narration.narrate(run, shown) };
   const whole = corruption?.withCorruption(run, narrated) ?? narrated;
-  return withSubject(run, retelling?.retell(run, whole) ?? whole);
+  return withSubject(run, whole);
 }
 
 /** Shows a cursor, and notes that the user has seen the open branch so far. */

@@ -4,7 +4,6 @@
  */
 
 import type { ReplicaId } from '../../core/kernel/ids.ts';
-import { hasSeparateQuorums } from '../../core/run/changed-thresholds.ts';
 import { type StartWorker, WorkerHost } from '../../core/run/worker-host.ts';
 import type { Commentary, Scenario } from '../../core/scenario/types.ts';
 import type { BoardBuilder } from '../board/add-board.ts';
@@ -32,8 +31,6 @@ export class OpenSession {
   corruption: typeof import('../corruption/describe.ts') | null = null;
   /** The code that describes an act of the user. It is loaded with the first run that has one. */
   lastAct: typeof import('../run/last-act.ts') | null = null;
-  /** The captions of found attacks and changed thresholds. It is loaded with the first such run. */
-  retelling: typeof import('../retelling/retell.ts') | null = null;
   /** The code of the local view. It is loaded with its service, or with a run that hides a liar. */
   localView: typeof import('../local-view/visible.ts') | null = null;
   private readonly keeping: RetentionLimits;
@@ -123,8 +120,6 @@ export class OpenSession {
     if (run.assembly.plan.commands.some((command) => command.do === 'corrupt'))
       this.corruption ??= await import('../corruption/describe.ts');
     if (session.scenario.hidden !== undefined) this.localView ??= await import('../local-view/visible.ts');
-    if (session.scenario.id === 'attack' || hasSeparateQuorums(run.assembly))
-      this.retelling ??= await import('../retelling/retell.ts');
     const { kind, chosenBy } = run.assembly.manifest.board ?? {};
     if ((kind !== 'logs' && kind !== 'table') || chosenBy !== undefined)
       this.buildBoard ??= (await import('../board/board-of.ts')).buildBoard;

@@ -178,9 +178,14 @@ export function describeRounds({
 }
 
 /** Commands are sorted by time. */
-function describePlanned({ assembly: { plan } }: PageRun): Pick<RunInfo, 'planned'> {
+function describePlanned({ assembly: { plan } }: PageRun): Pick<RunInfo, 'planned' | 'isHurried'> {
   const last = plan.commands.at(-1);
-  return last === undefined ? {} : { planned: last.at };
+  if (last === undefined) return {};
+  const deliveryTimes = new Set(
+    plan.commands.flatMap((command) => (command.do === 'deliver' ? command.at : [])),
+  );
+  const isHurried = deliveryTimes.size > 1 && last.at < plan.network.delay.max;
+  return { planned: last.at, ...(isHurried && { isHurried }) };
 }
 
 /** The accounts that can pay and be paid: all accounts of the genesis except the custody gateway. */

@@ -116,6 +116,8 @@ export interface RunInfo {
   readonly endedAt: TimeUs;
   /** The time of the last planned command; absent: none is planned. */
   readonly planned?: TimeUs;
+  /** Commands deliver one message after another within a single network delay, as in a found attack. */
+  readonly isHurried?: true;
   /** The latest time at which the scenario ends its run. */
   readonly until?: TimeUs;
   /** Why the run cannot go on, such as the event limit; null while it can. */

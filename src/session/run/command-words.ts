@@ -4,12 +4,13 @@ import type { Assembly } from '../../assembly/assemble.ts';
 import type { SimCommand } from '../../core/kernel/commands/types.ts';
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import { isReply } from '../../core/kernel/crypto/signed.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import type { CommandEvent, Envelope } from '../../core/kernel/trace.ts';
+import type { CommandEvent, Envelope, ReplicaEvent } from '../../core/kernel/trace.ts';
 import { describeCommand } from '../../core/text/commands.ts';
 import { formatText, type NameOf } from '../../core/text/fill.ts';
-import { endpointName, fieldName, joinWithAnd, shortDigest } from '../../core/text/names.ts';
+import { endpointName, endpointNames, fieldName, joinWithAnd, shortDigest } from '../../core/text/names.ts';
 import { sentWords, shortResult, type Wording } from '../frames/text/explain.ts';
 import type { Recording } from '../history/recording.ts';
 import type { RecordedRun } from './on-disk.ts';
@@ -20,9 +21,24 @@ export function createWording(run: RecordedRun): Wording {
     manifest,
     describeOperation: application.describeOperation,
     messageOf: (event) => messageWords(run, event, namesAt(run, event.index)),
-    alterationOf: (event) => describeAlteration(run, event),
+    effectOf: (event) =>
+      describeSilencing(run.assembly, event.command) ??
+      describeSending(run, event) ??
+      describeAlteration(run, event),
+    isForced: (event) => isForced(run, event),
     readReceipt: application.readReceipt,
   };
+}
+
+function isForced({ recording }: RecordedRun, { input, replica, at, index }: ReplicaEvent): boolean {
+  if (input.kind !== 'timer') return false;
+  return recording.log.commands
+    .slice()
+    .filter((event) => event.at === at && event.index < index && event.refused === null)
+    .some(
+      ({ command }) =>
+        command.do === 'expire' && command.replica === replica && command.timer === input.timer,
+    );
 }
 
 /** "R3's COMMIT v0 n1 to R0 is dropped" */
@@ -30,14 +46,52 @@ export function commandWords(run: RecordedRun, event: CommandEvent): string {
   return describeAlteration(run, event) ?? describe(run.assembly, event.command, messageWords(run, event));
 }
 
-function describe({ application, manifest }: Assembly, command: SimCommand, about: string | null): string {
-  return describeCommand(
-    command,
-    application.describeOperation,
-    about,
-    manifest.behaviours,
-    manifest.viewWord,
+function describe(assembly: Assembly, command: SimCommand, about: string | null): string {
+  const { behaviours, viewWord } = assembly.manifest;
+  return (
+    describeSilencing(assembly, command) ??
+    describeCommand(command, assembly.application.describeOperation, about, behaviours, viewWord)
   );
+}
+
+/** True if commands send messages in this replica's name. */
+export function isScripted({ plan }: Assembly, replica: ReplicaId): boolean {
+  return plan.commands.some((command) => command.do === 'say' && command.replica === replica);
+}
+
+/** A script silences a liar's own code in order to speak for it. Null for any other command. */
+function describeSilencing(assembly: Assembly, command: SimCommand): string | null {
+  if (command.do !== 'behave' || command.as !== 'silent' || !isScripted(assembly, command.replica))
+    return null;
+  return `R${command.replica} lies: it sends only the messages that suit its plan`;
+}
+
+/** The commands `say` and `deliver`. Null in a protocol with inputs, whose messages name their own values. */
+function describeSending(run: RecordedRun, event: CommandEvent): string | null {
+  const { command, refused, sent, index } = event;
+  if (command.do !== 'say' && command.do !== 'deliver') return null;
+  if (refused !== null || run.assembly.manifest.spec?.values) return null;
+  const envelope =
+    command.do === 'say' ? sent[0] : (known.get(event) ?? findCommandMessage(run.recording, event));
+  if (!envelope) return null;
+  const from = endpointName(envelope.from);
+  const message = nameByValue(run, envelope.message, index + 1);
+  return command.do === 'say'
+    ? `the liar ${from} sends ${message} to ${endpointNames(command.to)}`
+    : `the network delivers ${from}’s ${message} to ${endpointName(envelope.to)} next`;
+}
+
+/** "PRE-PREPARE for B" */
+function nameByValue(run: RecordedRun, message: Message, cursor: number): string {
+  const { type, digest, forNone, answer } = run.assembly.manifest.summary(message);
+  if (forNone) return `${type} for ${answer ?? 'nil'}`;
+  if (digest === null) return type;
+  if (run.assembly.manifest.board?.kind === 'tree') {
+    const block = namesAt(run, cursor)(digest, 'block');
+    return block ? `${type} (${block})` : type;
+  }
+  const letter = run.recording.log.values.letterAt(digest, cursor);
+  return letter ? `${type} for ${letter}` : type;
 }
 
 /** What the command `alter` has changed; null for any other, and for one that was refused. */

@@ -29,7 +29,7 @@ import type { FirstView } from '../history/timeline-mark.ts';
 import { PRACTICE_SCENARIO } from '../history/value-log.ts';
 import { versionAfter } from '../history/versions.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
-import { createWording, findCommandMessage } from './command-words.ts';
+import { createWording, findCommandMessage, isScripted } from './command-words.ts';
 import { firstRecording, remakingOf } from './first-recording.ts';
 import { decisionAt } from './inputs.ts';
 import { createMark } from './marks.ts';
@@ -280,6 +280,7 @@ export class PageRun {
       stateOf: (replica) => recording.stateAt(replica, cursor),
       onDisk: (replica) => stateOnDisk(this, replica, cursor),
       faults: recording.log.standingAt(cursor)?.faults ?? noFaults,
+      isScripted: (replica) => isScripted(assembly, replica),
       members: membersAtCursor(this, cursor),
       contested: recording.log.values.contestedAt(cursor, application.readOperation),
       stepOf: (event) => recording.log.index.stepOf(event),

@@ -67,3 +67,12 @@ it('says so when nobody has left', async () => {
   const { run } = await runToEnd('fault-free');
   expect(changeStoryAt(run, 10, asItWas)).toEqual({ problem: expect.stringContaining('no replica') });
 });
+
+it('claims no wait for a timer that was forced', async () => {
+  const expire = [1, 2].map((replica) => ({ atMs: 60, do: 'expire', replica, timer: 'request' }));
+  const lose = { atMs: 0, do: 'drop-all', type: 'COMMIT', view: 0 };
+  const { run, cursor } = await runToEnd('first-light', [lose, ...expire], 100);
+  const { why } = told(changeStoryAt(run, cursor, asItWas));
+  const forced = why.filter(({ sentence }) => sentence.includes('forced') && !/\d.ms/.test(sentence));
+  expect(forced.map(({ where }) => where)).toEqual([1, 2]);
+});

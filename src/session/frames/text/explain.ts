@@ -39,8 +39,10 @@ export interface Wording {
   readonly describeOperation: (operation: string) => string;
   /** "R3’s COMMIT v0 n1 to R0": the message that a command refers to; null for none. */
   readonly messageOf?: (event: CommandEvent) => string | null;
-  /** What a command has changed in a message; null if it has changed none. */
-  readonly alterationOf?: (event: CommandEvent) => string | null;
+  /** What a command has done, where the run tells that better than the command alone. Otherwise null. */
+  readonly effectOf?: (event: CommandEvent) => string | null;
+  /** True if a command made the timer of this step run out. */
+  readonly isForced?: (event: ReplicaEvent) => boolean;
   readonly readReceipt: Application['readReceipt'];
   /** Absent: values and blocks are named by the first digits of their digests. */
   readonly nameOf?: NameOf;
@@ -65,7 +67,7 @@ export function explainEvent(event: TraceEvent, wording: Wording): FeedLine {
       const { command, refused, note } = event;
       const about = wording.messageOf?.(event) ?? null;
       const words =
-        wording.alterationOf?.(event) ??
+        wording.effectOf?.(event) ??
         describeCommand(
           command,
           wording.describeOperation,
@@ -121,9 +123,10 @@ function replicaLine(event: ReplicaEvent, wording: Wording): Line {
   const sentence = effects
     .flatMap((effect) => {
       if (effect.kind === 'refuse') return refusedWords(event, effect, wording);
-      return effect.kind === 'cite'
-        ? fill(wording.manifest.rules[effect.rule]?.sentence ?? '', effect.because, wording.nameOf)
-        : [];
+      if (effect.kind !== 'cite') return [];
+      // The rule of a timer would tell of a wait that has not taken place.
+      if (effect === cites[0] && wording.isForced?.(event)) return plainSentence(event, wording);
+      return fill(wording.manifest.rules[effect.rule]?.sentence ?? '', effect.because, wording.nameOf);
     })
     .join(' ');
   const weight = effects.some((effect) => milestones.has(effect.kind)) ? 'milestone' : 'normal';
@@ -156,7 +159,9 @@ function plainSentence(event: ReplicaEvent, wording: Wording): string {
       return `R${replica} starts again from what its disk holds.`;
     case 'timer': {
       const sends = sendsWords(event, wording) ?? ', and nothing is sent';
-      return `R${replica}’s ${timerName(input.timer)} fires${sends}.`;
+      const timer = timerName(input.timer);
+      if (wording.isForced?.(event)) return `R${replica} is forced to end its ${timer} early${sends}.`;
+      return `R${replica}’s ${timer} fires${sends}.`;
     }
     case 'message': {
       const sends = sendsWords(event, wording) ?? '; no rule fires';

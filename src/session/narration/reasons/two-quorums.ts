@@ -17,7 +17,7 @@ import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { citesOf, narrationOf } from '../replica-facts.ts';
 import type { Telling } from '../sentences/facts.ts';
-import { forkOutcome, type Handover, handoverOutcome, lockOutcome } from '../sentences/quorums.ts';
+import { type Handover, handoverOutcome, lockOutcome } from '../sentences/quorums.ts';
 import { boundGroups } from './bound-groups.ts';
 import { nameValues } from './name-values.ts';
 import { recordedReasons } from './recorded.ts';
@@ -33,19 +33,8 @@ export type Violation = Pick<Verdict, 'property' | 'replicas' | 'template' | 'ev
   readonly slot?: Verdict['slot'] | null;
 };
 
-/** Every frame after an alarm asks for its quorums, and finding them repeats steps. */
-const forks = new WeakMap<PageRun, Map<string, TwoQuorums | undefined>>();
-
 /** The quorums that backed the two values of a violation. Undefined if it has no two such quorums. */
 export function forkQuorums(run: PageRun, violation: Violation): TwoQuorums | undefined {
-  const known = forks.get(run) ?? new Map<string, TwoQuorums | undefined>();
-  forks.set(run, known);
-  const key = `${violation.property} ${violation.event}`;
-  if (!known.has(key)) known.set(key, findForkQuorums(run, violation));
-  return known.get(key);
-}
-
-function findForkQuorums(run: PageRun, violation: Violation): TwoQuorums | undefined {
   const { property, replicas, template, event, slot } = violation;
   if (event === null) return undefined;
   const cursor = event + 1;
@@ -72,16 +61,6 @@ function findForkQuorums(run: PageRun, violation: Violation): TwoQuorums | undef
   return joinGroups(first, second, liarsAt(run, cursor));
 }
 
-/** A fork is the one reason of its moment. It belongs to no single replica, so it stands at the last one. */
-export function forkReason(violation: Violation, telling: Telling): ShownReason | undefined {
-  const quorums = forkQuorums(telling.run, violation);
-  const replica = violation.replicas.at(-1);
-  if (quorums === undefined || replica === undefined) return undefined;
-  const head = { replica, alike: [], event: null, isEarlier: false };
-  const outcome = forkOutcome(quorums, telling.run.assembly.manifest);
-  return nameValues({ ...head, parts: [quorums], outcome }, telling);
-}
-
 /** Adds the two quorums behind a step that takes over from an earlier leader, or that opens a lock. */
 export function withQuorums(reason: ShownReason, telling: Telling): ShownReason {
   const event = reason.event === null ? undefined : telling.run.recording.glance(reason.event);
@@ -96,7 +75,7 @@ export function withQuorums(reason: ShownReason, telling: Telling): ShownReason 
   };
 }
 
-interface Explained {
+export interface Explained {
   readonly part: TwoQuorums;
   readonly outcome: string;
 }

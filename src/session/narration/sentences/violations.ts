@@ -9,12 +9,12 @@ import type { Fact } from '../../frames/narration.ts';
 import type { ShownReason } from '../../frames/reason.ts';
 import { brokenWords, factsWords } from '../../frames/text/verdicts.ts';
 import { alarmHeadline } from '../../history/text/alarms.ts';
-import { forkQuorums, forkReason, type Violation } from '../reasons/two-quorums.ts';
+import { explainFork, forkReason } from '../reasons/fork.ts';
+import type { Violation } from '../reasons/two-quorums.ts';
 import { citesOf, narrationOf } from '../replica-facts.ts';
 import { markValue } from '../text/values.ts';
 import { factCause, quorumTrouble, waitingWords } from './causes.ts';
 import { factWords, letterOf, type Telling, valueNames } from './facts.ts';
-import { forkOutcome } from './quorums.ts';
 import { fooledWords } from './replies.ts';
 
 /** For a property without a headline. Only the Verdicts tab shows the names of properties. */
@@ -82,8 +82,8 @@ export function violationReason(told: readonly Fact[], telling: Telling): ShownR
 
 /** Empty unless two quorums have backed the two values. */
 function overlapWords(violation: Violation, { run }: Telling): string {
-  const quorums = forkQuorums(run, violation);
-  return quorums === undefined ? '' : `${forkOutcome(quorums, run.assembly.manifest)}.`;
+  const overlap = explainFork(run, violation);
+  return overlap === undefined ? '' : `${overlap.outcome}.`;
 }
 
 /** The headline has named the slot. Empty unless two replicas executed values with different names. */

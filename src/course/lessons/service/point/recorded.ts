@@ -5,7 +5,7 @@ import type { Fact } from '../../../../session/frames/narration.ts';
 import type { Explanation, ShownReason } from '../../../../session/frames/reason.ts';
 import { createTelling } from '../../../../session/narration/narrate.ts';
 import { factReason } from '../../../../session/narration/reasons/fact-reason.ts';
-import { forkReason } from '../../../../session/narration/reasons/two-quorums.ts';
+import { forkReason } from '../../../../session/narration/reasons/fork.ts';
 import { findWait, showWait } from '../../../../session/narration/reasons/wait.ts';
 import type { Telling } from '../../../../session/narration/sentences/facts.ts';
 import { Mistake } from '../../../script/model/mistake.ts';

@@ -1,24 +1,55 @@
-/**
- * Explains a fork across views under a changed threshold. The two deciding quorums need not overlap then, so
- * the proof sets the first beside the group that let a later view pass over its value.
- */
-import { weightOf } from '../../core/kernel/members.ts';
-import type { ReplicaEvent } from '../../core/kernel/trace.ts';
-import { plural } from '../../core/text/names.ts';
-import type { Broken } from '../frames/frame.ts';
-import type { QuorumGroup, TwoQuorums } from '../frames/reason.ts';
-import { limits } from '../limits.ts';
-import { recordedReasons } from '../narration/reasons/recorded.ts';
-import { findHeard } from '../narration/reasons/two-quorums.ts';
-import type { PageRun } from '../run/page-run.ts';
+/** Explains a fork by the two groups whose overlap should have prevented it. */
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import { hasSeparateQuorums } from '../../../core/run/changed-thresholds.ts';
+import { plural } from '../../../core/text/names.ts';
+import type { QuorumGroup, ShownReason, TwoQuorums } from '../../frames/reason.ts';
+import { limits } from '../../limits.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import type { Telling } from '../sentences/facts.ts';
+import { forkOutcome } from '../sentences/quorums.ts';
+import { nameValues } from './name-values.ts';
+import { recordedReasons } from './recorded.ts';
+import { type Explained, findHeard, forkQuorums, type Violation } from './two-quorums.ts';
 
-interface ForkCause {
-  readonly part: TwoQuorums;
-  readonly outcome: string;
+/** A fork is the one reason of its moment. It belongs to no single replica, so it stands at the last one. */
+export function forkReason(violation: Violation, telling: Telling): ShownReason | undefined {
+  const overlap = explainFork(telling.run, violation);
+  const replica = violation.replicas.at(-1);
+  if (overlap === undefined || replica === undefined) return undefined;
+  const head = { replica, alike: [], event: null, isEarlier: false };
+  return nameValues({ ...head, parts: [overlap.part], outcome: overlap.outcome }, telling);
 }
 
-/** Undefined unless such a group shares no honest replica with the first quorum. */
-export function findForkCause(run: PageRun, fork: Broken, deciding: TwoQuorums): ForkCause | undefined {
+/** Every frame after an alarm asks for its groups, and finding them repeats steps. */
+const forks = new WeakMap<PageRun, Map<string, Explained | undefined>>();
+
+/** Undefined if no two groups explain the violation. */
+export function explainFork(run: PageRun, violation: Violation): Explained | undefined {
+  const known = forks.get(run) ?? new Map<string, Explained | undefined>();
+  forks.set(run, known);
+  const key = `${violation.property} ${violation.event}`;
+  if (!known.has(key)) known.set(key, findOverlap(run, violation));
+  return known.get(key);
+}
+
+function findOverlap(run: PageRun, violation: Violation): Explained | undefined {
+  const { manifest } = run.assembly;
+  const deciding = forkQuorums(run, violation);
+  if (deciding === undefined) return undefined;
+  const isAcrossViews =
+    deciding.first.label !== deciding.second.label || manifest.proofGroups?.leader === 'holders';
+  if (violation.property === 'agreement' && isAcrossViews && hasSeparateQuorums(run.assembly))
+    return findOverlapAcrossViews(run, violation, deciding);
+  return { part: deciding, outcome: forkOutcome(deciding, manifest) };
+}
+
+/**
+ * Under a changed threshold, the deciding quorums of two views need not overlap. So the proof sets the first
+ * beside the group that let a later view pass over its value. Undefined if they share an honest replica.
+ */
+function findOverlapAcrossViews(run: PageRun, fork: Violation, deciding: TwoQuorums): Explained | undefined {
+  if (fork.event === null) return undefined;
   const { first } = deciding;
   const lied = run.recording.log.standingAt(fork.event + 1)?.faults.lied ?? [];
   const steps = run.recording
