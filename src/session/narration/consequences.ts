@@ -1,7 +1,8 @@
-/** Finds out whether a fault still has consequences when every client has its answer. */
+/** Finds out whether a fault still has consequences, and whether they seem to have no end. */
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Fact, FactKind } from '../frames/narration.ts';
+import type { StopReason } from '../frames/stop.ts';
 import { limits } from '../limits.ts';
 import { PageRun } from '../run/page-run.ts';
 import { factsBefore, factsBetween } from './deliveries.ts';
@@ -16,8 +17,7 @@ const CONSEQUENCES: readonly FactKind[] = ['timeout', 'takeover', 'decision', 'r
  */
 export async function hasConsequences(run: PageRun, cursor: number): Promise<boolean> {
   const frame = run.frame(cursor);
-  // A scenario keeps its own end, unless nobody can win its elections.
-  if (run.session.interventions.length === 0 && !needsElection(frame)) return false;
+  if (keepsOwnEnd(run, frame)) return false;
   const lastDueAt = findLastTimer(frame);
   if (lastDueAt === undefined) return false;
   const { manifest, plan } = run.assembly;
@@ -31,6 +31,33 @@ export async function hasConsequences(run: PageRun, cursor: number): Promise<boo
   return factsBetween(copy, cursor, copy.length).some(
     (fact) => CONSEQUENCES.includes(fact.kind) && isHonest(fact, frame) && !told.has(keyOf(fact)),
   );
+}
+
+/**
+ * Replicas may time out or resend for ever. So Play pauses at regular times after the last command and the
+ * last answer, unless they are still getting somewhere with a request.
+ */
+export function findEndless(run: PageRun, from: number, to: number): StopReason | null {
+  const { manifest, plan } = run.assembly;
+  const { index, marks } = run.recording.log;
+  // Miners may need minutes for a block.
+  if (manifest.cluster.work) return null;
+  const answer = marks.findLast(({ kind, cursor }) => kind === 'accepted' && cursor <= to);
+  const answeredAt = answer === undefined ? 0 : index.timeOf(answer.cursor - 1);
+  const since = Math.max(answeredAt, plan.commands.at(-1)?.at ?? 0, plan.network.gst?.at ?? 0);
+  const periodsAt = (cursor: number): number =>
+    Math.max(0, Math.floor((index.timeOf(cursor - 1) - since) / limits.consequenceTime));
+  if (periodsAt(to) === periodsAt(from)) return null;
+  const frame = run.frame(to);
+  const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
+  const hasNews = factsBetween(run, from, to).some(({ weight }) => weight !== 'routine');
+  if (keepsOwnEnd(run, frame) || (isWaiting && hasNews)) return null;
+  return { kind: 'endless', lasted: periodsAt(to) * limits.consequenceTime };
+}
+
+/** A scenario ends as its author has planned, unless the user has acted or nobody wins its elections. */
+function keepsOwnEnd({ session }: PageRun, frame: Frame): boolean {
+  return session.interventions.length === 0 && !needsElection(frame);
 }
 
 /** The latest time at which a timer fires with which an honest replica waits for somebody. */

@@ -1,11 +1,10 @@
 /** Deliver and Back in the sandbox. They pass over rounds that hold only resends and waiting. */
-import type { StopReason } from '../frames/stop.ts';
 import { limits } from '../limits.ts';
 import type { Arrival } from '../playback/move.ts';
 import { alarmAt, moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { startCursor } from '../run/run-start.ts';
-import { hasConsequences } from './consequences.ts';
+import { findEndless, hasConsequences } from './consequences.ts';
 import { deliveryEnd, deliveryStart } from './deliveries.ts';
 
 export async function deliver(run: PageRun, from: number, back: boolean): Promise<Arrival> {
@@ -20,8 +19,8 @@ export async function deliver(run: PageRun, from: number, back: boolean): Promis
     if (arrival.cursor === cursor) break;
     [routineUntil, cursor] = [cursor, arrival.cursor];
     const end = deliveryEnd(run, from, cursor);
-    const endless = arrival.stopped?.kind === 'endless' ? arrival.stopped : null;
-    if (end !== undefined) return { cursor: end, stopped: alarmAt(run, end - 1) ?? endless, routineUntil };
+    if (end !== undefined)
+      return { cursor: end, stopped: alarmAt(run, end - 1) ?? findEndless(run, from, end), routineUntil };
     if (arrival.stopped !== null) return { ...arrival, routineUntil };
   }
   return { cursor, stopped: null, routineUntil };
@@ -34,16 +33,5 @@ async function nextRound(run: PageRun, cursor: number): Promise<Arrival> {
   const end = (): number | undefined => deliveryEnd(run, cursor, run.length);
   await run.extend(() => end() !== undefined || run.length > cursor + limits.activitySearch);
   const found = end();
-  return found === undefined ? arrival : { cursor: found, stopped: findEndless(run, cursor, found) };
-}
-
-/** A replica that is cut off may time out for ever, so Play pauses at regular times after the last news. */
-function findEndless({ recording: { log } }: PageRun, from: number, to: number): StopReason | null {
-  const command = log.commands.slice().findLast(({ index }) => index < to);
-  const answer = log.marks.findLast(({ kind, cursor }) => kind === 'accepted' && cursor <= to);
-  const since = log.index.timeOf(Math.max(command?.index ?? 0, (answer?.cursor ?? 0) - 1));
-  const periodsAt = (cursor: number): number =>
-    Math.max(0, Math.floor((log.index.timeOf(cursor - 1) - since) / limits.consequenceTime));
-  const periods = periodsAt(to);
-  return periods > periodsAt(from) ? { kind: 'endless', lasted: periods * limits.consequenceTime } : null;
+  return found === undefined ? arrival : { cursor: found, stopped: null };
 }

@@ -21,13 +21,19 @@ const leaderIn = ({ task, replicas }: Frame): number =>
  */
 async function expectAnswer(page: Sandbox): Promise<string> {
   await page.play();
-  const { frame, info } = page.now();
+  const { frame, info, stopped } = page.now();
   const { said, words } = page.caption();
   const verdicts = await page.engine.verdicts(frame.cursor);
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
   const told = frame.broken?.property ?? frame.violated;
   if (told === undefined) expect(violated, words).toEqual([]);
   else expect(violated, words).toContain(told);
+  // A replica that is cut off stands for election again and again.
+  if (stopped?.kind === 'endless') {
+    expect(frame.replicas[frame.narration.facts[0].who[0]].away, words).toBe(true);
+    expect(answers(frame)).toBeGreaterThanOrEqual(info.load?.count ?? 1);
+    return 'endless';
+  }
   expect(words.includes('No guarantee is violated'), words).toBe(violated.length === 0);
   expect(info.branches).toHaveLength(1);
   if (told !== undefined) expect(frame.faulty.beyond, `within its limits: ${words}`).toBeDefined();
