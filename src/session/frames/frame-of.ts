@@ -90,6 +90,7 @@ export function buildFrame(picture: Picture, source: FrameSource): Frame {
     replicas,
     clients,
     inFlight,
+    sent: picture.sent,
     fates: last === null ? [] : messageFates(last, source, idle),
     cuts: listCutLinks(picture, config.replicas),
     links: [...picture.links.values()].map(linkFrame),

@@ -46,6 +46,8 @@ export interface Frame {
   readonly clients: readonly ClientFrame[];
   /** The messages in flight, in order of arrival. */
   readonly inFlight: readonly Flight[];
+  /** The number of messages sent so far, including lost ones. Absent in a local view. */
+  readonly sent?: number;
   /** Messages in flight are hidden, because they would reveal the run's hidden liar. */
   readonly wayHidden?: true;
   /** What the last event did to messages: received, refused, dropped. */

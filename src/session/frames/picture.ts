@@ -18,6 +18,8 @@ export interface Picture {
   /** The number of events folded so far. */
   cursor: number;
   at: TimeUs;
+  /** The number of messages sent so far. */
+  sent: number;
   readonly flights: Map<string, Envelope>;
   /** The ids of messages that a command delayed. */
   readonly held: Set<string>;
@@ -86,6 +88,7 @@ export function firstPicture(
   return {
     cursor: 0,
     at: 0,
+    sent: 0,
     flights: new Map(),
     held: new Set(),
     altered: new Set(),
@@ -117,6 +120,7 @@ export function copyPicture(picture: Picture): Picture {
 export function applyEvent(picture: Picture, event: TraceEvent, readers: LedgerReaders): void {
   picture.cursor = event.index + 1;
   picture.at = event.at;
+  for (const { duplicate } of event.sent) if (!duplicate) picture.sent += 1;
   foldReplies(picture.replyLogs, event);
   switch (event.kind) {
     case 'replica':

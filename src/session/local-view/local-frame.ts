@@ -25,7 +25,7 @@ export function localFrame(
 ): Frame {
   const own = frame.replicas[viewer];
   // A single replica cannot know whether a property of the whole cluster is violated.
-  const { broken: _, violated: _violated, members: _members, rules: _rules, ...seen } = frame;
+  const { broken: _, violated: _violated, members: _members, rules: _rules, sent: _sent, ...seen } = frame;
   return {
     ...seen,
     viewer,

@@ -88,6 +88,7 @@ test(
       await expect(page.locator('.scrubber-difference')).toBeVisible();
       await waitForMove(page, () => button(page, 'Deliver').click());
       await expect(without).toContainText('1 request answered');
+      await expect(page.locator('.pair-sent')).toHaveText([/^\d+ message/, /^\d+ message/]);
       await expect(page.locator('.pair-headline')).toContainText(/R0’s crash.*no payment.*executed A/);
       await expect.poll(() => overlaps(page)).toEqual([]);
       await expectNoAxeViolations(areas(page, 'stage'));

@@ -5,7 +5,7 @@
 
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { sentenceCase } from '../../../core/text/names.ts';
+import { formatCount, sentenceCase } from '../../../core/text/names.ts';
 import type { BranchDifference } from '../../../session/branches/compare.ts';
 import { answeredWords, compareOutcomes, unplayedWords } from '../../../session/branches/text/beside.ts';
 import { divergenceWords, type SideWords } from '../../../session/branches/text/differences.ts';
@@ -194,8 +194,9 @@ function RunName({ side, beside, info }: RunNameProps): ReactNode {
   );
 }
 
-/** The guarantees of one run, and how many requests it has answered. */
+/** The guarantees of one run, how many messages it has sent, and how many requests it has answered. */
 function Outcome({ moment }: { readonly moment: JudgedMoment }): ReactNode {
+  const { sent } = moment.frame;
   return (
     <p className="pair-guarantees flex-line">
       {(['safety', 'liveness'] as const).map((topic) => (
@@ -203,6 +204,7 @@ function Outcome({ moment }: { readonly moment: JudgedMoment }): ReactNode {
           <IndicatorFace topic={topic} moment={moment} />
         </span>
       ))}
+      {sent !== undefined && <strong className="pair-sent">{formatCount(sent, 'message')} sent</strong>}
       <span>{answeredWords(moment.frame)}</span>
     </p>
   );
