@@ -45,9 +45,11 @@ import './stage.css';
 const MESSAGES_WALKED = 200;
 const BOARD_SWITCH = { width: 84, height: 22 } as const;
 
-/** A narrow stage has no room beside its ring. If it is high enough, it keeps a place for bubbles below. */
+/** A narrow stage has no room beside its ring. If it is high enough, it makes a place for bubbles below. */
 const DOCK_BELOW_WIDTH = 440;
 const DOCK_FROM_HEIGHT = 250;
+/** From this height on, the ring cannot use that place, so it is always kept free. */
+const SPARE_FROM_HEIGHT = 400;
 
 const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage');
 const ClientReplies = lazyPart(() => import('./glyphs/client-column.tsx'), 'ClientReplies');
@@ -77,11 +79,18 @@ export function Stage(props: StageProps) {
   // Once a choice has needed the dock, the ring leaves it free, so that it does not jump at every choice.
   const [crowded, setCrowded] = useState<string | null>(null);
   const shape = JSON.stringify([info?.replicas, size]);
-  const hasChoiceDock =
-    crowded === shape && frame?.replicas.some(({ isControlled }) => isControlled) === true;
+  const hasControlledLiar = frame?.replicas.some(({ isControlled }) => isControlled) === true;
+  const hasChoiceDock = crowded === shape && hasControlledLiar;
   const isSandbox = useGestures().editable === true && !isInLesson && !isCompared;
   const showsReplies = isSandbox && info !== null && info.clients > 0 && info.replicas < MATRIX_FROM;
-  const hasSandboxDock = isSandbox && size !== null && (hasChoiceDock || needsDock(size, box.current));
+  // The place of a bubble stays until the next move ends, so that closing it moves no replica.
+  const moment = useUi(({ info, landed }) => `${info?.generation} ${landed?.cursor}`);
+  const [bubbleMoment, setBubbleMoment] = useState<string | null>(null);
+  const onNeedsDock = useCallback(() => setBubbleMoment(moment), [moment]);
+  const isDockUsed =
+    bubbleMoment === moment || hasControlledLiar || choice !== null || frame?.rules !== undefined;
+  const hasSandboxDock =
+    isSandbox && size !== null && (hasChoiceDock || needsDock(size, box.current, isDockUsed));
   const hasTaskChoice = useUi((state) => state.taskChoice !== null);
   const hasDock = hasSandboxDock || (hasTaskChoice && crowded === shape);
   // The words are fitted again when the spacing changes.
@@ -119,7 +128,7 @@ export function Stage(props: StageProps) {
     >
       {isLoading && <Loading />}
       {frame !== null && info !== null && layout !== null && (
-        <Drawn {...{ frame, info, layout }} {...props} pickers={pickers} />
+        <Drawn {...{ frame, info, layout }} {...props} pickers={pickers} onNeedsDock={onNeedsDock} />
       )}
       {frame !== null && layout !== null && choice !== null && (
         <ChoiceLayer
@@ -135,8 +144,9 @@ export function Stage(props: StageProps) {
 }
 
 /** A list of rules below the stage moves into the dock, so the height is that of both together. */
-function needsDock({ width }: Size, stage: HTMLElement | null): boolean {
-  return width < DOCK_BELOW_WIDTH && (stage?.parentElement?.clientHeight ?? 0) >= DOCK_FROM_HEIGHT;
+function needsDock({ width }: Size, stage: HTMLElement | null, isUsed: boolean): boolean {
+  const minHeight = isUsed ? DOCK_FROM_HEIGHT : SPARE_FROM_HEIGHT;
+  return width < DOCK_BELOW_WIDTH && (stage?.parentElement?.clientHeight ?? 0) >= minHeight;
 }
 
 function useShownFrame(): Frame | null {
@@ -160,7 +170,11 @@ interface DrawnScene extends StageScene {
   readonly pickers: readonly Box[];
 }
 
-function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageProps) {
+interface DrawnProps extends DrawnScene, StageProps {
+  readonly onNeedsDock: () => void;
+}
+
+function Drawn({ isAlone, replacesBoard = false, onNeedsDock, ...scene }: DrawnProps) {
   const { frame, info, layout } = scene;
   const pinned = useUi(
     ({ pinnedSlot, focus }) => pinnedSlot ?? (focus?.slots?.length === 1 ? focus.slots[0] : null) ?? null,
@@ -180,7 +194,15 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageP
     return !hasOwnLabels && !selectIsCompared(state) && (opens || state.reasonChoice !== null);
   });
   const drawReason = (taken: readonly Box[]) =>
-    hasReason && <ReasonLayer telling={telling} layout={layout} taken={taken} onPlaced={setBubble} />;
+    hasReason && (
+      <ReasonLayer
+        telling={telling}
+        layout={layout}
+        taken={taken}
+        onPlaced={setBubble}
+        onNeedsDock={onNeedsDock}
+      />
+    );
   const telling: LabelContext = {
     frame,
     bubble,
@@ -230,12 +252,12 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
   const onHover = useCallback((target: Target | null) => showTip(tip.current, target, layout), [layout]);
   const [cures, setCures] = useState<readonly Box[]>([]);
   const buttons = useOpenChoice() === null ? cures : pickers;
-  const layer = useMessageLayer(canvas, { frame, info, layout }, onHover, buttons, telling.bubble ?? null);
   const { operators, replacesBoard } = telling;
   const taken = useMemo(
     () => [...buttons, ...nameBoxes(operators, layout), ...(replacesBoard ? [boardSwitchBox(layout)] : [])],
     [buttons, operators, replacesBoard, layout],
   );
+  const layer = useMessageLayer(canvas, { frame, info, layout }, onHover, taken, telling.bubble ?? null);
   const pointer = useStagePointer(layer, layout);
   const walk = useWalk(root, frame);
   const drawUnderlay = useContext(UnderlayContext);

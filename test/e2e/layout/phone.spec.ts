@@ -71,6 +71,18 @@ test(
       await expect(button(page, 'Restore the paper’s rules')).toBeInViewport({ ratio: 1 });
       await expect.poll(() => tooSmall(page)).toEqual([]);
     },
+    'the ring uses the free height, also on the page of a protocol': async (page) => {
+      await resize(page, 390, 664);
+      for (const hash of ['#/pbft/first-light?at=19', '#/pbft']) {
+        await openPage(page, hash);
+        const top = await stillBox(page.locator('[data-replica="0"] .ground'));
+        const bottom = await stillBox(page.locator('[data-replica="2"] .ground'));
+        expect(bottom.y - top.y, hash).toBeGreaterThan(130);
+      }
+      const card = await stillBox(page.locator('.player'));
+      const controls = await stillBox(page.locator('.player-controls'));
+      expect(controls.y + controls.height).toBeLessThan(card.y + card.height);
+    },
   }),
 );
 

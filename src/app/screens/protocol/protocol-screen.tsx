@@ -5,8 +5,10 @@
 import { useId } from 'react';
 import type { About } from '../../../protocols/about.ts';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
+import { Board } from '../../board/board.tsx';
 import { byKind, shortTitle } from '../../controls/header/sections.ts';
 import { Breadcrumbs } from '../../parts/breadcrumbs.tsx';
+import { Picture } from '../../picture/picture.tsx';
 import { Player } from '../../player/player.tsx';
 import { isEmbedded } from '../../routes/embed.ts';
 import { useUnread } from '../../routes/mistake.ts';
@@ -25,6 +27,8 @@ const Reading = lazyPart(() => import('./reading.tsx'), 'Reading', <div aria-bus
 const ProtocolAlgorithm = lazyPart(() => import('./algorithm.tsx'), 'ProtocolAlgorithm', <Loading />);
 
 const WIDE_WINDOW = '(min-width: 1200px) and (min-height: 501px)';
+/** Here the ring needs the player's whole height, so the board stands below the player. */
+const PHONE_WINDOW = '(max-width: 459px) and (min-height: 501px)';
 
 export function ProtocolScreen() {
   const place = parseProtocolPlace(useHash());
@@ -39,6 +43,7 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
   const isUnknown = chosen !== undefined && place.run !== undefined && place.run !== chosen;
   useUnread(useHash(), isUnknown);
   const isBeside = useMedia(WIDE_WINDOW) && !isEmbedded();
+  const isBoardBelow = useMedia(PHONE_WINDOW) && !isEmbedded();
   const listing = isOpen && !isEmbedded() && (
     <>
       <a className="protocol-change" href={`#/${place.id}?open=algorithm`}>
@@ -70,12 +75,19 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
             </section>
           )}
           {chosen ? (
-            <Player source={{ kind: 'catalogue', id: chosen }} autoplay={place.part === undefined} />
+            <Player source={{ kind: 'catalogue', id: chosen }} autoplay={place.part === undefined}>
+              <Picture board={!isBoardBelow} isAlone={false} />
+            </Player>
           ) : (
             <Loading />
           )}
         </div>
       </div>
+      {isOpen && isBoardBelow && (
+        <div className="protocol-board surface flex-column">
+          <Board />
+        </div>
+      )}
       {isOpen && <Reading place={place} about={about} runs={runs} listing={isBeside ? null : listing} />}
     </main>
   );

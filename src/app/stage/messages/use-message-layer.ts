@@ -18,7 +18,6 @@ import { wordsOnLinks } from '../../widgets/geometry/link-words.ts';
 import { useGestures } from '../gestures/gestures.ts';
 import { OwnLabelsContext } from '../glyphs/additions.ts';
 import type { OpenBubble } from '../glyphs/quiet.ts';
-import { nameBoxes } from '../links/operator-bands.tsx';
 import { withArrived } from './in-focus.ts';
 import type { Target } from './mark.ts';
 import { createMessageLayer, type LayerView, type MessageLayer } from './message-layer.ts';
@@ -33,7 +32,7 @@ export function useMessageLayer(
   canvas: RefObject<HTMLCanvasElement | null>,
   { frame, info, layout }: StageScene,
   onHover: (target: Target | null) => void,
-  buttons: readonly Box[],
+  reserved: readonly Box[],
   bubble: OpenBubble | null,
 ): RefObject<MessageLayer | null> {
   const { clock, loop, store } = usePage();
@@ -50,10 +49,6 @@ export function useMessageLayer(
   const linkWords = useMemo(
     () => wordsOnLinks(frame, layout, chosen, info.delayMs),
     [frame, layout, chosen, info.delayMs],
-  );
-  const reserved = useMemo(
-    () => [...nameBoxes(info.operators, layout), ...buttons],
-    [info.operators, layout, buttons],
   );
   const letters = useMemo(() => createLetterLookup(frame), [frame]);
   const styles = useMemo(

@@ -27,6 +27,8 @@ interface ReasonLayerProps extends Pick<BubbleScene, 'layout' | 'taken'> {
   readonly telling: LabelContext;
   /** Reports the open bubble, so that the rest of the stage can become quiet. */
   readonly onPlaced: (bubble: OpenBubble | null) => void;
+  /** Asks a narrow stage to make room below its ring. */
+  readonly onNeedsDock: () => void;
 }
 
 export function ReasonLayer(props: ReasonLayerProps): ReactNode {
@@ -36,7 +38,7 @@ export function ReasonLayer(props: ReasonLayerProps): ReactNode {
 }
 
 function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }): ReactNode {
-  const { telling, layout, taken, onPlaced, reason: whole } = props;
+  const { telling, layout, taken, onPlaced, onNeedsDock, reason: whole } = props;
   const { frame } = telling;
   const isAsked = useUi((state) => state.reasonChoice?.frame === state.frame);
   const isInLesson = useUi((state) => state.focus !== null);
@@ -46,6 +48,10 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
   const [showsQuorums, setShowsQuorums] = useState(false);
   const reason = (showsQuorums && quorums) || first;
   const link = quorums && (showsQuorums ? 'Back' : 'Show the two quorums');
+  const hasContent = isAsked || reason.parts.length > 0 || reason.wait !== undefined;
+  useLayoutEffect(() => {
+    if (hasContent) onNeedsDock();
+  }, [hasContent, onNeedsDock]);
   const { closeReason } = useActions();
   const time = useUi((state) => state.displayTime);
   // A bubble that the learner asked for may cover what the lesson points at.
