@@ -99,8 +99,10 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       const figure = findFigure(event.target);
       const isEmpty = target === null && figure === null;
       const tool = store.getState().activeTool?.tool ?? 'partition';
+      // A ring full of messages has no empty place, so the tool may also begin on one.
+      const isFree = store.getState().activeTool ? figure === null : isEmpty;
       // Only the first finger draws, and no other tool cuts links.
-      if (tool === 'partition' && isEmpty && event.isPrimary && event.button === 0)
+      if (tool === 'partition' && isFree && event.isPrimary && event.button === 0)
         stroke.begin(pointOf(event), event);
       if (!editable || isEmpty || event.pointerType !== 'touch') return;
       const { clientX, clientY } = event;

@@ -20,7 +20,6 @@ function marksOf(frame: Frame) {
     letters: createLetterLookup(frame),
     focus: 0,
     selected: null,
-    split: null,
     stepped: false,
     time: frame.at,
   });
@@ -41,7 +40,7 @@ function linesOf(frame: Frame): number {
     has: () => false,
   }) as unknown as CanvasRenderingContext2D;
   const marks = marksOf(frame);
-  drawMarks(pen, { marks, fronts: [] }, PALETTES.light, new WordPlaces(layout));
+  drawMarks(pen, marks, PALETTES.light, new WordPlaces(layout));
   return lines;
 }
 

@@ -14,7 +14,6 @@ function marksOf(frame: Frame, type: string) {
     letters: createLetterLookup(frame),
     focus: null,
     selected: null,
-    split: null,
     stepped: false,
     time: frame.at,
   });

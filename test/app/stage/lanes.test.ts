@@ -54,7 +54,6 @@ it('two that overtake never touch on their way', () => {
       letters: new Map(),
       selected: null,
       focus: null,
-      split: null,
       stepped: false,
     });
     const apart = Math.hypot((a?.x ?? 0) - (b?.x ?? 0), (a?.y ?? 0) - (b?.y ?? 0));

@@ -24,7 +24,7 @@ const PLAIN: MessageMark = {
   pips: 0,
   letter: null,
   side: 1,
-  inward: null,
+  isDot: false,
   count: 1,
   usual: false,
   next: false,
@@ -58,7 +58,7 @@ function drawn(change: Partial<MessageMark>) {
     has: () => false,
   }) as unknown as CanvasRenderingContext2D;
   const marks = [{ ...PLAIN, ...change }];
-  drawMarks(pen, { marks, fronts: [] }, PALETTES.light, new WordPlaces(stageLayout(4, 1, 900, 560)));
+  drawMarks(pen, marks, PALETTES.light, new WordPlaces(stageLayout(4, 1, 900, 560)));
   return { strokes, boxes, letters, points };
 }
 

@@ -1,4 +1,4 @@
-/** In real runs no mark covers another, a replica, or the words beside it. */
+/** In real runs no full-size mark covers another, a replica, or the words beside it. */
 
 import { expect, it } from 'vitest';
 import { createLetterLookup } from '../../../src/app/format/values.ts';
@@ -20,7 +20,6 @@ const STILL = {
   styles: new Map(),
   selected: null,
   focus: null,
-  split: null,
   stepped: false,
   boxesNext: true,
 };
@@ -43,7 +42,8 @@ it.each([
     for (const layout of layouts)
       for (const share of [0, 0.25, 0.5, 0.75]) {
         const time = frame.at + share * ((frame.nextAt ?? frame.at) - frame.at);
-        const marks = placeMarks({ ...STILL, frame, layout, time, letters: createLetterLookup(frame) });
+        const all = placeMarks({ ...STILL, frame, layout, time, letters: createLetterLookup(frame) });
+        const marks = all.filter(({ isDot }) => !isDot);
         expect(marks.length).toBeLessThanOrEqual(MAX_SPREAD);
         const where = `event ${cursor} + ${share}, ${layout.width}`;
         for (const [index, a] of marks.entries()) {

@@ -23,7 +23,7 @@ function layoutOf(frame: Frame) {
 }
 
 function marksOf(frame: Frame): readonly MessageMark[] {
-  const still = { styles: new Map(), selected: null, focus: null, split: null, stepped: false };
+  const still = { styles: new Map(), selected: null, focus: null, stepped: false };
   return placeMarks({
     ...still,
     frame,

@@ -132,7 +132,6 @@ describe('broadcasts drawn as one', () => {
       letters: new Map(),
       focus: null,
       selected: null,
-      split: null,
       stepped: false,
       time: 20_000 * share,
     });
@@ -147,8 +146,8 @@ describe('broadcasts drawn as one', () => {
       },
       set: () => true,
     }) as unknown as CanvasRenderingContext2D;
-    drawMarks(pen, { marks, fronts: [] }, PALETTES.light, new WordPlaces(ring));
-    expect(said[0]?.text).toBe(`PRE-PREPARE ×${n - 1}`);
+    drawMarks(pen, marks, PALETTES.light, new WordPlaces(ring));
+    expect(said[0]?.text).toBe(`${(n - 1) ** 2} PRE-PREPAREs`);
     expect(said).toHaveLength(1);
     for (const [index, box] of said.entries()) {
       for (const other of said.slice(index + 1)) expect(intersects(box, other)).toBe(false);
@@ -171,7 +170,6 @@ describe('messages sent together on one link', () => {
       letters: new Map(),
       focus: null,
       selected: null,
-      split: null,
       stepped: false,
     } as const;
     const apart = (share: number) => {
@@ -205,14 +203,13 @@ describe('the name of a type', () => {
         time: 20_000 * share,
         focus: null,
         stepped: false,
-        split: null,
       });
       const boxes: { left: number; top: number; right: number; bottom: number }[] = [];
       const pen = notingPen((text, x, y) => {
         if (/[A-Z]{4}/.test(text))
           boxes.push({ left: x, top: y - 9, right: x + text.length * WIDE, bottom: y + 1 });
       });
-      drawMarks(pen, { marks, fronts: [] }, PALETTES.light, new WordPlaces(stage));
+      drawMarks(pen, marks, PALETTES.light, new WordPlaces(stage));
       expect(boxes.length).toBeLessThanOrEqual(1);
       said += boxes.length;
       for (const { x, y, size } of marks)

@@ -133,7 +133,6 @@ describe('marks', () => {
     letters: new Map(),
     selected: null,
     focus: null,
-    split: null,
     stepped: false,
   };
 
@@ -162,7 +161,6 @@ describe('marks', () => {
         time,
         focus: null,
         stepped,
-        split: null,
       })[0];
     const curve = curveForLink(layout, 0, 1);
     expect(at(20_000)).toMatchObject(curve.from);
@@ -214,7 +212,6 @@ describe('marks', () => {
         time: 30_000,
         focus: null,
         stepped: false,
-        split: null,
       })[0]?.size ?? 0;
     expect(sizeOf(true)).toBe(7);
     expect(sizeOf(false)).toBeGreaterThan(9);
@@ -233,7 +230,6 @@ describe('marks', () => {
       time: 90_000,
       focus: null,
       stepped: false,
-      split: null,
     });
     expect(
       Math.hypot((first?.x ?? 0) - (second?.x ?? 0), (first?.y ?? 0) - (second?.y ?? 0)),
@@ -254,7 +250,6 @@ describe('marks', () => {
       time: 90_000,
       focus: null,
       stepped: false,
-      split: null,
     });
     const back = marks.map(({ x, y }, index) => {
       const { to } = curveForLink(layout, inFlight[index]?.from ?? 0, 1);
@@ -264,54 +259,6 @@ describe('marks', () => {
     expect(back[1]).toBeGreaterThan(10);
     expect(back[2]).toBeGreaterThan((back[1] ?? 0) + 10);
     expect(marks.map(({ next }) => next)).toEqual([true, false, false]);
-  });
-
-  it('of seven replicas are single while they are few', () => {
-    const countOf = (inFlight: readonly Flight[]) =>
-      placeMarks({
-        ...scene,
-        frame: { ...scriptedFrame(0), inFlight },
-        layout: stageLayout(7, 1, 650, 350),
-        time: 0,
-      }).length;
-    expect([countOf(everyPair(7).slice(0, 6)), countOf(everyPair(7))]).toEqual([6, 7]);
-  });
-
-  it('become one per broadcast in a crowd, and single again for a chosen replica', () => {
-    const layout = stageLayout(16, 0, 640, 524);
-    const scene = {
-      frame: { ...scriptedFrame(0), inFlight: everyPair(16) },
-      layout,
-      styles: new Map(),
-      letters: new Map(),
-      selected: null,
-      time: 10_000,
-      stepped: false,
-      split: null,
-    };
-    const waves = placeMarks({ ...scene, focus: null });
-    expect(waves).toHaveLength(16);
-    expect(waves.every((mark) => mark.count === 15)).toBe(true);
-    expect(closest(waves)).toBeGreaterThan(12);
-    expect(placeMarks({ ...scene, focus: 3 })).toHaveLength(30 + 15);
-  });
-
-  it('of broadcasts of which some have arrived stand at as many receivers as are left', () => {
-    const layout = stageLayout(16, 0, 1208, 542);
-    const inFlight = everyPair(16).filter(({ to }) => Number(to) > 3);
-    const marks = placeMarks({
-      frame: { ...scriptedFrame(0), inFlight },
-      layout,
-      styles: new Map(),
-      letters: new Map(),
-      selected: null,
-      focus: null,
-      time: 20_000,
-      stepped: false,
-      split: null,
-    });
-    const receivers = marks.map(({ id }) => inFlight.find((flight) => flight.id === id)?.to);
-    expect(new Set(receivers).size).toBe(12);
   });
 });
 

@@ -27,8 +27,9 @@ test(
       const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#2150CE"[^>]*\/>/g)]
         .map(([, path]) => path)
         .join('');
-      // One mark and its arrowhead for each broadcast, and a dot for each copy.
-      expect(discs.match(/M/g)).toHaveLength(2 * 10 + 90);
+      // A dot for each message, and one before their total.
+      expect(discs.match(/M/g)).toHaveLength(90 + 1);
+      expect(svg).toContain('>90 COMMITs<');
       expect(await inspect(page, svg)).toMatchObject({ valid: true, foreign: [] });
     },
     'the tables name all ten': async (page) => {
@@ -51,6 +52,7 @@ test(
       await round(page);
       const matrix = page.getByRole('img', { name: /^Links as a matrix/ });
       await expect(page.locator('.stage-key')).toContainText(/leader: R0.*of 27 votes/);
+      await expect(page.locator('.matrix-tip')).toContainText(/1.?521 PREPAREs/);
       await expect(page.locator('.matrix .quorum-bar-held')).toHaveCount(40);
       await expectNoAxeViolations(areas(page, 'stage'));
       const box = await stillBox(matrix);

@@ -27,7 +27,7 @@ interface Cell {
 
 const PLAIN: MessageMark = {
   ...{ id: '', x: 0, y: 0, size: 14, shape: 'triangle', colour: 'neutral', quiet: false, text: '' },
-  ...{ hollow: false, double: false, pips: 0, letter: null, side: 1, inward: null, count: 1, usual: false },
+  ...{ hollow: false, double: false, pips: 0, letter: null, side: 1, isDot: false, count: 1, usual: false },
   ...{ next: false, selected: false, held: false, altered: false, duplicate: false, resend: false },
   ...{ dx: 0, dy: 0, tail: 0, name: null, way: 0 },
 };
@@ -82,8 +82,7 @@ function drawCell(pen: SvgPen, { words, mark }: Cell, x: number, y: number): voi
   pen.scale(ZOOM, ZOOM);
   // The export of figures uses the same pen. It implements everything of a canvas that scenes use.
   const canvas = pen as unknown as CanvasRenderingContext2D;
-  if (typeof mark !== 'string')
-    drawMarks(canvas, { marks: [{ ...PLAIN, ...mark }], fronts: [] }, palette, wordless);
+  if (typeof mark !== 'string') drawMarks(canvas, [{ ...PLAIN, ...mark }], palette, wordless);
   else {
     const fate = {
       kind: mark,

@@ -41,7 +41,10 @@ export function RingTargets({ active, frame, layout, layer }: RingTargetsProps):
     const flights = takesMessages(tool) ? frame.inFlight : [];
     const draw = (): void => {
       const places = flights.flatMap(({ id }) => layer.current?.find(id) ?? []);
-      messages.current?.setAttribute('d', places.map((at) => halo(at, mark)).join(''));
+      messages.current?.setAttribute(
+        'd',
+        places.map((at) => halo(at, at.isDot ? at.size - GAP : mark)).join(''),
+      );
     };
     draw();
     return loop.paint(draw);

@@ -66,6 +66,7 @@ export function MatrixStage({ frame, info, layout, telling, drawReason }: Matrix
     else if (cell.from === cell.to) onReplica(cell.from, event.currentTarget);
   };
   const words = frame.inFlight.length === 0 ? 'no message is in flight' : formatFlights(frame.inFlight);
+  const total = frame.inFlight.length === 0 ? '' : `${words}; `;
   const hasBars = side > MARGIN && (size?.width ?? 0) >= (side + BARS_WIDTH) * zoom;
   const { top: bottom } = layout.dock ?? layout.foot;
   const left = (layout.width - side - (hasBars ? BARS_WIDTH : 0)) / 2;
@@ -100,7 +101,7 @@ export function MatrixStage({ frame, info, layout, telling, drawReason }: Matrix
       />
       {hasBars && <VoteBars {...{ telling, side, zoom }} />}
       <p className="matrix-tip" aria-hidden="true">
-        {tip === '' ? `row sends to column${unusual(frame)}` : tip}
+        {tip === '' ? `${total}row sends to column${unusual(frame)}` : tip}
       </p>
     </div>
   );

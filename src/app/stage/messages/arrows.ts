@@ -1,12 +1,14 @@
-/** Draws where messages go: the arrow of each mark, and the copies of each broadcast. */
+/** Draws where messages go: the arrow of each mark, and on a crowded ring the links in use. */
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import { getOrInsert, remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Palette } from '../../theme/tokens.ts';
-import { shapeReach, traceShape } from '../../widgets/canvas/shapes.ts';
+import { shapeReach } from '../../widgets/canvas/shapes.ts';
+import type { Point } from '../../widgets/geometry/curve.ts';
 import { FAINT, type MessageMark, prominentMarks } from './mark.ts';
-import type { Front } from './placement.ts';
 
 /** With more marks than this, arrows would hide them. */
 const MAX_ARROWS = 120;
+const MAX_DOT_ARROWS = 32;
 
 /** The longest tail. It is shorter among more than a few marks. */
 const TAIL = { long: 64, short: 26, longUpTo: 12 } as const;
@@ -17,8 +19,10 @@ export function drawArrows(
   marks: readonly MessageMark[],
   palette: Palette,
 ): void {
-  if (marks.length > MAX_ARROWS) return;
-  const moving = prominentMarks(marks).filter(({ dx, dy }) => dx !== 0 || dy !== 0);
+  const prominent = prominentMarks(marks);
+  const pointed = prominent.length > MAX_DOT_ARROWS ? prominent.filter(({ isDot }) => !isDot) : prominent;
+  if (pointed.length > MAX_ARROWS) return;
+  const moving = pointed.filter(({ dx, dy }) => dx !== 0 || dy !== 0);
   const longest = moving.length > TAIL.longUpTo ? TAIL.short : TAIL.long;
   const opacity = pen.globalAlpha;
   for (const [colour, alike] of groupBy(moving, (mark) => mark.colour)) {
@@ -52,29 +56,47 @@ function traceArrowhead(pen: CanvasRenderingContext2D, mark: MessageMark): void 
   pen.closePath();
 }
 
-/** The dot of a broadcast's copy, px. */
-const COPY = 5;
-/** More lines than this get fainter, because a dense mesh flickers when it moves (WCAG 2.3.1). */
-const MAX_CLEAR_LINES = 8;
+/** More lines than this get fainter, so that the dots stand out from the mesh. */
+const MAX_CLEAR_LINES = 60;
 
-/** Draws where the copies of each broadcast are, while one mark stands for all of them. */
-export function drawFronts(pen: CanvasRenderingContext2D, fronts: readonly Front[], palette: Palette): void {
+/** Draws the links that carry a message: a mesh if all send to all, and a fan if all send to one. */
+export function drawRoutes(
+  pen: CanvasRenderingContext2D,
+  marks: readonly MessageMark[],
+  palette: Palette,
+): void {
+  const lines = listLines(marks);
   const opacity = pen.globalAlpha;
-  const lines = fronts.filter(({ isDotted }) => !isDotted).length;
-  pen.globalAlpha = opacity * FAINT * Math.min(1, MAX_CLEAR_LINES / lines);
+  pen.globalAlpha = opacity * FAINT * Math.min(1, Math.sqrt(MAX_CLEAR_LINES / lines.length));
   pen.lineWidth = 1;
-  for (const colour of new Set(fronts.map((front) => front.colour))) {
-    pen.beginPath();
-    for (const { points, isDotted } of fronts.filter((front) => front.colour === colour))
-      for (const [index, { x, y }] of points.entries()) {
-        if (isDotted) traceShape(pen, 'disc', x, y, COPY);
-        else if (index === 0) pen.moveTo(x, y);
-        else pen.lineTo(x, y);
-      }
-    pen.fillStyle = palette[colour];
+  for (const [colour, alike] of groupBy(lines, (line) => line.colour)) {
     pen.strokeStyle = palette[colour];
-    if (fronts[0]?.isDotted) pen.fill();
-    else pen.stroke();
+    // One path of lines that cross each other would be much slower to draw.
+    for (const { from, to } of alike) {
+      pen.beginPath();
+      pen.moveTo(from.x, from.y);
+      pen.lineTo(to.x, to.y);
+      pen.stroke();
+    }
   }
   pen.globalAlpha = opacity;
 }
+
+interface Line extends Pick<MessageMark, 'colour'> {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** One line for both directions of a link, in the colour of its first message. */
+const listLines = remembered((marks: readonly MessageMark[]): readonly Line[] => {
+  const lines: Line[] = [];
+  const drawn = new Map<Point, Set<Point>>();
+  for (const { route, colour } of prominentMarks(marks))
+    for (const [index, from] of route?.entries() ?? []) {
+      const to = route?.[index + 1];
+      if (to === undefined || drawn.get(from)?.has(to) || drawn.get(to)?.has(from)) continue;
+      getOrInsert(drawn, from, () => new Set()).add(to);
+      lines.push({ from, to, colour });
+    }
+  return lines;
+});

@@ -8,9 +8,8 @@ import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import { type Palette, SANS, textOn } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Brush, Pen, SpriteBatch } from '../../widgets/canvas/sprites.ts';
-import { drawArrows, drawFronts } from './arrows.ts';
+import { drawArrows, drawRoutes } from './arrows.ts';
 import { CHIP, chipReach, chipWidth, FAINT, type MessageMark, prominentMarks } from './mark.ts';
-import type { Front } from './placement.ts';
 import type { WordPlaces } from './word-places.ts';
 
 const OUTLINE = 1.25;
@@ -19,14 +18,17 @@ const GAP = 2.5;
 const TEETH = 10;
 /** Marks of one kind from which copies of a picture replace paths, and from which pixels replace copies. */
 const CROWD = 48;
-const MASS = 160;
+const MASS = 500;
 /** The most marks that are tried for the names of their types. */
 const NAME_TRIES = 60;
+const MAX_TOTALS = 3;
+/** The shape before a total, px. */
+const KEY_SIZE = 9;
 
 /** The pen of an exported figure cannot copy pictures, so every mark there is a path. */
 export function drawMarks(
   pen: Pen,
-  { marks, fronts }: { readonly marks: readonly MessageMark[]; readonly fronts: readonly Front[] },
+  marks: readonly MessageMark[],
   palette: Palette,
   places: WordPlaces,
   /** Called between shapes and words: whatever it draws gets its room before the words. */
@@ -38,11 +40,11 @@ export function drawMarks(
     crowds !== null && 'putImageData' in pen ? batches.filter(({ members }) => members.length >= MASS) : [];
   // Written pixels replace what is below them, so they come first.
   if (masses.length > 0) crowds?.writeMarks(pen, masses, palette, drawOne);
-  drawFronts(pen, fronts, palette);
+  drawRoutes(pen, marks, palette);
   drawArrows(pen, marks, palette);
   // A stack has a second shape behind it.
   for (const mark of special)
-    if (mark.count > 1 && mark.inward === null && !mark.quiet)
+    if (mark.count > 1 && !mark.isDot && !mark.quiet)
       drawOne(pen, { ...mark, x: mark.x + 3, y: mark.y - 3 }, palette);
   for (const batch of batches) {
     if (masses.includes(batch)) continue;
@@ -53,7 +55,9 @@ export function drawMarks(
   for (const mark of special) drawExtras(pen, mark, palette);
   places.avoid(marks);
   between();
-  const named = drawNames(pen, marks, palette, places);
+  const counted = drawTotals(pen, marks, palette, places);
+  const unnamed = prominentMarks(marks).filter(({ name }) => name !== null && !counted.has(name));
+  const named = drawNames(pen, unnamed, palette, places);
   for (const mark of special) if (!named.has(mark)) drawNotes(pen, mark, palette, places, null);
 }
 
@@ -76,6 +80,30 @@ function crowdTools(): CrowdTools | null {
 }
 
 /**
+ * Dots leave no room for words between them, so their totals stand beside the ring, each after its shape.
+ * @returns the names of the kinds that have a total there
+ */
+function drawTotals(
+  pen: Pen,
+  marks: readonly MessageMark[],
+  palette: Palette,
+  places: WordPlaces,
+): ReadonlySet<string | null> {
+  const counted = new Set<string | null>();
+  const dots = prominentMarks(marks).filter(({ isDot, name }) => isDot && name !== null);
+  const kinds = [...groupBy(dots, ({ total }) => total)].sort(([, a], [, b]) => b.length - a.length);
+  for (const [total, alike] of kinds.slice(0, MAX_TOTALS)) {
+    const key = total === null ? null : places.inCorner(pen, total, palette);
+    if (key === null) continue;
+    const [first] = alike;
+    const colour = alike.every((mark) => mark.colour === first.colour) ? first.colour : 'neutral';
+    drawOne(pen, { ...first, ...key, colour, size: KEY_SIZE }, palette);
+    for (const { name } of alike) counted.add(name);
+  }
+  return counted;
+}
+
+/**
  * Draws each type's name once. The name stays beside its last mark while it has room there; otherwise it
  * moves to the first mark with room, those with the longest links first.
  * @returns the marks that have a name beside them
@@ -87,16 +115,16 @@ function drawNames(
   places: WordPlaces,
 ): ReadonlySet<MessageMark> {
   const said = new Set<MessageMark>();
-  const candidates = prominentMarks(marks)
-    .slice(0, NAME_TRIES)
-    .filter(({ name }) => name !== null);
+  const candidates = marks.slice(0, NAME_TRIES);
   const before = (mark: MessageMark) => (lastNamed.get(mark.name ?? '') === mark.id ? 1 : 0);
   candidates.sort((a, b) => before(b) - before(a) || b.way - a.way);
   for (const name of new Set(candidates.map((mark) => mark.name as string))) {
     const found = candidates.find(
       (mark) =>
         mark.name === name &&
-        [name, mark.shortName].some((form) => form && drawNotes(pen, mark, palette, places, form)),
+        [mark.count === 1 && mark.total, name, mark.shortName].some(
+          (form) => form && drawNotes(pen, mark, palette, places, form),
+        ),
     );
     if (found === undefined) continue;
     said.add(found);
@@ -120,8 +148,8 @@ interface MarkGroups {
 /** Cached by array, because a cast keeps the same marks while they move. */
 const sortMarks = remembered((marks: readonly MessageMark[]): MarkGroups => {
   const kinds = groupBy(marks, (mark) => {
-    const { shape, colour, hollow, double, quiet, size } = mark;
-    return `${shape}${colour}${hollow}${double}${quiet}${size}`;
+    const { shape, colour, hollow, double, quiet, size, isDot } = mark;
+    return `${shape}${colour}${hollow}${double}${quiet}${size}${isDot}`;
   });
   return {
     batches: [...kinds].map(([key, members]) => ({ key, members })),
@@ -148,12 +176,12 @@ function drawBatch(pen: Brush, batch: readonly MessageMark[], palette: Palette):
   pen.lineJoin = 'round';
   // A wide line under a narrower one of the background gives a second outline around any shape.
   if (first.double) outline(2 * (GAP + OUTLINE), colour);
-  if (!first.quiet) outline(2 * GAP, palette.surface);
+  if (!first.quiet && !first.isDot) outline(2 * GAP, palette.surface);
   pen.fillStyle = first.hollow ? palette.surface : colour;
   const opacity = pen.globalAlpha;
   if (first.quiet) pen.globalAlpha = opacity * FAINT;
   pen.fill();
-  outline(first.quiet ? 1 : 2, colour);
+  outline(first.quiet || first.isDot ? 1 : 2, colour);
   pen.globalAlpha = opacity;
 }
 
@@ -254,9 +282,9 @@ function drawNotes(
   const roomFor = (ahead: number): number =>
     mark.size / 2 + Math.max(extraRoom(mark), chipReach(mark) + 2, 13 * Math.abs(ahead));
   const [room, roomY] = [roomFor(mark.dx), roomFor(mark.dy)];
-  const { side, inward } = mark;
+  const { side } = mark;
   const need = name === null ? 'must' : 'may';
-  return places.draw(pen, text, mark, palette, { side, room, roomY, inward, need, isQuiet: mark.quiet });
+  return places.draw(pen, text, mark, palette, { side, room, roomY, need, isQuiet: mark.quiet });
 }
 
 /** Space for what surrounds the mark: the box of the next message, bars, pips, a second outline. */

@@ -87,7 +87,7 @@ export function byFocus(marks: readonly MessageMark[], scene: FocusScene) {
     const isOut = !selected && keys.every((key) => stepFocus.marks[key] === false);
     if (isOut && stepFocus.hasPoint) continue;
     if (isOut && hasSubject) pale.push({ ...mark, name: null, count: 1 });
-    else strong.push({ ...mark, selected, ...(hasArrived && { name: `${mark.name} arrived` }) });
+    else strong.push({ ...mark, selected, ...(hasArrived && { name: `${mark.name} arrived`, total: null }) });
   }
   return { pale, strong };
 }

@@ -1,10 +1,10 @@
-/** One mark on the stage: a message in flight, a broadcast or a stack. Only its position changes. */
+/** One mark on the stage: a message in flight, or a stack of them. Only its position changes. */
 import type { Shape } from '../../../core/kernel/present.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 
 export interface MessageMark {
-  /** Id of the message, or of the broadcast's message that carries the mark. */
+  /** Id of the message, or of the first one in a stack. */
   readonly id: string;
   x: number;
   y: number;
@@ -25,16 +25,20 @@ export interface MessageMark {
   /** Letter of its value; null if it has none, or no room for it. */
   readonly letter: string | null;
   /** The values inside it, each drawn as a chip. Absent: there are none. */
-  readonly chips?: readonly Chip[];
+  readonly chips?: readonly Chip[] | undefined;
   /** The side with room for words; 1 is the right. */
   readonly side: 1 | -1;
-  /** Direction from a broadcast's sender to the middle of the ring, where its words go first. */
-  readonly inward: Point | null;
+  /** True if it has shrunk on a crowded ring. A dot never leaves its link, and has no words beside it. */
+  readonly isDot: boolean;
+  /** The replicas on its way, if a line shows it. */
+  route: readonly Point[] | null;
+  /** "240 COMMITs": how many of its kind are in flight. Null if they are few enough to count at a glance. */
+  total: string | null;
   /** Number of messages that the mark stands for. */
   readonly count: number;
   /** The ids of these messages. Absent for a single one. */
   readonly members?: readonly string[];
-  /** True if another broadcast of this type has the same count, which then needs no mention. */
+  /** True if another stack of this type has the same count, which then needs no mention. */
   readonly usual: boolean;
   readonly next: boolean;
   readonly selected: boolean;
@@ -76,7 +80,7 @@ export function chipOverhang({ chips, size }: Pick<MessageMark, 'chips' | 'size'
   return chip === undefined ? 0 : Math.max(0, (chipWidth(chip) - size) / 2 - (CHIP - 2));
 }
 
-/** The opacity of tails, of the copies of a broadcast, and of quiet marks. */
+/** The opacity of tails, of links in use, and of quiet marks. */
 export const FAINT = 0.35;
 
 /** The marks that get an arrow and a name. Quiet ones do only when nothing else is in flight. */

@@ -15,17 +15,10 @@ import { type LinkWords, linkKey } from '../../widgets/geometry/link-words.ts';
 import { drawTimers } from '../glyphs/timers.ts';
 import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
-import { waveKey } from './groups.ts';
 import { createHold, type Held, NOTHING_HELD } from './hold.ts';
 import { byFocus, type FocusScene, PALE, uncoveredMarks } from './in-focus.ts';
 import { type MessageMark, markAt, type Target } from './mark.ts';
-import {
-  type Front,
-  layoutMessages,
-  type MessageLayout,
-  type MessageScene,
-  moveMessages,
-} from './placement.ts';
+import { layoutMessages, type MessageLayout, type MessageScene, moveMessages } from './placement.ts';
 import { measureWidth, WordPlaces } from './word-places.ts';
 
 export interface MessageLayer {
@@ -34,11 +27,11 @@ export interface MessageLayer {
   /** Sets the pointer's position in drawing units, null when it has left. Returns the target there. */
   point(point: Point | null): Target | null;
   /** The message's current position and text; null if it is not drawn by itself. */
-  find(id: string): Target | null;
+  find(id: string): MessageMark | null;
   destroy(): void;
 }
 
-export interface LayerView extends Omit<MessageScene, 'split'>, FocusScene {
+export interface LayerView extends MessageScene, FocusScene {
   readonly palette: Palette;
   readonly linkWords: readonly LinkWords[];
   /** The room of the operators' names and of the buttons on the ring. */
@@ -53,9 +46,8 @@ interface LayerOptions {
   readonly onHover: (target: Target | null) => void;
 }
 
-/** Half of the 24 px of a target, and the distance within which a split broadcast stays split. */
+/** Half of the 24 px of a target. */
 const REACH = 12;
-const SPLIT_REACH = 40;
 
 export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions): MessageLayer {
   const pen = canvas.getContext('2d');
@@ -66,7 +58,6 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
   let fates: readonly FateMark[] = [];
   let shown: { readonly frame: MessageScene['frame']; readonly since: number } | null = null;
   let pointer: Point | null = null;
-  let split: string | null = null;
   let hovered: Target | null = null;
 
   /** Time that this frame's fates have been on show. Starts their short animation. */
@@ -83,7 +74,7 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
   function paint(): void {
     const scene = view();
     if (pen === null || scene === null) return;
-    const placement = casting.at(scene, split);
+    const placement = casting.at(scene);
     fates = fateMarks(scene, ageOf(scene));
     clear(pen, scene.layout);
     const held = hold(scene, performance.now());
@@ -95,19 +86,13 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
 
   function hover(): void {
     const scene = view();
-    const marks = uncoveredMarks(casting.marks(), scene?.bubble);
-    const target = pointer === null ? null : (markAt(marks, pointer, REACH) ?? fateAt(fates, pointer));
-    const wave = pointer === null || scene === null ? null : waveUnder(scene, marks, pointer, target, split);
-    if (wave !== split) {
-      split = wave;
-      loop.invalidate();
-    }
+    const target = pointer && scene && (markUnder(pointer, casting.marks(), scene) ?? fateAt(fates, pointer));
     if (target?.id === hovered?.id && target?.text === hovered?.text) return;
     hovered = target;
     onHover(target);
   }
 
-  registerPrintable(canvas, () => createPrintScene(view(), (scene) => casting.at(scene, split)));
+  registerPrintable(canvas, () => createPrintScene(view(), casting.at));
   const stopPainting = loop.paint(paint);
   return {
     update: () => loop.invalidate(),
@@ -124,25 +109,21 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
 /** Words of the last event's fates get room first, words beside links last. */
 function drawAll(
   pen: CanvasRenderingContext2D,
-  placement: Pick<MessageLayout, 'marks' | 'fronts'>,
+  placement: MessageLayout,
   fates: readonly FateMark[],
   scene: LayerView,
   palette: Palette,
   { messages: unsent, arcs }: Held = NOTHING_HELD,
 ): void {
   const marks = unsent.size === 0 ? placement.marks : placement.marks.filter(({ id }) => !unsent.has(id));
-  const fronts = placement.fronts.filter(({ key }) => !unsent.has(key));
   const places = new WordPlaces(scene.layout, [...scene.reserved, ...(scene.bubble?.reserved ?? [])]);
   const { pale, strong } = byFocus(uncoveredMarks(marks, scene.bubble), scene);
-  const isPale = ({ key }: Front): boolean => pale.some(({ id }) => id === key);
   if (pale.length > 0) {
     pen.globalAlpha = PALE;
-    drawMarks(pen, { marks: pale, fronts: fronts.filter(isPale) }, palette, places);
+    drawMarks(pen, pale, palette, places);
     pen.globalAlpha = 1;
   }
-  drawMarks(pen, { marks: strong, fronts: fronts.filter((front) => !isPale(front)) }, palette, places, () =>
-    drawFates(pen, fates, scene, palette, places),
-  );
+  drawMarks(pen, strong, palette, places, () => drawFates(pen, fates, scene, palette, places));
   drawTimers(pen, scene, palette, arcs);
   for (const { link, text } of scene.linkWords)
     places.along(pen, text, curveForLink(scene.layout, ...link), palette, linkKey(link));
@@ -151,7 +132,7 @@ function drawAll(
 /** The same marks for an exported figure, after all animations have ended. */
 function createPrintScene(
   scene: LayerView | null,
-  at: (scene: LayerView) => Pick<MessageLayout, 'marks' | 'fronts'>,
+  at: (scene: LayerView) => MessageLayout,
 ): PrintScene | null {
   if (scene === null) return null;
   const { width, height } = scene.layout;
@@ -165,13 +146,12 @@ function createPrintScene(
 function createCasting() {
   let placement: {
     readonly of: LayerView;
-    readonly split: string | null;
     readonly value: MessageLayout;
   } | null = null;
   return {
-    at(scene: LayerView, split: string | null): MessageLayout {
-      if (placement === null || placement.split !== split || !isSameLayout(placement.of, scene))
-        placement = { of: scene, split, value: layoutMessages({ ...scene, split }) };
+    at(scene: LayerView): MessageLayout {
+      if (placement === null || !isSameLayout(placement.of, scene))
+        placement = { of: scene, value: layoutMessages(scene) };
       moveMessages(placement.value, scene, scene.reserved);
       return placement.value;
     },
@@ -179,18 +159,17 @@ function createCasting() {
   };
 }
 
-/** The broadcast to draw as single messages: under the pointer, or split already and still near it. */
-function waveUnder(
-  { frame }: LayerView,
+/** Dots pass close to the replicas, and must not take the clicks on them. */
+function markUnder(
+  pointer: Point,
   marks: readonly MessageMark[],
-  at: Point,
-  target: Target | null,
-  split: string | null,
-): string | null {
-  const near = target ?? (split === null ? null : markAt(marks, at, SPLIT_REACH));
-  const flight = frame.inFlight.find(({ id }) => id === near?.id);
-  if (flight === undefined) return null;
-  return target !== null || waveKey(flight) === split ? waveKey(flight) : null;
+  { layout, bubble }: LayerView,
+): MessageMark | null {
+  const isOnReplica = layout.replicas.some(
+    ({ x, y }) => Math.hypot(x - pointer.x, y - pointer.y) <= layout.level.glyph / 2,
+  );
+  const targets = uncoveredMarks(marks, bubble).filter(({ isDot }) => !(isDot && isOnReplica));
+  return markAt(targets, pointer, REACH);
 }
 
 /** Clears the canvas and matches its size to the screen's real pixels. */

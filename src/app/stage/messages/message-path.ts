@@ -8,7 +8,7 @@ import type { Flight } from '../../../session/frames/frame.ts';
 import { type Curve, pointAt } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { legAt } from '../../widgets/geometry/legs.ts';
-import { curveForLink, isOuter } from '../../widgets/geometry/link-curves.ts';
+import { centreLine, curveForLink, isOuter } from '../../widgets/geometry/link-curves.ts';
 import type { BurstPosition } from './lanes.ts';
 
 export interface DisplayTime {
@@ -24,8 +24,6 @@ export interface MessagePath {
   /** The distance from the sender's outline to the start of the curve. */
   readonly lead: number;
   readonly queued: number;
-  /** Longest queue, as a share of the link. */
-  readonly max: number;
   /** Offset to the right of the direction of travel, px. */
   readonly aside: number;
   /** The shares of the link that its burst takes behind it and before it. */
@@ -36,9 +34,8 @@ export interface MessagePath {
 
 /** Distance between marks in a burst or in the queue at a gate, px. */
 const GATE_PITCH = 20;
-/** Longest queue as a share of the link, for single messages and for broadcasts drawn as one mark. */
+/** Longest queue as a share of the link. */
 const GATE_SHARE = 0.7;
-export const WAVE_SHARE = 0.85;
 /** Distance between messages side by side, px. */
 const ASIDE_PITCH = 19;
 /** Longest burst, as a share of the link. */
@@ -67,7 +64,7 @@ export function positionOnPath(
   const share = flightProgress(flight, when);
   const inLine =
     aside === 0 ? (share >= 1 ? 1 : 0) : Math.max(0, (share - IN_LINE_FROM) / (1 - IN_LINE_FROM));
-  const back = Math.min(queued * GATE_PITCH, Math.max(GATE_PITCH, length * path.max));
+  const back = Math.min(queued * GATE_PITCH, Math.max(GATE_PITCH, length * GATE_SHARE));
   const [behind, before] = burst;
   const reached = Math.max(0, Math.min(behind + share * (1 - behind - before), 1 - (inLine * back) / length));
   const { x, y } = pointAt(curve, reached);
@@ -87,7 +84,8 @@ interface PathOptions {
   readonly queued?: number;
   readonly lane?: number | undefined;
   readonly inBurst?: BurstPosition | undefined;
-  readonly max?: number;
+  /** True if it runs on the link's line, and not beside it. */
+  readonly isCentred?: boolean | undefined;
 }
 
 export function createWalker(flight: Flight, layout: Layout, options: PathOptions = {}): MessagePath {
@@ -95,14 +93,17 @@ export function createWalker(flight: Flight, layout: Layout, options: PathOption
   // Lanes and bursts are those of the first link, where the copies of a broadcast travel together.
   const { lane, inBurst, ...atGate } = options;
   const legs = flight.via.map(({ at }, hop) =>
-    linkPath(legAt(flight, at), layout, hop === 0 ? { lane, inBurst } : {}),
+    linkPath(legAt(flight, at), layout, {
+      isCentred: options.isCentred,
+      ...(hop === 0 && { lane, inBurst }),
+    }),
   );
   return { ...linkPath(legAt(flight, flight.dueAt), layout, atGate), legs };
 }
 
 function linkPath(flight: Flight, layout: Layout, options: PathOptions): MessagePath {
-  const { queued = 0, lane = 0, inBurst: { before, of } = { before: 0, of: 1 }, max = GATE_SHARE } = options;
-  const curve = curveForLink(layout, flight.from, flight.to);
+  const { queued = 0, lane = 0, inBurst: { before, of } = { before: 0, of: 1 } } = options;
+  const curve = (options.isCentred ? centreLine : curveForLink)(layout, flight.from, flight.to);
   const length = Math.max(1, Math.hypot(curve.to.x - curve.from.x, curve.to.y - curve.from.y));
   // Lanes lie towards the middle of the ring, away from the words outside it.
   const aside =
@@ -117,7 +118,6 @@ function linkPath(flight: Flight, layout: Layout, options: PathOptions): Message
     length,
     lead,
     queued,
-    max,
     aside,
     burst: [(of - 1 - before) * pitch, before * pitch],
   };

@@ -6,7 +6,7 @@
 
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { MessageStyle, MessageSummary } from '../../../core/kernel/present.ts';
-import { joinWithAnd } from '../../../core/text/names.ts';
+import { formatCount, joinWithAnd, pluralOf } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { valueColour } from '../../format/value-colours.ts';
@@ -20,18 +20,11 @@ import {
 } from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
-import { createBroadcastPicker, type Track } from './broadcast-picker.ts';
-import { groupFlights, inRingOrder, type MessageGroups, type Singled } from './groups.ts';
+import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { groupFlights, isBetweenReplicas, type Singled, type Stack } from './groups.ts';
 import { asBursts, assignLanes, burstPositions } from './lanes.ts';
 import type { Chip, MessageMark } from './mark.ts';
-import {
-  createWalker,
-  type DisplayTime,
-  type MessagePath,
-  positionOnPath,
-  WAVE_SHARE,
-} from './message-path.ts';
+import { createWalker, type DisplayTime, type MessagePath, positionOnPath } from './message-path.ts';
 import { separateMarks } from './spread.ts';
 
 export interface MessageScene extends Singled, DisplayTime {
@@ -46,31 +39,17 @@ export interface MessageScene extends Singled, DisplayTime {
   readonly stepFocus?: StepFocus | null;
 }
 
-/** The copies of a broadcast: dots, or in a crowd a thin line through them. */
-export interface Front {
-  /** The id of its mark. */
-  readonly key: string;
-  readonly colour: MessageMark['colour'];
-  /** True if each copy is a dot, in place of the line. */
-  readonly isDotted: boolean;
-  readonly points: readonly Point[];
-}
+type StillScene = Omit<MessageScene, keyof DisplayTime>;
 
 interface MovingMark {
   readonly mark: MessageMark;
+  readonly flight: Flight;
   readonly path: MessagePath;
-}
-
-interface Wave {
-  readonly front: Front & { readonly points: { x: number; y: number }[] };
-  readonly paths: readonly MessagePath[];
 }
 
 export interface MessageLayout {
   readonly marks: readonly MessageMark[];
-  readonly fronts: readonly Front[];
   readonly moving: readonly MovingMark[];
-  readonly waves: readonly Wave[];
 }
 
 /** Id of the next message to be delivered; null in a local view, which cannot know it. */
@@ -88,23 +67,105 @@ const MAX_CHIPS = 2;
 const AREA_PER_RESULT = 8000;
 /** What a mark grows by to hold a letter, px. A triangle has less room inside. */
 const FOR_LETTER = { triangle: 8, diamond: 8, other: 6 } as const;
-/** Shares of the time to the next event at which marks are compared. */
-const MOMENTS = [0, 0.1, 0.3, 0.5, 0.7, 0.9, 1] as const;
+/** The least and the most size of a dot, px, and the share of the ring's area that all dots may cover. */
+const DOT = { min: 3, max: 9, cover: 0.05 } as const;
+/** With fewer replicas, one can count a round's messages at a glance. */
+const TOTALS_FROM = 5;
 /** Offset of a duplicate from the first copy, px. */
 const COPY_ASIDE = 7;
 
-export function layoutMessages(scene: Omit<MessageScene, keyof DisplayTime>): MessageLayout {
+export function layoutMessages(scene: StillScene): MessageLayout {
   const { frame, layout } = scene;
-  const { stacks, waves: groups } = groupFlights(scene, ({ summary }) =>
-    [letterOfMessage(frame, scene.letters, summary), ...carriedLetters(frame, summary)].join(),
+  const { fullSize, dots } = groupFlights(
+    scene,
+    ({ summary }) =>
+      [letterOfMessage(frame, scene.letters, summary), ...carriedLetters(frame, summary)].join(),
+    (flight) => isQuiet(flight, scene),
   );
+  const isDense = layout.level.crowd || dots.some(([first]) => !isQuiet(first, scene));
+  const isCounted = isDense || (layout.replicas.length >= TOTALS_FROM && !scene.stepFocus);
+  const totals = countKinds(
+    isCounted ? frame.inFlight.filter((flight) => isSeenInFlight(flight, scene)) : [],
+    scene,
+  );
+  const placed = [...layOutDots(dots, scene), ...layOutStacks(fullSize, scene)];
+  for (const { mark, flight } of placed) {
+    mark.total = totals.get(nameFlight(flight, scene)) ?? null;
+    mark.route = isDense && isBetweenReplicas(flight) ? routeOf(flight, layout) : null;
+  }
+  return { marks: placed.map(({ mark }) => mark), moving: placed };
+}
+
+/** A lesson may hide messages, and may keep showing those that have arrived. */
+function isSeenInFlight({ id }: Flight, { stepFocus }: StillScene): boolean {
+  if (!stepFocus) return true;
+  const isHidden = stepFocus.hasPoint && stepFocus.marks[markKey.message(id)] === false;
+  return !isHidden && !stepFocus.arrived.some((flight) => flight.id === id);
+}
+
+/** By the name on their marks: "240 COMMITs". A single message needs no number. */
+function countKinds(flights: readonly Flight[], scene: StillScene): ReadonlyMap<string, string> {
+  const totals = new Map<string, string>();
+  for (const [name, alike] of groupBy(flights, (flight) => nameFlight(flight, scene)))
+    if (alike.length > 1) totals.set(name, nameFlight(alike[0], scene, alike.length));
+  return totals;
+}
+
+function nameFlight({ summary, held }: Flight, { typeWords }: StillScene, count = 1): string {
+  const type = typeWords?.[summary.type] ?? summary.type;
+  const counted = count === 1 ? type : formatCount(count, type, pluralOf(type));
+  const name = summary.answer === undefined ? counted : `${counted}: ${summary.answer}`;
+  return held ? `${name} delayed` : name;
+}
+
+function routeOf({ from, via = [], to }: Flight, layout: Layout): readonly Point[] {
+  return [from, ...via.map(({ replica }) => replica), to].map((end) => endpointPosition(layout, end));
+}
+
+/** A dot has no room for letters. Where they matter, one copy of each broadcast keeps its full size. */
+function layOutDots(stacks: readonly Stack[], scene: StillScene): MovingMark[] {
+  const { layout, letters, stepFocus } = scene;
+  const area = (DOT.cover * Math.PI * layout.radii.x * layout.radii.y) / stacks.length;
+  const size = Math.max(DOT.min, Math.min(DOT.max, Math.round(Math.sqrt(area))));
+  const positions = burstPositions(asBursts(stacks));
+  // The copies of a broadcast share their summary.
+  const broadcasts = groupBy(stacks, ([first]) => first.summary);
+  return [...broadcasts].flatMap(([{ slot, digest }, copies]) => {
+    // A lesson's text speaks of letters even if a value has no rival.
+    const isLetterUsed = Boolean(stepFocus) || letters.get(valueKey(slot, digest)) !== undefined;
+    const lettered = chooseLettered(copies, layout.replicas.length);
+    return copies.map((stack): MovingMark => {
+      const [flight] = stack;
+      const path = createWalker(flight, layout, { isCentred: true, inBurst: positions.get(flight.id) });
+      const full = stackMark(stack, true, scene);
+      const needsLetters = (isLetterUsed && full.letter !== null) || full.chips !== undefined;
+      const mark = needsLetters && stack === lettered ? full : shrink(full, size);
+      return { mark, flight, path };
+    });
+  });
+}
+
+/** The copy that goes a third of the way around. Those that go half-way would all meet in the middle. */
+function chooseLettered(copies: readonly Stack[], replicas: number): Stack {
+  const deviation = ([{ from, to }]: Stack): number =>
+    Math.abs(((Number(to) - Number(from) + replicas) % replicas) - replicas / 3);
+  return copies.reduce((best, copy) => (deviation(copy) < deviation(best) ? copy : best));
+}
+
+function shrink(mark: MessageMark, maxSize: number): MessageMark {
+  const size = Math.min(mark.size, maxSize);
+  return { ...mark, isDot: true, size, letter: null, chips: undefined, pips: 0, double: false };
+}
+
+function layOutStacks(stacks: readonly Stack[], scene: StillScene): MovingMark[] {
+  const { frame, layout } = scene;
   const single = asBursts(stacks);
   const isUsualStack = usualCounts(stacks);
   const nextIn = counter();
   const gate = frame.inFlight[0]?.to;
   const lanes = assignLanes(single, (flight) => createWalker(flight, layout).length);
   const positions = burstPositions(single);
-  const moving = stacks.map((stack): MovingMark => {
+  return stacks.map((stack): MovingMark => {
     const [flight] = stack;
     // At the replica of the next delivery, the queue of waiting messages shows their order of delivery.
     const from = flight.to === gate ? '' : flight.from;
@@ -113,56 +174,11 @@ export function layoutMessages(scene: Omit<MessageScene, keyof DisplayTime>): Me
       lane: lanes.get(flight.id),
       inBurst: positions.get(flight.id),
     });
-    return { mark: stackMark(stack, isUsualStack(stack), scene), path };
+    return { mark: stackMark(stack, isUsualStack(stack), scene), flight, path };
   });
-  const waves: Wave[] = [];
-  const isUsual = usualCounts([...groups.values()]);
-  const trackOf = createTracker(frame);
-  const pickCarrier = createBroadcastPicker(
-    layout.replicas.length,
-    moving.map(({ mark, path }) => ({ track: trackOf(path), next: mark.next })),
-    (flight, queued) => trackOf(createWalker(flight, layout, { queued, max: WAVE_SHARE })),
-  );
-  // The broadcasts with the fewest choices are placed first.
-  const longest = (group: readonly Flight[]) =>
-    Math.max(...group.map((flight) => createWalker(flight, layout).length));
-  const inTurn = [...groups.values()]
-    .map((group) => ({ group, reach: longest(group) }))
-    .sort((a, b) => a.group.length - b.group.length || a.reach - b.reach);
-  for (const { group } of inTurn) {
-    const members = inRingOrder(group, layout.replicas.length);
-    const isDue = members.every(({ dueAt }) => dueAt <= frame.at);
-    const isNext = members.some(({ id }) => id === nextMessageId(scene));
-    const carrier = pickCarrier(members, isDue, isNext);
-    if (carrier === undefined) continue;
-    const mark = waveMark(carrier.flight, members, isUsual(group), scene);
-    const paths = members.map((flight) => createWalker(flight, layout));
-    moving.push({
-      mark,
-      path: createWalker(carrier.flight, layout, { queued: carrier.queued, max: WAVE_SHARE }),
-    });
-    const points = members.map(() => ({ x: 0, y: 0 }));
-    waves.push({
-      front: { key: mark.id, colour: mark.colour, isDotted: !layout.level.crowd, points },
-      paths,
-    });
-  }
-  return { marks: moving.map(({ mark }) => mark), fronts: waves.map(({ front }) => front), moving, waves };
 }
 
-/** A message's positions from this event to the next one. */
-function createTracker({ at, nextAt }: Frame): (path: MessagePath) => Track {
-  const ahead = (nextAt ?? at) - at;
-  const shares = ahead > 0 ? MOMENTS : [0];
-  return (path) =>
-    shares.map((share) => {
-      const point = { x: 0, y: 0 };
-      positionOnPath(path, { time: at + share * ahead, stepped: false }, point);
-      return point;
-    });
-}
-
-/** Moves every mark and every line to its position at a time. */
+/** Moves every mark to its position at a time. */
 export function moveMessages(
   placement: MessageLayout,
   when: DisplayTime & Pick<MessageScene, 'layout'>,
@@ -174,13 +190,8 @@ export function moveMessages(
     mark.x += COPY_ASIDE;
     mark.y += COPY_ASIDE;
   }
-  separateMarks(placement.marks, when.layout, reserved);
-  for (const { front, paths } of placement.waves) {
-    for (const [index, path] of paths.entries()) {
-      const point = front.points[index];
-      if (point !== undefined) positionOnPath(path, when, point);
-    }
-  }
+  const fullSize = placement.marks.filter(({ isDot }) => !isDot);
+  separateMarks(fullSize, when.layout, reserved);
 }
 
 /** Returns how often the same key was asked for before. */
@@ -194,52 +205,20 @@ function counter(): (key: string) => number {
 }
 
 /** A stack looks like its first message. */
-function stackMark(
-  stack: MessageGroups['stacks'][number],
-  usual: boolean,
-  scene: Omit<MessageScene, keyof DisplayTime>,
-): MessageMark {
+function stackMark(stack: Stack, usual: boolean, scene: StillScene): MessageMark {
   const [first] = stack;
-  const mark = {
-    ...styleFlight(first, scene),
-    count: stack.length,
-    usual: usual && stack.length > 1,
-    text: flightLabel(first, scene),
-  };
+  const mark = styleFlight(first, scene);
   if (stack.length === 1) return mark;
   const types = [...new Set(stack.map(({ summary }) => summary.type))];
   const name = types.length === 1 ? mark.name : `${mark.name}, …`;
   return {
     ...mark,
     name,
+    count: stack.length,
+    usual,
     members: stack.map(({ id }) => id),
     text: `${stack.length} messages: ${types.join(', ')}`,
   };
-}
-
-function waveMark(
-  carrier: Flight,
-  wave: readonly Flight[],
-  usual: boolean,
-  scene: Omit<MessageScene, keyof DisplayTime>,
-): MessageMark {
-  const label = flightLabel(carrier, scene);
-  return {
-    ...styleFlight(carrier, scene),
-    inward: inwardDirection(carrier, scene.layout),
-    count: wave.length,
-    members: wave.map(({ id }) => id),
-    usual,
-    next: wave.some(({ id }) => id === nextMessageId(scene)),
-    text: wave.length === 1 ? label : `${wave.length} × ${label}`,
-  };
-}
-
-/** Unit vector from the sender to the middle of the ring. */
-function inwardDirection({ from }: Flight, { replicas, centre }: Layout): MessageMark['inward'] {
-  const { x, y } = typeof from === 'number' ? (replicas[from] ?? centre) : centre;
-  const length = Math.hypot(centre.x - x, centre.y - y);
-  return length === 0 ? null : { x: (centre.x - x) / length, y: (centre.y - y) / length };
 }
 
 /** Tells whether another group of the same type has the same number of messages in flight. */
@@ -286,18 +265,20 @@ function resultChips(
   return hasRoom || isFirst ? [{ letter: says, colour: 'neutral' }] : [];
 }
 
-function styleFlight(
-  flight: Flight,
-  scene: Omit<MessageScene, keyof DisplayTime>,
-): Omit<MessageMark, 'count' | 'usual' | 'text'> {
+function isQuiet(flight: Flight, { styles, stepFocus }: StillScene): boolean {
+  const style = styles.get(flight.summary.type);
+  const isNamed = stepFocus?.marks[markKey.message(flight.id)] || flight.altered || flight.held;
+  // Entries that repair a log count as sent again, but they are news to their receiver.
+  const isRepair = style?.hue === 'proposal' && flight.summary.carried !== undefined;
+  return (style?.small === true || flight.idle || (flight.resend && !isRepair)) && !isNamed;
+}
+
+function styleFlight(flight: Flight, scene: StillScene): MessageMark {
   const { styles, letters, layout } = scene;
   const { summary } = flight;
   const style = styles.get(summary.type);
   const isContested = letters.get(valueKey(summary.slot, summary.digest)) !== undefined;
-  const isNamed = scene.stepFocus?.marks[markKey.message(flight.id)] || flight.altered || flight.held;
-  // Entries that repair a log count as sent again, but they are news to their receiver.
-  const isRepair = style?.hue === 'proposal' && summary.carried !== undefined;
-  const quiet = (style?.small === true || flight.idle || (flight.resend && !isRepair)) && !isNamed;
+  const quiet = isQuiet(flight, scene);
   const chips = quiet ? [] : [...chipsOf(scene.frame, summary), ...resultChips(flight, scene)];
   // A message that only reports its value stays grey, so that it does not look like a vote.
   const isReport = chips.length > 0 && summary.carried?.some((digest) => digest === summary.digest);
@@ -309,8 +290,6 @@ function styleFlight(
   const shape = style?.shape ?? 'disc';
   const growth = FOR_LETTER[shape === 'triangle' || shape === 'diamond' ? shape : 'other'];
   const size = quiet ? QUIET_MARK : layout.level.mark + (letter ? growth + 6 * (letter.length - 1) : 0);
-  const type = scene.typeWords?.[summary.type] ?? summary.type;
-  const name = summary.answer === undefined ? type : `${type}: ${summary.answer}`;
   const sender = typeof flight.from === 'number' ? layout.replicas[flight.from] : undefined;
   return {
     id: flight.id,
@@ -327,8 +306,13 @@ function styleFlight(
     quiet,
     pips: quiet || chips.length > 0 ? 0 : Math.min(4, summary.pips),
     letter,
-    ...(chips.length > 0 && { chips }),
-    inward: null,
+    chips: chips.length > 0 ? chips : undefined,
+    isDot: false,
+    route: null,
+    total: null,
+    count: 1,
+    usual: false,
+    text: flightLabel(flight, scene),
     side: sender !== undefined && sender.x > layout.centre.x + 1 ? -1 : 1,
     next: nextMessageId(scene) === flight.id,
     selected: scene.selected === flight.id,
@@ -336,7 +320,7 @@ function styleFlight(
     altered: flight.altered === true,
     duplicate: flight.duplicate,
     resend: flight.resend,
-    name: flight.held ? `${name} delayed` : name,
+    name: nameFlight(flight, scene),
     shortName: flight.held ? 'delayed' : undefined,
     way: createWalker(flight, layout).length,
   };

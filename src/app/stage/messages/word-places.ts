@@ -12,6 +12,10 @@ import { spacingKey } from '../../widgets/text-spacing.ts';
 import { chipOverhang, chipReach, type MessageMark } from './mark.ts';
 
 const FONT = `500 12px ${SANS}`;
+const TOTAL_FONT = `600 14px ${SANS}`;
+/** The room for the shape before a total, and the distance between two totals, px. */
+const KEY_ROOM = 15;
+const TOTAL_PITCH = 18;
 /** Line height, px. */
 const HIGH = 16;
 /** Most texts in one picture; more would be unreadable. */
@@ -32,8 +36,6 @@ interface Placement {
   readonly room: number;
   /** The same for words above or below it, if that differs. */
   readonly roomY?: number;
-  /** Unit vector of the direction to try first. */
-  readonly inward?: Point | null;
   /** `must` also tries the corners. */
   readonly need: 'must' | 'may';
   readonly isQuiet?: boolean;
@@ -67,7 +69,7 @@ export class WordPlaces {
   }
 
   /**
-   * Draws words beside a point. Tries the wanted direction, then the four sides, nearest first. Without a
+   * Draws words beside a point. Tries the four sides, nearest first. Without a
    * free place, the words are left out.
    * @returns whether the words were drawn
    */
@@ -76,7 +78,7 @@ export class WordPlaces {
     text: string,
     at: Point,
     palette: Palette,
-    { side, room, roomY = room, inward = null, need, isQuiet }: Placement,
+    { side, room, roomY = room, need, isQuiet }: Placement,
   ): boolean {
     if (this.count >= MAX_TEXTS) return false;
     const width = measureWidth(pen, text);
@@ -86,7 +88,6 @@ export class WordPlaces {
     const sideways = [beside(side), beside(side === 1 ? -1 : 1)];
     const upright = [roomY + ASCENT, -roomY - 4].map((down) => place(at.x - width / 2, at.y + down));
     const places = [
-      ...(inward === null ? [] : [0, HIGH].map((far) => place(...towards(at, inward, room + far, width)))),
       ...(roomY > room ? [...sideways, ...upright] : [...upright, ...sideways]),
       // Words at a corner may seem to belong to another mark, so only necessary words go there.
       ...(need === 'may' ? [] : [HIGH, -HIGH]).flatMap((down) => [
@@ -122,6 +123,31 @@ export class WordPlaces {
     return said !== null;
   }
 
+  /**
+   * Draws a total in a free corner, or else in the middle of the ring. It ignores the marks, so that it stands
+   * still while they move.
+   * @returns the place for its shape; null if it has no room
+   */
+  inCorner(pen: Pen, text: string, palette: Palette): Point | null {
+    const { centre, radii, foot, replyRow, dock } = this.layout;
+    const width = KEY_ROOM + measureWidth(pen, text, TOTAL_FONT);
+    const right = Math.min(foot.right - width - 4, centre.x + radii.x);
+    const top = Math.max(HIGH, centre.y - radii.y - 2 * HIGH);
+    const bottom = (replyRow ?? dock ?? foot).top - HIGH / 2;
+    const rowsFrom = (x: number, y: number, down: 1 | -1): Point[] =>
+      [0, 1, 2].map((row) => ({ x, y: y + down * row * TOTAL_PITCH }));
+    const place = [
+      ...rowsFrom(right, top, 1),
+      ...rowsFrom(right, bottom, -1),
+      ...rowsFrom(foot.left + 2, bottom, -1),
+      ...rowsFrom(centre.x - width / 2, centre.y + 4, 1),
+    ].find(({ x, y }) => this.isFree(textBox(x, y, width)));
+    if (place === undefined) return null;
+    this.taken.push(textBox(place.x, place.y, width));
+    drawWords(pen, text, place.x + KEY_ROOM, place.y, palette, TOTAL_FONT);
+    return { x: place.x + 5, y: place.y - 5 };
+  }
+
   private drawText(pen: Pen, text: string, palette: Palette, places: readonly Place[]): Place | null {
     const chosen = places.find(
       ({ box }) => this.isFree(box) && !this.marks.some((mark) => intersects(box, mark)),
@@ -146,15 +172,15 @@ const lastAlong = new Map<string, number>();
 const widthsByPen = new WeakMap<Pen, Map<string, number>>();
 
 /** Setting a font makes the browser compute styles, so the widths are kept. */
-export function measureWidth(pen: Pen, text: string): number {
+export function measureWidth(pen: Pen, text: string, font = FONT): number {
   const widths = widthsByPen.get(pen) ?? new Map<string, number>();
   widthsByPen.set(pen, widths);
   // Chromium gives a canvas the reader's text spacing too.
-  const key = `${spacingKey()} ${text}`;
+  const key = `${spacingKey()} ${font} ${text}`;
   const known = widths.get(key);
   if (known !== undefined) return known;
   if (widths.size >= MAX_WIDTHS) widths.clear();
-  pen.font = FONT;
+  pen.font = font;
   const { width } = pen.measureText(text);
   widths.set(key, width);
   return width;
@@ -189,9 +215,10 @@ function drawWords(
   x: number,
   y: number,
   palette: Palette,
+  font = FONT,
 ): void {
   pen.textAlign = 'start';
-  pen.font = FONT;
+  pen.font = font;
   pen.lineJoin = 'round';
   pen.lineWidth = 4;
   pen.strokeStyle = palette.surface;

@@ -5,7 +5,7 @@
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Curve, linkCurve, type Point, pointAt } from './curve.ts';
-import { endpointPosition, type Layout } from './geometry.ts';
+import { endpointPosition, HALO, type Layout } from './geometry.ts';
 
 /** Distance from a rim to the end of a path: room for half a mark and its arrow. */
 const ARROW_ROOM = 20;
@@ -26,6 +26,17 @@ export function curveForLink(layout: Layout, from: Endpoint, to: Endpoint): Curv
 /** Cached, because every animation frame needs the same curves. */
 const curves = new WeakMap<Layout, Map<string, Curve>>();
 
+/** The path of a dot. It runs on the line between two replicas, because dots need no room to pass. */
+export function centreLine(layout: Layout, from: Endpoint, to: Endpoint): Curve {
+  const a = endpointPosition(layout, from);
+  const b = endpointPosition(layout, to);
+  const at = (share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
+  const rim = Math.min(MAX_SKIPPED, (layout.level.glyph / 2 + HALO) / Math.hypot(b.x - a.x, b.y - a.y));
+  const start = Math.max(rim, START_SHARE);
+  const end = 1 - rim;
+  return { from: at(start), control: at((start + end) / 2), to: at(end) };
+}
+
 /** True for a path that has the outside of the ring on its right. */
 export function isOuter({ replicas: { length } }: Layout, from: Endpoint, to: Endpoint): boolean {
   return length > 2 && typeof to === 'number' && from === (to + 1) % length;
@@ -33,21 +44,19 @@ export function isOuter({ replicas: { length } }: Layout, from: Endpoint, to: En
 
 function computeLane(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const { level, replicas } = layout;
+  if (level.crowd) return centreLine(layout, from, to);
   const [a, b] = [endpointPosition(layout, from), endpointPosition(layout, to)];
   const length = Math.max(1, Math.hypot(b.x - a.x, b.y - a.y));
   const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
-  const passing = level.crowd ? 0 : level.mark / 2 + 4;
+  const passing = level.mark / 2 + 4;
   // Between neighbours both directions move inwards, away from the words outside the ring.
   const aside = passing * (isOuter(layout, from, to) ? 0.25 : isOuter(layout, to, from) ? 1.3 : 1);
   const at = (far: number): Point => ({ x: a.x + dx * far - dy * aside, y: a.y + dy * far + dx * aside });
   // A replica's links fan out. Its messages begin where they no longer touch each other.
   const fanned = ((level.mark + 8) * replicas.length) / Math.PI;
   const rim = level.glyph / 2 + ARROW_ROOM;
-  const start = Math.min(
-    MAX_SKIPPED * length,
-    level.crowd ? rim + ARROW_ROOM : Math.max(rim + 4, fanned, START_SHARE * length),
-  );
-  const end = length - Math.min(MAX_SKIPPED * length, level.crowd ? rim - ARROW_ROOM / 2 : rim);
+  const start = Math.min(MAX_SKIPPED * length, Math.max(rim + 4, fanned, START_SHARE * length));
+  const end = length - Math.min(MAX_SKIPPED * length, rim);
   return { from: at(start), control: at((start + end) / 2), to: at(end) };
 }
 
