@@ -1,7 +1,6 @@
 /** Sentences about a contract: what is wrong with it, what each side gets, and what makes it safe. */
 
 import { decimalText, readableAmount } from '../../../core/kernel/amount.ts';
-import { momentText } from '../../../core/kernel/application-time.ts';
 import { btc, usd } from '../../../core/kernel/assets.ts';
 import { dollarWords, roundedDollars } from '../../../core/text/dollars.ts';
 import { groupDigits } from '../../../core/text/names.ts';
@@ -29,6 +28,7 @@ export interface ContractFlaw {
 }
 
 const secondsPerDay = 86_400n;
+const OPENING_SECONDS = 1;
 
 export function flawWords({ rule, expected, found, ways }: ContractFlaw): string {
   const typed = found === '' ? 'nothing' : `“${found}”`;
@@ -139,7 +139,7 @@ function moneyWords({ asset, amount }: Money): string {
   return `${bitcoins.replace(/\.00$/, '')} bitcoin`;
 }
 
-/** "C1 holds 24,000 USD of account 2. It waits for account 1 to pay in, until day 1." */
+/** "C1 holds 24,000 USD of account 2. It waits until day 1 for account 1 to pay in." */
 export function heldWords({ code, held, awaited, until }: Omit<HeldContract, 'parties'>): string {
   const money = held.map((holding) => `${moneyWords(holding)} from account ${holding.account}`).join(' and ');
   if (until === null) return `${code} has paid everything and is closed.`;
@@ -148,10 +148,13 @@ export function heldWords({ code, held, awaited, until }: Omit<HeldContract, 'pa
       ? 'a price'
       : `account ${input.account} to ${input.does === 'pay' ? 'pay in' : 'decide'}`,
   );
-  const time = BigInt(until);
-  const moment = time % secondsPerDay === 0n ? `day ${toDays(time)}` : momentText(time);
-  const wait = next.length === 0 ? 'It waits' : `It waits for ${[...new Set(next)].join(' or ')}`;
-  return `${code} holds ${money || 'nothing yet'}. ${wait} until ${moment}.`;
+  const holds = `${code} holds ${money || 'nothing yet'}.`;
+  const day = toDays(BigInt(until));
+  // A contract begins a moment after it is opened, and its deposits are due by then.
+  const isOpening = until <= OPENING_SECONDS && next.length > 0;
+  const inputs = next.length === 0 ? '' : ` for ${[...new Set(next)].join(' or for ')}`;
+  if (isOpening) return `${holds} Before it begins, it waits${inputs}.`;
+  return `${holds} It waits until ${day === 0n ? 'later today' : `day ${day}`}${inputs}.`;
 }
 
 /** "It is the holder in contract C1. Account 2 is the writer." */

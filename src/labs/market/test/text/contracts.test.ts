@@ -103,6 +103,7 @@ it.each<[string, Omit<HeldContract, 'code' | 'parties'>]>([
       until: 2_592_000,
     },
   ],
+  ['for its opening deposit', { held: [], awaited: [{ account: 1, does: 'pay' }], until: 1 }],
   ['no more', { held: [], awaited: [], until: null }],
 ])('a contract waits %s', (_name, contract) => says(heldWords({ code: 'C1', ...contract })));
 
