@@ -30,7 +30,7 @@ export const roundChart = createChart(
         states: {
           resting: {
             meta: { label: 'idle' },
-            description: 'No request waits, and nobody is ahead. Now and then it asks what it has missed.',
+            description: 'In this model, a replica rests while no request waits and nobody is ahead.',
             after: {
               'idle-status': {
                 target: 'resting',

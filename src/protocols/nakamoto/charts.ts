@@ -22,7 +22,7 @@ const miner = setup({
       states: {
         resting: {
           meta: { label: 'idle' },
-          description: 'No payment waits here. Only a liar would go on mining.',
+          description: 'Real miners never stop. In this model, honest ones rest while no payment waits.',
           on: { waited: { target: 'mining', meta: { label: 'a payment waits' } } },
         },
         mining: {

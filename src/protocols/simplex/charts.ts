@@ -32,7 +32,7 @@ export const heightChart = createChart(
         states: {
           idle: {
             meta: { label: 'no timer' },
-            description: 'The timer of this height does not run, because no request waits.',
+            description: 'In this model, a height has no timer while no request waits.',
             on: {
               waited: { target: 'running', meta: { label: 'a request waits' } },
               certified: {

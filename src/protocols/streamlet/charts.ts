@@ -48,7 +48,7 @@ export const modeChart = createChart(
     states: {
       idle: {
         meta: { label: 'idle' },
-        description: 'No request waits. Epochs pass, and nobody proposes.',
+        description: 'Epochs pass, but in this model nobody proposes while no request waits.',
         after: {
           'idle-epoch': {
             target: 'idle',

@@ -43,7 +43,7 @@ const machine = setup({
           states: {
             idle: {
               meta: { label: 'idle' },
-              description: 'No request waits here. The replica still votes for what others propose.',
+              description: 'In this model, a replica without a request only votes on what others propose.',
               on: { waited: { target: 'waiting', meta: { label: 'a request waits' } } }, // L21
             },
             waiting: {

@@ -32,7 +32,7 @@ export function pacemakerChart() {
       states: {
         idle: {
           meta: { label: 'idle' },
-          description: 'No request waits, so the view has no timer.',
+          description: 'In this model, a view has no timer while no request waits.',
           after: {
             status: {
               target: 'idle',
