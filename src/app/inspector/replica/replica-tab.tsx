@@ -15,6 +15,7 @@ import { OperationForm } from '../../controls/operations/operation-form.tsx';
 import { endpointName, formatCount, inMs, othersThan, sentenceCase } from '../../format/names.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
+import { selectSubjectReplica } from '../../store/state/subject.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
 import type { CertificatePlace } from '../evidence/evidence-tab.tsx';
@@ -39,10 +40,8 @@ export function ReplicaTab({ onCertificate }: { readonly onCertificate: (place: 
   const info = useUi((state) => state.info);
   const selection = useUi((state) => state.selection);
   const { select } = useActions();
-  const [last, setLast] = useState(0);
+  const chosen = useUi(selectSubjectReplica);
   const [against, setAgainst] = useState<number | null>(null);
-  const chosen = selection?.kind === 'replica' ? selection.replica : last;
-  if (chosen !== last) setLast(chosen);
   if (frame === null || info === null) return null;
   const client =
     selection?.kind === 'client' ? frame.clients.find(({ id }) => id === selection.client) : undefined;
