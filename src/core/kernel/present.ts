@@ -182,6 +182,8 @@ export interface TreeView {
   readonly bracket?: TreeBracket;
   /** The block on which the replica is locked. */
   readonly lock?: Digest;
+  /** The votes that it is collecting, by block. They may be for a block that it has never received. */
+  readonly collected?: Readonly<Record<Digest, number>>;
   /** A short sentence for the foot of the board, which explains what blocks carry. */
   readonly key?: string;
   /** Present if places are slots of a clock, and votes link the checkpoints of epochs. */

@@ -62,7 +62,9 @@ export function buildTree(state: SimplexState, ctx: DescribeContext): Tree {
     nodes.set(node.id, Object.assign(node, linked, isSigned && { signed: 'FINALIZE' }));
   }
   for (const [parent, height] of skipsBeside(state, [...nodes.values()])) extend(parent, height);
-  return { ...tree, nodes: [...nodes.values()].sort((a, b) => a.place - b.place) };
+  const { groups } = votesAt(state, state.height).VOTE;
+  const collected = Object.fromEntries(groups.map(({ digest, count }) => [digest, count]));
+  return { ...tree, collected, nodes: [...nodes.values()].sort((a, b) => a.place - b.place) };
 }
 
 /** The heights with SKIPs that no block has passed over, each with the last notarised block below it. */

@@ -176,7 +176,9 @@ function buildTree(parts: CertifiedParts, state: CertifiedState, ctx: DescribeCo
   const key = carried.includes('TC')
     ? 'A QC certifies the parent, and a TC a timeout.'
     : 'A QC certifies the parent.';
-  return carried === '' ? tree : { ...tree, key };
+  const collected: Record<string, number> = {};
+  for (const vote of state.votes) collected[vote.digest] ??= votersOf(state, vote).length;
+  return { ...tree, collected, ...(carried !== '' && { key }) };
 }
 
 /** The certified blocks that caused the last commit. A planted bug may be content with less. */

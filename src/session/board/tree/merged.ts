@@ -59,6 +59,7 @@ export function mergeTrees(trees: readonly HeldTree[], source: BoardSource): rea
     }
   }
   for (const rival of findRivals(source)) if (!found.has(rival.node.id)) found.set(rival.node.id, rival);
+  for (const tree of trees) addCollectedVotes(found, tree);
   const merged = [...found.values()].map((entry): Merged => {
     const { id, place } = entry.node;
     const sent = frame.viewer === undefined ? run.recording.log.values.sentAt(place, id) : null;
@@ -76,6 +77,23 @@ export function mergeTrees(trees: readonly HeldTree[], source: BoardSource): rea
   return merged
     .filter(isShown)
     .sort((a, b) => a.node.place - b.node.place || (a.sent ?? last) - (b.sent ?? last));
+}
+
+/** The replica with the most votes for a block need not be one that holds the block. */
+function addCollectedVotes(
+  found: Map<Digest, Omit<Merged, 'sent'>>,
+  { replica, tree, lies }: HeldTree,
+): void {
+  const unseen = tree.nodes.filter(({ level }) => level === 0);
+  const counts = unseen.map(({ id, votes }) => [id, votes?.has ?? 0] as const);
+  for (const [id, count] of [...counts, ...Object.entries(tree.collected ?? {})]) {
+    const known = found.get(id);
+    const votes = known?.node.votes;
+    if (known === undefined || votes === undefined || count <= votes.has) continue;
+    const node = { ...known.node, votes: { ...votes, has: Math.min(count, votes.needed) } };
+    if (!lies || known.isOfLiars) found.set(id, { ...known, node });
+    else if (known.ahead === undefined) found.set(id, { ...known, ahead: { node, at: replica } });
+  }
 }
 
 /** The blocks that liars have on their way. A liar's own tree has the honest block in place of such a one. */
