@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Listing, type ListingLine, listLines } from '../../core/text/listing.ts';
 import { endpointName } from '../../core/text/names.ts';
 import type { Firing } from '../../session/algorithm/next-firing.ts';
-import { needsSentence } from '../../session/inspection/text/inside.ts';
+import { mapPlaces, needsSentence, type ValueName } from '../../session/inspection/text/inside.ts';
 import type { Problem } from '../../session/open/call.ts';
 import { withChips } from '../parts/value-chip.tsx';
 import { abouts } from '../routes/protocols.ts';
@@ -43,10 +43,11 @@ export function RunningListing({ listing, hidesMarks, ...controls }: RunningList
   }, [mainRule]);
   if (info === null) return null;
 
+  const nameOf: ValueName = (digest) => frame?.letters?.[digest ?? ''] || null;
   const extras = (line: ListingLine): LineExtras => {
     const use = uses.find(({ rule }) => line.rules.includes(rule));
     const waiter = line === waitingLine ? replica : undefined;
-    const needs = waiter && needsSentence(waiter, (digest) => frame?.letters?.[digest ?? ''] || null);
+    const needs = waiter && needsSentence(waiter, { nameOf, places: mapPlaces(frame?.board) });
     const who = use?.who ?? waiter?.id;
     const name = who === undefined ? '' : endpointName(who);
     const isMain = use !== undefined && use === mainUse;

@@ -109,6 +109,8 @@ export interface StepSubject {
   readonly slot: Slot;
   /** What that replica holds in that slot. */
   readonly value: Digest | null;
+  /** The blocks of the board that the caption speaks of, with those of the headline first. */
+  readonly blocks: readonly Digest[];
 }
 
 /** The members by the slots that honest replicas have executed. A single replica may know less, or more. */

@@ -6,6 +6,7 @@ import { focusSlot, slotGlyph } from '../frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../frames/frame.ts';
 import type { Fact } from '../frames/narration.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { splitAtValues } from './text/values.ts';
 
 /**
  * Adds the subject. It also focuses a graph or a plain table on it; the page does that for logs and trees.
@@ -17,9 +18,27 @@ export function withSubject(run: PageRun, frame: Frame): Frame {
   const replica = frame.viewer ?? frame.corruption?.replica ?? chooseReplica(run, frame);
   const slot = chooseSlot(frame) ?? table?.focus ?? focusSlot(frame, null);
   const value = slotGlyph(frame.replicas[replica]?.glyph ?? null, slot)?.digest ?? null;
-  const told: Frame = { ...frame, subject: { replica, slot, value } };
+  const told: Frame = { ...frame, subject: { replica, slot, value, blocks: listToldBlocks(frame) } };
   if (board?.kind === 'graph') return { ...told, board: { ...board, focus: chooseLeader(board, frame) } };
   return table === null || table.focus === slot ? told : run.withBoard(told);
+}
+
+/** A sentence that recalls a lie has no fact of this step, so the marked names of values count too. */
+function listToldBlocks({ board, narration }: Frame): readonly Digest[] {
+  if (board === undefined || !('blocks' in board) || narration === undefined) return [];
+  const ofFacts = narration.facts
+    .flatMap(({ values = [], message, because = {} }) => [
+      ...values.toReversed(),
+      message?.digest,
+      ...Object.values(because),
+    ])
+    .flatMap((digest) => board.blocks.find(({ id }) => id === digest) ?? []);
+  const byName = narration.sentences
+    .flatMap((sentence) => splitAtValues(sentence).filter((_, index) => index % 2 === 1))
+    .flatMap(
+      (name) => [...ofFacts, ...board.blocks.toReversed()].find(({ letter }) => letter === name) ?? [],
+    );
+  return [...new Set([...ofFacts.slice(0, 1), ...byName, ...ofFacts].map(({ id }) => id))];
 }
 
 /** The round of the leader that the headline decides or waits for. A fork stays the subject. */

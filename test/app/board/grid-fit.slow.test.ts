@@ -111,3 +111,10 @@ it.each([
   const { columns } = fitGrid(getGrid(page.now().frame), { width: 503, height: 176, font: 14 });
   expect(columns.map((shown) => shown.name)).toContain(name);
 });
+
+it('a hash has a label of its own where it stands below a balance', async () => {
+  const [row] = gridAt(first, 0).rows;
+  const props = { row, x: 0, y: 0, font: 14, isTight: true };
+  expect(await markup(createElement(RowEndView, { ...props, isTall: true }))).toContain('>hash<');
+  expect(await markup(createElement(RowEndView, props))).not.toContain('>hash<');
+});

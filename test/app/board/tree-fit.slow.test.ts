@@ -160,7 +160,9 @@ describe('a long fork of 64 replicas', () => {
   );
 
   it.each(ROOMS.slice(2))('keeps the block of the step’s subject, and both tips, in $width px', (room) => {
-    const shown = drawn(fitTree({ ...board, subject: 'b50' }, room)).map(({ id }) => id);
+    const shown = drawn(fitTree({ ...board, subject: { value: 'b50', blocks: [] } }, room)).map(
+      ({ id }) => id,
+    );
     expect(shown).toEqual(expect.arrayContaining(['a20', 'b50', 'b90']));
   });
 
@@ -183,9 +185,9 @@ describe('a long fork of 64 replicas', () => {
     const shows = (named: readonly BoardBlock[]) =>
       drawn(fitTree({ ...board, blocks, named }, { ...PHONE, height: 110 })).includes(rival);
     expect([shows([]), shows([rival])]).toEqual([false, true]);
-    expect(drawn(fitTree({ ...board, blocks, subject: rival.id }, { ...PHONE, height: 110 }))).toContain(
-      rival,
-    );
+    expect(
+      drawn(fitTree({ ...board, blocks, subject: { blocks: [rival.id] } }, { ...PHONE, height: 110 })),
+    ).toContain(rival);
   });
 
   it('has its rows beside it in a wide room', () => {

@@ -36,3 +36,11 @@ it('a long board takes the room of the panel until a replica is selected', () =>
   expect(isCrowded(64, 'logs')).toBe(false);
   expect(isCrowded(7, 'logs', { kind: 'replica', replica: 1 })).toBe(false);
 });
+
+it('a tree with epochs takes that room only for a fork', () => {
+  const isCrowded = (parents) => {
+    const board = { kind: 'tree', epochs: {}, blocks: parents.map((parent) => ({ parent })) };
+    return selectIsCrowded({ frame: { replicas: Array(4), board }, selection: null });
+  };
+  expect([isCrowded([null, 'a', 'b']), isCrowded([null, 'a', 'a'])]).toEqual([false, true]);
+});

@@ -64,7 +64,7 @@ it.each(packs)('agrees with the trace of $definition.id', async ({ scenarios }) 
       const shown = await inside(event.replica, cursor);
       expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\[object|\{\w+[:}]/);
       for (const { text } of shown.steps[0].rules) expect(text).not.toMatch(/block [\da-f]{4}\b|the the /i);
-      expect(shown.needs ?? '').not.toMatch(/value [\da-f]{4}\b/i);
+      expect(shown.needs ?? '').not.toMatch(/(value|block) [\da-f]{4}\b/i);
       const charts = (of) => shown.charts.filter((_, index) => regions[index].of === of);
       expect(charts('replica').map(({ active }) => active)).toEqual(statesAt(cursor));
       const held = manifest.glyph(...stateAt(cursor)).slots.find(({ slot }) => slot === shown.slot);

@@ -3,6 +3,8 @@
 import { useMemo } from 'react';
 import type { GraphBoard } from '../../../session/frames/board.ts';
 import { useValueColour } from '../../parts/value-chip.tsx';
+import { useUi } from '../../store/hooks/use-store.ts';
+import { selectToldSubject } from '../../store/state/subject.ts';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
 import { padBox } from '../parts/cell-box.tsx';
 import type { Room } from '../parts/measure.ts';
@@ -15,9 +17,10 @@ import './graph.css';
 
 export function GraphView({ board, room }: { readonly board: GraphBoard; readonly room: Room }) {
   const { width, height, font } = room;
+  const told = useUi((state) => selectToldSubject(state)?.replica);
   const usual = useMemo(
-    () => layoutGraph(board, { width, height, font }, board.focus),
-    [board, width, height, font],
+    () => layoutGraph(board, { width, height, font }, board.focus, told),
+    [board, told, width, height, font],
   );
   const placed = board.blocks.flatMap((block, index) => {
     const box = usual.boxes[index];
@@ -28,7 +31,7 @@ export function GraphView({ board, room }: { readonly board: GraphBoard; readonl
     placed.map(({ block }) => block.id),
   );
   const active = placed[focus.column]?.block;
-  const layout = focus.isAsking && active?.leads ? layoutGraph(board, room, active.round) : usual;
+  const layout = focus.isAsking && active?.leads ? layoutGraph(board, room, active.round, told) : usual;
   // The marks of a leader stand on its right.
   const beside = width > WIDE * font ? 'left' : undefined;
   const roles = blockRoles(layout);

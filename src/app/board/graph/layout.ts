@@ -1,9 +1,11 @@
 /** Places a graph: a row for each author, a column for each round, and below them the logs. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { GraphBoard, GraphRow } from '../../../session/frames/board.ts';
 import type { GraphNode, LeaderMarks } from '../../../session/frames/graph-board.ts';
 import { buildLeaderTags, type LeaderTag } from '../../../session/frames/text/graph.ts';
 import type { CellRect } from '../parts/cell-box.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth, widestText } from '../parts/measure.ts';
+import { hasOtherState } from '../parts/row-parts.tsx';
 
 export interface GraphLayout {
   readonly font: number;
@@ -25,6 +27,8 @@ export interface GraphLayout {
   readonly headsTop: number;
   readonly logsTop: number;
   readonly rows: readonly GraphRow[];
+  /** The number of rows that have room for their blocks. A further one shows only its state. */
+  readonly logs: number;
 }
 
 export interface PlacedTag extends LeaderTag {
@@ -36,12 +40,14 @@ export interface PlacedTag extends LeaderTag {
 export const TAGS = 1.9;
 export const HEADS = 2.7;
 export const LOG = 3.4;
+const STATE = 1.6;
 /** A board of fewer font sizes is as narrow as a phone. */
 export const WIDE = 36;
 /** A leader that its anchor decides needs six columns. */
 const COLUMNS = { least: 6, most: 8, width: 5.3 } as const;
 
-export function layoutGraph(board: GraphBoard, room: Room, chosen: number): GraphLayout {
+/** @param told the replica that the caption speaks of */
+export function layoutGraph(board: GraphBoard, room: Room, chosen: number, told?: ReplicaId): GraphLayout {
   const { font, width, height } = room;
   const small = smallFont(font);
   const authors = board.authors.length;
@@ -58,8 +64,12 @@ export function layoutGraph(board: GraphBoard, room: Room, chosen: number): Grap
   const free = height - (TAGS + HEADS) * small;
   // The graph keeps its height while the logs come and go, unless they contradict each other.
   const hasRoom = free - 2 * LOG * font >= Math.min(authors, 4) * 2.7 * font;
-  const logs = hasRoom || board.rows.some(({ log }) => log.some(({ isBroken }) => isBroken)) ? 2 : 1;
-  const pitch = Math.max(1, Math.min(3.6 * font, (free - logs * LOG * font) / (authors + 0.2)));
+  const isForked = board.rows.some(({ log }) => log.some(({ isBroken }) => isBroken));
+  const logs = hasRoom || isForked ? 2 : 1;
+  const isDisputed = isForked || board.rows.some(hasOtherState);
+  const rows = isDisputed ? pickRowsToShow(board.rows, 2) : pickRowsToShow(board.rows, logs, told);
+  const below = (logs * LOG + (rows.length > logs ? STATE : 0)) * font;
+  const pitch = Math.max(1, Math.min(3.6 * font, (free - below) / (authors + 0.2)));
   const size = Math.min(1.7 * font, Math.max(0.64 * pitch, Math.min(0.8 * pitch, 1.2 * MIN_FONT)));
   const xOf = (round: number): number => left + (round - first + 0.5) * column;
   const yOf = (author: number): number => TAGS * small + (author + 0.6) * pitch;
@@ -72,8 +82,23 @@ export function layoutGraph(board: GraphBoard, room: Room, chosen: number): Grap
   const tags = focus && top > 0 ? placeTags(buildLeaderTags(board, focus), xOf, width, small) : [];
   const headsTop = TAGS * small + (authors + 0.1) * pitch;
   const logsTop = headsTop + HEADS * small;
-  const rows = pickRowsToShow(board.rows, logs);
-  return { font, small, leaders, focus, column, pitch, size, xOf, yOf, boxes, tags, headsTop, logsTop, rows };
+  return {
+    font,
+    small,
+    leaders,
+    focus,
+    column,
+    pitch,
+    size,
+    xOf,
+    yOf,
+    boxes,
+    tags,
+    headsTop,
+    logsTop,
+    rows,
+    logs,
+  };
 }
 
 /** The blocks of one author and round stand on a slope, so that the references to each can be told apart. */
@@ -129,8 +154,8 @@ function placeTags(tags: readonly LeaderTag[], xOf: (round: number) => number, w
   return pulled.reverse().filter(({ x }) => x >= 0);
 }
 
-/** The longest honest log, and beside it one that differs from it, or else the next one. */
-function pickRowsToShow(rows: readonly GraphRow[], count: number): readonly GraphRow[] {
+/** The caption's log comes first, then the longest honest one, and then one whose blocks or state differ. */
+function pickRowsToShow(rows: readonly GraphRow[], count: number, told?: ReplicaId): readonly GraphRow[] {
   const lengthOf = ({ log }: GraphRow): number => log.at(-1)?.place ?? 0;
   const honest = rows.filter(({ lies }) => !lies);
   const ranked = (honest.length > 0 ? honest : rows).toSorted(
@@ -144,6 +169,8 @@ function pickRowsToShow(rows: readonly GraphRow[], count: number): readonly Grap
     log.some(
       ({ id, place, isBroken }) => isBroken && first?.log.find((entry) => entry.place === place)?.id !== id,
     );
-  const shown = [...new Set([first, ...ranked.filter(differs), ...ranked])].slice(0, count);
+  const named = ranked.filter(({ replicas }) => replicas.some((id) => id === told));
+  const rivals = [...ranked.filter(differs), ...ranked.filter(hasOtherState)];
+  const shown = [...new Set([...named, first, ...rivals, ...ranked])].slice(0, count);
   return rows.filter((row) => shown.includes(row));
 }

@@ -1,6 +1,6 @@
 /** The graph unrolled: the end of a log as one line of blocks. Equal places stand below each other. */
 
-import { formatCount } from '../../../core/text/names.ts';
+import { formatCount, sentenceCase } from '../../../core/text/names.ts';
 import type { GraphRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useFocus, useMarks } from '../../store/hooks/use-focus.ts';
@@ -17,7 +17,7 @@ interface LogsProps extends GraphProps {
 /** This many places stay in view after the first one at which logs differ. */
 const AFTER_FORK = 5;
 
-export function Logs({ board, layout: { rows, font, small, logsTop }, width }: LogsProps) {
+export function Logs({ board, layout: { rows, logs, font, small, logsTop }, width }: LogsProps) {
   const mark = useMarks();
   const marks = useFocus()?.marks;
   const size = 1.4 * font;
@@ -26,15 +26,17 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
     .filter((row) => !row.lies && !rows.includes(row))
     .flatMap(({ replicas }) => replicas).length;
   const shape = { isTight: width < WIDE * font };
-  const end = width - endWidth(rows, small, shape);
-  return rows.map((row, index) => {
+  const labelled = rows.map((row) => labelBalance(row, board.account));
+  const end = width - endWidth(labelled, small, shape);
+  return labelled.map((row, index) => {
     const y = logsTop + index * LOG * font + 0.75 * font;
     const isLast = index === rows.length - 1;
     const more =
-      hidden > 0 && isLast && !shape.isTight ? ` (${formatCount(hidden, 'replica')} not shown)` : '';
-    const [name, note] = [`Log of ${standingWords(row)}`, row.log.length === 0 ? ': empty' : more];
-    const hash = shape.isTight ? 'Hash' : 'State hash';
-    const head = hasHashes(rows) ? `${hash} and ${board.account}` : board.account;
+      hidden > 0 && isLast && !shape.isTight ? ` (${formatCount(hidden, 'other replica')} not shown)` : '';
+    const hasLog = index < logs;
+    const name = `${hasLog ? 'Log' : 'State'} of ${standingWords(row)}`;
+    const note = hasLog && row.log.length === 0 ? ': empty' : more;
+    const head = shape.isTight ? 'Hash' : 'State hash';
     const hasHead = textWidth(name, small, true) + textWidth(note + head, small) + small <= end;
     return (
       <g key={row.replicas[0]} className={`board-row is-${row.status}`}>
@@ -42,14 +44,14 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
           <tspan className="board-strong">{name}</tspan>
           {note}
         </text>
-        {index === 0 && hasHead && (
+        {hasHead && hasHashes(rows) && row.end !== null && (
           <text x={end - 0.8 * small} y={y} fontSize={small} textAnchor="end" className="board-muted">
             {head}
           </text>
         )}
         {board.account !== '' && <RowEndView row={row} x={end} y={y} font={small} {...shape} />}
         {row.log.map((entry) => {
-          const at = places.get(entry.place);
+          const at = hasLog && places.get(entry.place);
           return (
             at && (
               <g key={entry.place} {...mark(markKey.block(entry.id))}>
@@ -61,6 +63,12 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
       </g>
     );
   });
+}
+
+/** The logs have no line of headings, so a balance says whose it is. */
+function labelBalance(row: GraphRow, account: string): GraphRow {
+  if (!row.end?.balance) return row;
+  return { ...row, end: { ...row.end, balance: `${sentenceCase(account)}: ${row.end.balance}` } };
 }
 
 /**

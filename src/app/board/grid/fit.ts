@@ -1,6 +1,5 @@
 /** Chooses the columns of logs and tables that fit into a width, and places them. Pure. */
 
-import { formatCount } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
@@ -32,7 +31,7 @@ export interface Fit extends GridStyle {
   readonly endX: number;
   /** Of the rows with their ends. */
   readonly width: number;
-  /** "not shown: slots 1–4"; empty if all is shown. */
+  /** "slots 1–4 not shown"; empty if all is shown. */
   readonly leftOut: string;
 }
 
@@ -273,9 +272,9 @@ function describeOmitted(
   const hidden = first - 1 + Math.max(0, lastSlot - last);
   const parts = [
     hidden > 0 && `${hidden === 1 ? 'slot' : 'slots'} ${ranges.join(', ')}`,
-    gone.length > 2 ? formatCount(gone.length, 'column') : gone.map(({ name }) => name).join(', '),
+    gone.length > 1 ? `${gone.length} columns` : gone[0] && `column “${columnHeading(gone[0].name)}”`,
   ].filter(Boolean);
-  return parts.length === 0 ? '' : `not shown: ${parts.join(', ')}`;
+  return parts.length === 0 ? '' : `${parts.join(' and ')} not shown`;
 }
 
 function lettersIn(cells: readonly BoardCell[]): ReadonlySet<string | undefined> {

@@ -71,6 +71,11 @@ export function hasHashes(rows: readonly BoardRow[]): boolean {
   return rows.every(({ end }) => end?.root !== '');
 }
 
+/** True for honest replicas whose state differs from another one's after the same slot. */
+export function hasOtherState({ lies, end }: BoardRow): boolean {
+  return !lies && end !== null && end.differs !== 'no';
+}
+
 /** The headings of several balances, and the width of each of their columns. */
 function balanceColumns(rows: readonly BoardRow[], font: number): { heads: string[]; pitch: number } {
   const balances = rows.flatMap(({ end }) => end?.balances ?? []);
@@ -121,11 +126,19 @@ export function RowEndView({ row, x, y, font, ...shape }: RowProps) {
   const offset = hasHash ? balanceOffset(font, shape) : 0;
   const shift = hasHash && offset === 0 && end.balance !== null ? HALF_LINE * font : 0;
   const word = !hasHash || (shape.isTight && !shape.isTall) ? '' : comparisonWord(end);
+  // Below a balance, the hash has no heading of its own.
+  const isLabelled = shift > 0 && word === '';
+  const hashX = isLabelled ? x + textWidth('hash ', small) : x;
   const height = 1.4 * font + 2 * shift;
   return (
     <g className={`board-end differs-${end.differs}`} {...mark(...replicas.map(markKey.state))}>
       <rect x={x - 4} y={y - height / 2} width={endWidth([row], font, shape) + 7} height={height} rx={4} />
-      <text x={x} y={y + shift} fontSize={small} className="mono">
+      {isLabelled && (
+        <text x={x} y={y + shift} fontSize={small} className="board-muted">
+          hash
+        </text>
+      )}{' '}
+      <text x={hashX} y={y + shift} fontSize={small} className="mono">
         {hasHash && shortDigest(end.root)}
       </text>{' '}
       {word !== '' && (

@@ -84,10 +84,10 @@ function laidOut(
   const wishes = collectNotes(board.blocks, epochs, board.unused);
   const named = new Set([
     ...wishes.map(({ block }) => block),
-    ...board.blocks.filter((block) => block.isBroken),
+    ...board.blocks.filter((block) => block.isBroken || board.subject?.blocks.includes(block.id)),
   ]);
   const columns = layoutColumns(board.blocks, named, epochs, room);
-  const lanes = assignLanes(board.blocks, columns.first, way.lanes);
+  const lanes = assignLanes(board, columns.first, way.lanes);
   const chosen = blocksOnHeadChains(board.blocks);
   const hasNumbers = room.height > 16 * font || lanes.length < 2;
   const base = (epochs.offence || room.height > 16 * font ? 4 : 2.7) * small;
@@ -115,7 +115,7 @@ function laidOut(
  * The first branch has the first lane. Of the others, those that matter most get one first, and may share it.
  */
 function assignLanes(
-  blocks: readonly BoardBlock[],
+  { blocks, subject }: RowsBoard,
   first: number,
   maxLanes: number,
 ): readonly BoardBlock[][] {
@@ -124,7 +124,12 @@ function assignLanes(
   const endOf = ({ blocks: own }: TreeBranch): number => own.at(-1)?.place ?? 0;
   const [stem, ...others] = splitIntoBranches(blocks).filter((branch) => endOf(branch) >= first);
   const lanes: TreeBranch[][] = stem === undefined ? [] : [[stem]];
-  for (const branch of others.toSorted((a, b) => b.weight - a.weight || endOf(b) - endOf(a))) {
+  const byWeight = others.toSorted((a, b) => b.weight - a.weight || endOf(b) - endOf(a));
+  const told = byWeight.filter((branch) => branch.blocks.some(({ id }) => subject?.blocks.includes(id)));
+  const isHeadOfSubject = ({ tipOf = [] }: BoardBlock): boolean =>
+    tipOf.some(({ replicas }) => replicas.some((id) => id === subject?.replica));
+  const followed = byWeight.filter((branch) => branch.blocks.some(isHeadOfSubject));
+  for (const branch of new Set([...told, ...followed, ...byWeight])) {
     const isApart = (other: TreeBranch): boolean =>
       endOf(other) <= startOf(branch) || endOf(branch) <= startOf(other);
     const free = lanes.slice(1).find((lane) => lane.every(isApart));

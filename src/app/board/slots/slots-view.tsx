@@ -3,6 +3,8 @@
 import { useMemo } from 'react';
 import type { BoardEpochs, TreeBoard } from '../../../session/frames/board.ts';
 import { useValueColour } from '../../parts/value-chip.tsx';
+import { useUi } from '../../store/hooks/use-store.ts';
+import { selectToldSubject } from '../../store/state/subject.ts';
 import { CellBox, CellTarget, LetterChip } from '../parts/cell-box.tsx';
 import { type Room, smallFont } from '../parts/measure.ts';
 import { BlockCells } from '../tree/block-cells.tsx';
@@ -25,9 +27,10 @@ interface SlotsProps {
 
 export function SlotsView({ board: whole, epochs, isCentred, room: { width, height, font } }: SlotsProps) {
   const board = useBeatTree(whole);
+  const subject = useUi(selectToldSubject);
   const layout = useMemo(
-    () => layoutSlots(board, epochs, { width, height, font }),
-    [board, epochs, width, height, font],
+    () => layoutSlots({ ...board, subject }, epochs, { width, height, font }),
+    [board, subject, epochs, width, height, font],
   );
   const { marks, lines, rows, small } = layout;
   const cells = marks.map((mark) => ({

@@ -3,6 +3,7 @@
  * the longer chain still looks longer.
  */
 import type { BoardBlock, TreeBoard } from '../../../session/frames/board.ts';
+import type { StepSubject } from '../../../session/frames/frame.ts';
 import { isTold, lastDepth, type TreeBranch } from './branches.ts';
 
 /** The blocks of one depth, or a fold over several. */
@@ -20,8 +21,8 @@ export interface ColumnRequest extends Pick<TreeBoard, 'brackets'> {
   readonly named?: readonly BoardBlock[];
   /** True if the blocks become narrow before any are folded, because a lesson counts them. */
   readonly avoidsFolds?: boolean | undefined;
-  /** The block that the narrator's step is about. */
-  readonly subject?: string | null | undefined;
+  /** What the narrator's step is about. */
+  readonly subject?: StepSubject | undefined;
 }
 
 /** @param fits says whether these columns have room */
@@ -43,7 +44,7 @@ export function chooseColumns(
 /** No room holds more columns than this. */
 const MAX_COLUMNS = 24;
 
-/** The most important first: the tips, the payments of the story, the forks, the rule, the newest blocks. */
+/** The most important first: the caption's blocks, the tips, payments, forks, the rule, the newest blocks. */
 function wantedDepths(
   branches: readonly TreeBranch[],
   { brackets, opened, named = [], subject }: ColumnRequest,
@@ -56,13 +57,16 @@ function wantedDepths(
     all.flatMap(({ block, depth }) => (is(block) ? [depth] : [])).slice(0, MAX_COLUMNS);
   const forks = branches.filter(({ from, weight }) => from !== null && weight > 0).map(({ depth }) => depth);
   const tips = where(({ tipOf }) => tipOf);
+  const told = (subject?.blocks ?? []).flatMap((digest) => where(({ id }) => id === digest));
   return new Set([
     ...where(({ id }) => id === opened).flatMap((depth) => [depth, Math.max(0, depth - 1)]),
     ...where((block) => named.includes(block)).slice(-2),
+    ...told.slice(0, 1),
     ...tips.slice(0, 1),
     ...where(({ isBroken }) => isBroken).slice(-1),
+    ...told,
     ...tips.slice(1, 2),
-    ...where(({ id }) => id === subject),
+    ...where(({ id }) => id === subject?.value),
     ...where((block) => block.isBroken || (block.isUndone && isTold(block))).slice(-1),
     ...forks.slice(-1).map((depth) => depth - 1),
     last,

@@ -1,7 +1,7 @@
 /** Shares the room between a tree and its rows. They stand below it, or beside it in a wide room. In the
  * lowest room they give way to the fork. */
 import type { Room } from '../parts/measure.ts';
-import { endWidth } from '../parts/row-parts.tsx';
+import { endWidth, hasOtherState } from '../parts/row-parts.tsx';
 import type { ColumnRequest } from './columns.ts';
 import { layoutTree, smallestLayout, type TreeLayout } from './layout.ts';
 import { layoutRows, type RowsBoard, type RowsLayout } from './rows-layout.ts';
@@ -20,7 +20,30 @@ const MIN_WIDTH = 28;
 /** Above this size in px, the text of the rows is smaller than that of the tree. */
 const ROWS_FONT = 14;
 
+/** The numbers of the caption's blocks for which room is sought, in this order. */
+const TOLD_BLOCKS = [6, 2, 1] as const;
+
 export function fitTree(board: RowsBoard & ColumnRequest, room: Room): TreeFit {
+  const { subject } = board;
+  const needsRows = board.rows.some(hasOtherState);
+  if (subject !== undefined && subject.blocks.length > 0) {
+    for (const count of TOLD_BLOCKS) {
+      const told = { ...board, subject: { ...subject, blocks: subject.blocks.slice(0, count) } };
+      const fit = fitWithRows(told, room) ?? (needsRows ? null : fitWithoutRows(told, room));
+      if (fit !== null) return fit;
+    }
+  }
+  const plain = { ...board, subject: subject && { ...subject, blocks: [] } };
+  const fit = fitWithRows(plain, room) ?? fitWithoutRows(plain, room);
+  return fit ?? { tree: smallestLayout(plain, room), rows: null };
+}
+
+function fitWithoutRows(board: RowsBoard & ColumnRequest, room: Room): TreeFit | null {
+  const tree = layoutTree(board, room);
+  return tree && { tree, rows: null };
+}
+
+function fitWithRows(board: RowsBoard & ColumnRequest, room: Room): TreeFit | null {
   const beside = sideBySide(board, room);
   if (beside !== null) return beside;
   for (const share of SHARES) {
@@ -33,7 +56,7 @@ export function fitTree(board: RowsBoard & ColumnRequest, room: Room): TreeFit {
     const top = Math.max(tree.height, room.height - kept);
     return { tree, rows: { ...rows, top } };
   }
-  return { tree: layoutTree(board, room) ?? smallestLayout(board, room), rows: null };
+  return null;
 }
 
 function sideBySide(board: RowsBoard & ColumnRequest, room: Room): TreeFit | null {

@@ -2,7 +2,7 @@
  * Fits a tree into its room. If it is too high, the text shrinks a little, then words give way, and at last
  * the branches that matter least.
  */
-import type { TreeBoard } from '../../../session/frames/board.ts';
+import type { BoardBlock, TreeBoard } from '../../../session/frames/board.ts';
 import { MIN_FONT, type Room, textWidth } from '../parts/measure.ts';
 import { lastDepth, splitIntoBranches, type TreeBranch } from './branches.ts';
 import type { ColumnRequest } from './columns.ts';
@@ -52,17 +52,18 @@ const SPREAD = 7;
 
 const MAX_BRANCHES = 8;
 
-/** Null if the room is too low for the fork that matters most. */
+/** Null if the room is too low for the fork that matters most and the blocks of the caption. */
 export function layoutTree(board: TreeBoard & ColumnRequest, room: Room): TreeLayout | null {
   const all = splitIntoBranches(board.blocks);
   // The branches that a lesson names go last.
   const named = all.filter(({ blocks }) => blocks.some((block) => board.named?.includes(block)));
-  const told = all.filter(({ blocks }) => blocks.some(({ id }) => id === board.subject));
+  const told = all.filter(({ blocks }) => blocks.some(({ id }) => board.subject?.blocks.includes(id)));
+  const followed = all.filter(({ blocks }) => blocks.some(({ id }) => id === board.subject?.value));
   const byWeight = sortByWeight(all);
   const main = byWeight.slice(0, 2).filter(({ weight }, rank) => rank === 0 || weight > 1);
-  const ranked = [...new Set([...sortByWeight(named), ...main, ...told, ...byWeight])];
+  const ranked = [...new Set([...sortByWeight(named), ...main, ...told, ...followed, ...byWeight])];
   const important = ranked.filter((branch) => branch.weight > 1 || named.includes(branch));
-  const needed = Math.min(2, Math.max(important.length, new Set([...main, ...told]).size, 1));
+  const needed = Math.max(1, Math.min(2, important.length), new Set([...main, ...told]).size);
   const smaller = (share: number): number => Math.max(MIN_FONT, room.font * share);
   const maxBranches = Math.min(MAX_BRANCHES, all.length);
   const ways: readonly (readonly [font: number, detail: Detail, branches: number])[] = [
@@ -110,10 +111,18 @@ function withStems(all: readonly TreeBranch[], chosen: readonly TreeBranch[]): r
   return all.filter((branch) => shown.has(branch));
 }
 
-function laidOut(board: TreeBoard, branches: readonly TreeBranch[], { width, font }: Room, detail: Detail) {
+function laidOut(
+  board: TreeBoard & ColumnRequest,
+  branches: readonly TreeBranch[],
+  { width, font }: Room,
+  detail: Detail,
+) {
   const small = Math.max(MIN_FONT, 0.88 * font);
   const { items, gap } = layoutItems(board, branches, width, font);
   const brackets = detail === 0 ? [] : layoutBrackets(board.brackets, items, width, small);
+  // A block of the caption keeps its votes when the others lose their words.
+  const notesOf = (block: BoardBlock): readonly BlockNote[] =>
+    blockNotes(block, detail === 0 && board.subject?.blocks.includes(block.id) ? 1 : detail);
   const tops: number[] = [];
   const lines: NoteRow[] = [];
   let y = 0;
@@ -122,7 +131,7 @@ function laidOut(board: TreeBoard, branches: readonly TreeBranch[], { width, fon
     if ((lane === 0 && detail > 0) || brackets.some((bracket) => bracket.lane === lane)) y += BRACKET * small;
     tops.push(y);
     y += BLOCK * font;
-    const own = layoutNotes(lane, items, { width, gap, font: small, top: y + 0.2 * small }, detail);
+    const own = layoutNotes(lane, items, { width, gap, font: small, top: y + 0.2 * small }, notesOf);
     lines.push(...own);
     y = Math.max(y, ...own.map((line) => line.y + (LINE * small) / 2)) + BETWEEN_LANES * font;
   }
@@ -146,11 +155,11 @@ function layoutNotes(
   lane: number,
   items: readonly TreeItem[],
   { width, gap, font, top }: Band,
-  detail: Detail,
+  notesOf: (block: BoardBlock) => readonly BlockNote[],
 ) {
   const noted = items
     .filter((item) => item.lane === lane && !item.isFold)
-    .map((item) => ({ item, notes: blockNotes(item.blocks[0], detail) }))
+    .map((item) => ({ item, notes: notesOf(item.blocks[0]) }))
     .filter(({ notes }) => notes.length > 0)
     .sort((a, b) => a.item.left - b.item.left);
   // Large text keeps more distance from the arrow of a branch.

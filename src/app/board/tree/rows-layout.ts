@@ -1,7 +1,8 @@
 /** Fits the rows below a tree. If they are too many, the most telling ones stay. */
 import type { TreeBoard, TreeRow } from '../../../session/frames/board.ts';
+import type { StepSubject } from '../../../session/frames/frame.ts';
 import { MIN_FONT, type Room, textWidth, widestText } from '../parts/measure.ts';
-import { endWidth } from '../parts/row-parts.tsx';
+import { endWidth, hasOtherState } from '../parts/row-parts.tsx';
 import { standingWords } from './notes.ts';
 
 export interface RowsLayout {
@@ -21,7 +22,11 @@ export interface RowsLayout {
 }
 
 /** A lesson's step may not use the balances and hashes. */
-export type RowsBoard = TreeBoard & { readonly hidesStates?: boolean; readonly unused?: readonly string[] };
+export type RowsBoard = TreeBoard & {
+  readonly hidesStates?: boolean;
+  readonly unused?: readonly string[];
+  readonly subject?: StepSubject | undefined;
+};
 
 /** The headings and two rows, whatever the room. */
 const MIN_LINES = 3;
@@ -36,7 +41,7 @@ export function layoutRows(board: RowsBoard, room: Room): RowsLayout {
     board.rows.length + 1,
     Math.max(MIN_LINES, Math.floor(maxHeight / (PITCH.least * MIN_FONT))),
   );
-  const rows = lines > board.rows.length ? board.rows : pickRowsToShow(board.rows, lines - 1);
+  const rows = lines > board.rows.length ? board.rows : pickRowsToShow(board, lines - 1);
   const others = board.rows.filter((row) => !rows.includes(row)).flatMap(({ replicas }) => replicas).length;
   const across = (font: number) => layoutColumns(board, rows, font);
   const fitting = (room.font * room.width) / (across(room.font).end + endWidth(rows, room.font));
@@ -56,11 +61,14 @@ function layoutInOneLine(rows: readonly TreeRow[], font: number): RowsLayout {
   return { font, pitch, height: pitch, rows, others: 0, balances: [], end, lefts };
 }
 
-/** Honest replicas whose state differs first, then the largest group, then liars, then by size. */
-function pickRowsToShow(rows: readonly TreeRow[], count: number): readonly TreeRow[] {
+/** Honest replicas whose state differs first, then the caption's, the largest group, liars, and by size. */
+function pickRowsToShow({ rows, subject }: RowsBoard, count: number): readonly TreeRow[] {
   const bySize = rows.toSorted((a, b) => b.replicas.length - a.replicas.length);
-  const apart = bySize.filter(({ lies, end }) => !lies && end !== null && end.differs !== 'no');
-  const ranked = [...new Set([...apart, bySize[0], ...bySize.filter(({ lies }) => lies), ...bySize])];
+  const apart = bySize.filter(hasOtherState);
+  const told = rows.filter(({ replicas }) => replicas.some((id) => id === subject?.replica));
+  const ranked = [
+    ...new Set([...apart, ...told, bySize[0], ...bySize.filter(({ lies }) => lies), ...bySize]),
+  ];
   return rows.filter((row) => ranked.indexOf(row) < count);
 }
 

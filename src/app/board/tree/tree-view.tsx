@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import type { TreeBoard } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
-import { selectIsNarrated } from '../../store/state/subject.ts';
+import { selectToldSubject } from '../../store/state/subject.ts';
 import type { Room } from '../parts/measure.ts';
 import { BlockCells } from './block-cells.tsx';
 import { fitTree, spaceAbove } from './fit.ts';
@@ -32,7 +32,7 @@ export function TreeView({ board: whole, room, isCentred }: TreeViewProps) {
   const opened = fold?.board === board ? fold.id : undefined;
   const marks = useUi((state) => state.focus?.marks);
   const named = useMemo(() => board.blocks.filter(({ id }) => marks?.[markKey.block(id)]), [board, marks]);
-  const subject = useUi((state) => (selectIsNarrated(state) ? state.frame?.subject?.value : null));
+  const subject = useUi(selectToldSubject);
   const { rows, tree } = useMemo(
     () => fitTree({ ...board, opened, named, subject, avoidsFolds: isCentred }, { width, height, font }),
     [board, opened, named, subject, isCentred, width, height, font],

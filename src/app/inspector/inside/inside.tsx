@@ -54,7 +54,7 @@ export function InsideView({ inside, regions, fit, opensStep }: InsideViewProps)
   // Choosing the chart that matters now makes the card follow the run again.
   const [chosen, setChosen] = useState<number | null>(null);
   const shown = fit.kind === 'all' ? inside.main : (chosen ?? inside.main);
-  const titles = regions.map(({ name, title }) => (name === 'slot' ? `Slot ${inside.slot}` : title));
+  const titles = regions.map(({ name, title }) => (name === 'slot' ? inside.slotTitle : title));
   // React's type for styles has no custom properties.
   const style = { '--scale': fit.textScale } as CSSProperties;
   const room = { minWidth: Math.floor(fit.width), minHeight: fit.height };

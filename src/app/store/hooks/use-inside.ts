@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { Inside } from '../../../session/inspection/inside/inside.ts';
 import { runKey } from '../state/run-key.ts';
 import { selectPlaying } from '../state/state.ts';
-import { selectSubjectReplica, selectSubjectSlot } from '../state/subject.ts';
+import { selectSubjectReplica, selectSubjectSlot, selectToldSubject } from '../state/subject.ts';
 import { useEngine, usePage } from './use-store.ts';
 
 /** The pause between two questions while the run moves on by itself, so that they do not slow it down. */
@@ -32,11 +32,12 @@ export function useInside(isVisible: boolean): Inside | null {
       if (phase === 'pausing' && (selectPlaying({ mode }) || progress !== null)) return;
       const replica = selectSubjectReplica(state);
       const slot = selectSubjectSlot(state);
-      const key = `${replica} ${frame.cursor} ${slot} ${info.generation} ${runKey(info)}`;
+      const block = state.pinnedSlot === null ? selectToldSubject(state)?.blocks[0] : undefined;
+      const key = `${replica} ${frame.cursor} ${slot} ${block} ${info.generation} ${runKey(info)}`;
       if (key === asked) return;
       clearTimeout(pause);
       [asked, phase] = [key, 'asking'];
-      const answer = await engine.inside(frame.cursor, replica, slot);
+      const answer = await engine.inside(frame.cursor, replica, slot, block);
       setInside('problem' in answer ? null : answer);
       [phase, pause] = ['pausing', setTimeout(resume, PAUSE_MS)];
       void update();

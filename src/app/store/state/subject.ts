@@ -1,6 +1,7 @@
 /** The replica and the slot that the page shows: those that the user has chosen, or the step's subject. */
 import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
 import { focusSlot } from '../../../session/frames/focus.ts';
+import type { StepSubject } from '../../../session/frames/frame.ts';
 import { selectOpenChoice } from './choosing.ts';
 import type { UiState } from './state.ts';
 
@@ -14,6 +15,10 @@ export function selectSubjectReplica({ frame, landed, selection }: UiState): Rep
 /** False in a lesson or a lab, whose own text need not be about the same thing as the narrator's. */
 export function selectIsNarrated({ captioned, skipsRoutine }: UiState): boolean {
   return captioned || skipsRoutine;
+}
+
+export function selectToldSubject(state: UiState): StepSubject | undefined {
+  return selectIsNarrated(state) ? state.frame?.subject : undefined;
 }
 
 export function selectToldSlot(state: UiState): Slot | null {

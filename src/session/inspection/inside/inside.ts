@@ -10,6 +10,8 @@ export interface Inside {
   readonly hasCopies: boolean;
   /** The slot that a chart of slots shows. */
   readonly slot: Slot;
+  /** What that chart is about, as the board calls it: "Slot 1", or "Epoch 4" for a block. */
+  readonly slotTitle: string;
   /** In the order of `listRegions()`. */
   readonly charts: readonly LiveChart[];
   /** The index of the chart that matters now. */

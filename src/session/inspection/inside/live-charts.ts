@@ -2,13 +2,15 @@
 
 import type { Slot } from '../../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
+import { sentenceCase } from '../../../core/text/names.ts';
 import { type ChartRegion, initialLeaf, isWithin, listLeaves, listRegions } from '../../frames/charts.ts';
 import { slotGlyph } from '../../frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 import { limits } from '../../limits.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import { needsSentence, slotNeedsSentence, type ValueName } from '../text/inside.ts';
+import { blockName, needsSentence, type ValueName, votesSentence } from '../text/inside.ts';
 import { activeState, phasesAt, type Transition } from '../transitions.ts';
+import type { ChartedBlock } from './charted-block.ts';
 import type { Inside, LiveChart } from './inside.ts';
 
 /** One replica at one moment, with its recent transitions, newest first. */
@@ -20,15 +22,30 @@ export interface ReplicaMoment {
   readonly nameOf: ValueName;
   readonly places: ReadonlyMap<string, string>;
   readonly transitions: readonly Transition[];
+  readonly block: ChartedBlock | undefined;
 }
 
-/** What the replica waits for. If that is about another slot, the votes that this slot lacks come first. */
-export function nextNeed({ own, nameOf }: ReplicaMoment, slot: Slot): string | null {
-  const isElsewhere = own.status === 'up' && (own.waiting?.subject.slot ?? slot) !== slot;
-  const votes = isElsewhere ? openVotes(own.glyph, slot) : undefined;
-  return votes
-    ? slotNeedsSentence(slot, votes, nameOf(slotGlyph(own.glyph, slot)?.digest))
-    : needsSentence(own, nameOf);
+/** What the replica waits for. If the chart shows another slot or block, the sentence begins with that. */
+export function nextNeed(moment: ReplicaMoment, slot: Slot): string | null {
+  const { own, nameOf, block } = moment;
+  const waits = needsSentence(own, moment);
+  if (own.status !== 'up' || own.waiting === null) return waits;
+  const { subject } = own.waiting;
+  if (block !== undefined) {
+    if (subject.block === block.id) return waits;
+    const name = blockName(block.id, moment);
+    const { level = 0, state, votes } = block.node ?? {};
+    if (level === 0) return `R${own.id} has not received ${name}.`;
+    if (level > 1 || votes === undefined || votes.has >= votes.needed)
+      return `${sentenceCase(name)} is ${state}. ${waits}`;
+    return votesSentence(name, { label: votes.type, count: votes.has, threshold: votes.needed }, null);
+  }
+  if ((subject.slot ?? slot) === slot) return waits;
+  const held = slotGlyph(own.glyph, slot);
+  const votes = openVotes(own.glyph, slot);
+  if (votes !== undefined) return votesSentence(`slot ${slot}`, votes, nameOf(held?.digest));
+  const isCharted = moment.run.assembly.manifest.charts?.some(({ of }) => of === 'slot');
+  return isCharted && held && held.level > 2 ? `Slot ${slot} is ${held.phase}. ${waits}` : waits;
 }
 
 /** The first missing quorum of a slot that is proposed but not decided. */
@@ -38,21 +55,22 @@ function openVotes(glyph: ReplicaGlyph | null, slot: Slot): Ring | undefined {
 }
 
 export function liveCharts(moment: ReplicaMoment, slot: Slot): Pick<Inside, 'charts' | 'main'> {
-  const { run, frame, own, nameOf, transitions } = moment;
+  const { run, frame, own, nameOf, transitions, block } = moment;
   const { glyph } = own;
   const regions = listRegions(run.assembly.manifest.charts);
   const phases = phasesAt(run, frame.cursor, own.id);
   const states = regions.map((region) => {
     if (glyph === null || phases === null) return null;
-    return region.of === 'slot' ? slotState(region, glyph, slot) : activeState(region, phases);
+    if (region.of !== 'slot') return activeState(region, phases);
+    return block && block.slot === undefined ? blockState(region, block) : slotState(region, glyph, slot);
   });
   const main = mainChart(regions, states, glyph);
-  const value = own.decided ?? nameOf(slotGlyph(glyph, slot)?.digest);
+  const value = own.decided ?? nameOf(block?.id ?? slotGlyph(glyph, slot)?.digest);
   const charts = regions.map((region, index): LiveChart => {
     const active = states[index] ?? null;
     const isOfSlot = region.of === 'slot';
     const last = transitions.find(
-      (found) => found.region === region.name && (!isOfSlot || found.slot === slot),
+      (found) => found.region === region.name && (!isOfSlot || found.slot === (block ? block.slot : slot)),
     );
     const exits = exitsOf(region, active);
     const timer = own.timers.find(({ name }) => exits.some((move) => move.timer && move.on === name));
@@ -89,6 +107,11 @@ function slotState(region: ChartRegion, glyph: ReplicaGlyph, slot: Slot): string
   const phase = slotGlyph(glyph, slot)?.phase;
   if (phase !== undefined) return region.states.some(({ path }) => path === phase) ? phase : null;
   return slot > glyph.executedSlot ? initialLeaf(region, null) : (listLeaves(region).at(-1)?.path ?? null);
+}
+
+function blockState(region: ChartRegion, { node }: ChartedBlock): string | null {
+  if (node === undefined) return initialLeaf(region, null);
+  return region.states.find(({ path }) => path === node.state)?.path ?? null;
 }
 
 function exitsOf({ moves }: ChartRegion, active: string | null): ChartRegion['moves'] {

@@ -1,29 +1,31 @@
 /** The call behind the tab "Inside". That tab is open by default, so it loads without the other services. */
 
 import { invariant } from '../../../core/kernel/assert.ts';
-import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
-import { shortDigest } from '../../../core/text/names.ts';
+import type { Digest, ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import { sentenceCase } from '../../../core/text/names.ts';
 import { buildGrid } from '../../board/add-board.ts';
 import { letterOf } from '../../board/key.ts';
 import { createBoardSource } from '../../board/source.ts';
-import { focusSlot } from '../../frames/focus.ts';
+import { focusSlot, slotGlyph } from '../../frames/focus.ts';
 import { limits } from '../../limits.ts';
 import { visibleFrame } from '../../local-view/visible.ts';
 import { findReplicaNews } from '../../narration/replica-news.ts';
 import { type Call, defineCall, noSuchReplica, type Problem, refuseOtherReplica } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
-import type { ValueName } from '../text/inside.ts';
+import { mapPlaces, type ValueName } from '../text/inside.ts';
 import { changesState, listTransitions } from '../transitions.ts';
+import { findChartedBlock } from './charted-block.ts';
 import type { Inside } from './inside.ts';
 import { lastSteps, mainStep } from './last-steps.ts';
 import { crashedCharts, liveCharts, nextNeed } from './live-charts.ts';
 
-type Question = [cursor: number, replica: ReplicaId, pinned: Slot | null];
+type Question = [cursor: number, replica: ReplicaId, pinned: Slot | null, toldBlock?: Digest | undefined];
 
 export const insideService = (session: OpenSession): { inside: Call<Question, Inside | Problem> } => ({
   inside: defineCall<Question, Inside | Problem>({
-    full: (cursor, replica, pinned) =>
-      noSuchReplica(session.run, replica) ?? lookInside(session, session.within(cursor), replica, pinned),
+    full: (cursor, replica, pinned, toldBlock) =>
+      noSuchReplica(session.run, replica) ??
+      lookInside(session, session.within(cursor), replica, pinned, toldBlock),
     local: (view, full, _cursor, replica) => refuseOtherReplica(view, replica) ?? full(),
   }),
 });
@@ -33,6 +35,7 @@ function lookInside(
   cursor: number,
   replica: ReplicaId,
   pinned: Slot | null,
+  toldBlock: Digest | undefined,
 ): Inside {
   const frame = view === null ? run.frame(cursor) : visibleFrame(view, run.frame(cursor));
   const source = createBoardSource(run, frame);
@@ -42,10 +45,12 @@ function lookInside(
   const blocks = new Map(tree?.blocks.map((block) => [block.id, block]));
   const nameOf: ValueName = (digest) =>
     digest ? (blocks.get(digest)?.letter ?? letterOf(source, digest)) : null;
-  const places = new Map(tree?.blocks.map(({ id, place }) => [shortDigest(id), `${tree.axis} ${place}`]));
+  const places = mapPlaces(board);
   const own = frame.replicas[replica];
   invariant(own !== undefined, `expected a replica of the run, found ${replica}`);
-  const slot = focusSlot(frame, pinned);
+  const focus = focusSlot(frame, pinned);
+  const block = tree && findChartedBlock(source, tree, own, toldBlock ?? slotGlyph(own.glyph, focus)?.digest);
+  const slot = block?.slot ?? focus;
   const transitions = listTransitions(run, cursor, replica, limits.recentEvents);
   const isCrashed = own.status === 'crashed';
   const hasCopies =
@@ -54,7 +59,7 @@ function lookInside(
     (own.behaviour === 'twin' ||
       (own.behaviour === 'collude' &&
         run.assembly.manifest.behaviours.collude?.parameters?.client !== undefined));
-  const context = { run, frame, own, nameOf, places, transitions, hasCopies };
+  const context = { run, frame, own, nameOf, places, transitions, hasCopies, block };
   // What a replica sends could reveal a hidden liar, so such a run has no narrator.
   const isNarrated = cursor > 0 && !view?.hidesLiar;
   const news = isNarrated ? findReplicaNews(run, { ...frame, board }, replica) : undefined;
@@ -67,6 +72,7 @@ function lookInside(
     replica,
     isCrashed,
     slot,
+    slotTitle: sentenceCase(block?.place ?? `slot ${slot}`),
     ...(isCrashed ? crashedCharts : liveCharts)({ ...context, transitions: marked }, slot),
     hasCopies,
     needs: nextNeed(context, slot),

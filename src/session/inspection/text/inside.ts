@@ -5,7 +5,7 @@
 
 import type { Effect } from '../../../core/kernel/effect.ts';
 import { isDigest } from '../../../core/kernel/form.ts';
-import type { Digest, Slot } from '../../../core/kernel/ids.ts';
+import type { Digest } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Message } from '../../../core/kernel/message.ts';
@@ -20,10 +20,12 @@ import {
   joinWithAnd,
   plural,
   pluralOf,
+  shortDigest,
   timerName,
   wholeSentence,
 } from '../../../core/text/names.ts';
 import { subjectWords, waitingLines } from '../../../core/text/waiting.ts';
+import type { Board } from '../../frames/board.ts';
 import type { ReplicaFrame } from '../../frames/frame.ts';
 import { hasValue } from '../../frames/letters.ts';
 import { taskOf } from '../../frames/task.ts';
@@ -62,18 +64,29 @@ function chip(name: string | null, before = ''): string {
   return name === null ? '' : `${before}${markValue(name)}`;
 }
 
+type Names = Pick<StepWording, 'nameOf' | 'places'>;
+
+export function mapPlaces(board: Board | undefined): Names['places'] {
+  if (board?.kind !== 'tree') return new Map();
+  return new Map(board.blocks.map(({ id, place }) => [shortDigest(id), `${board.axis} ${place}`]));
+}
+
+/** As the board names it: "block A", or "the block of epoch 4" if it has no letter. */
+export function blockName(digest: Digest, { nameOf, places }: Names): string {
+  const place = places.get(shortDigest(digest));
+  return chip(nameOf(digest), 'block ') || (place === undefined ? 'a block' : `the block of ${place}`);
+}
+
 /** "Slot 1 needs 1 more PREPARE for B." */
-export function needsSentence(
-  { id, status, waiting, glyph }: ReplicaFrame,
-  nameOf: ValueName,
-): string | null {
+export function needsSentence({ id, status, waiting, glyph }: ReplicaFrame, names: Names): string | null {
+  const { nameOf } = names;
   if (status === 'crashed') return `R${id} has crashed, so no state is active until it recovers.`;
   if (status === 'paused') return `R${id} is paused, so it takes no steps until it resumes.`;
   if (waiting === null) return null;
   const { value: voted, ...others } = waiting.subject;
   const { block, slot } = others;
   const parts = Object.keys(waiting.subject).length;
-  const named = chip(typeof block === 'string' ? nameOf(block) : null, 'block ');
+  const named = typeof block === 'string' && blockName(block, names);
   const letter = isDigest(voted) ? nameOf(voted) : null;
   const about = isDigest(voted) && parts > 1 ? others : waiting.subject;
   const subject = named || (parts === 0 ? `R${id}` : subjectWords(about));
@@ -99,8 +112,8 @@ function missingWords(waiting: Waiting, value: string | null): string {
 
 type VoteCount = Pick<Ring, 'label' | 'count' | 'threshold' | 'weights'>;
 
-export function slotNeedsSentence(slot: Slot, votes: VoteCount, value: string | null): string {
-  return `Slot ${slot} ${missingVotes(votes, value)}.`;
+export function votesSentence(subject: string, votes: VoteCount, value: string | null): string {
+  return wholeSentence(`${subject} ${missingVotes(votes, value)}`);
 }
 
 function missingVotes({ label, count, threshold, weights }: VoteCount, value: string | null): string {

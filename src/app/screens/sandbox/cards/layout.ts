@@ -1,4 +1,5 @@
 /** Decides which of the sandbox's cards are shown, and which of them gets the most room. */
+import type { TreeBoard } from '../../../../session/frames/board.ts';
 import { GROUPED_FROM } from '../../../../session/frames/equal-rows.ts';
 import { tabForView } from '../../../store/state/side.ts';
 import type { UiState } from '../../../store/state/state.ts';
@@ -37,6 +38,11 @@ const MAX_ROWS = 5;
 export function selectIsCrowded({ frame, selection }: Pick<UiState, 'frame' | 'selection'>): boolean {
   if (frame === null || selection?.kind === 'replica') return false;
   const { board, replicas } = frame;
-  if (board?.kind === 'tree') return board.epochs !== undefined;
+  if (board?.kind === 'tree') return board.epochs !== undefined && hasFork(board);
   return replicas.length > MAX_ROWS && replicas.length < GROUPED_FROM;
+}
+
+function hasFork({ blocks }: TreeBoard): boolean {
+  const parents = blocks.flatMap(({ parent }) => parent ?? []);
+  return new Set(parents).size < parents.length;
 }
