@@ -1,9 +1,9 @@
 /** Draws where messages go: the arrow of each mark, and on a crowded ring the links in use. */
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import { getOrInsert, remembered } from '../../../core/kernel/maps/remembered.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Palette } from '../../theme/tokens.ts';
 import { shapeReach } from '../../widgets/canvas/shapes.ts';
-import type { Point } from '../../widgets/geometry/curve.ts';
+import type { Curve } from '../../widgets/geometry/curve.ts';
 import { FAINT, type MessageMark, prominentMarks } from './mark.ts';
 
 /** With more marks than this, arrows would hide them. */
@@ -69,10 +69,10 @@ export function drawRoutes(
   const opacity = pen.globalAlpha;
   pen.globalAlpha = opacity * FAINT * Math.min(1, Math.sqrt(MAX_CLEAR_LINES / lines.length));
   pen.lineWidth = 1;
-  for (const [colour, alike] of groupBy(lines, (line) => line.colour)) {
+  for (const [colour, alike] of groupBy(lines, ([, colour]) => colour)) {
     pen.strokeStyle = palette[colour];
     // One path of lines that cross each other would be much slower to draw.
-    for (const { from, to } of alike) {
+    for (const [{ from, to }] of alike) {
       pen.beginPath();
       pen.moveTo(from.x, from.y);
       pen.lineTo(to.x, to.y);
@@ -82,21 +82,10 @@ export function drawRoutes(
   pen.globalAlpha = opacity;
 }
 
-interface Line extends Pick<MessageMark, 'colour'> {
-  readonly from: Point;
-  readonly to: Point;
-}
-
-/** One line for both directions of a link, in the colour of its first message. */
-const listLines = remembered((marks: readonly MessageMark[]): readonly Line[] => {
-  const lines: Line[] = [];
-  const drawn = new Map<Point, Set<Point>>();
+/** Each line once, with the colour of one of its messages. */
+const listLines = remembered((marks: readonly MessageMark[]) => {
+  const colours = new Map<Curve, MessageMark['colour']>();
   for (const { route, colour } of prominentMarks(marks))
-    for (const [index, from] of route?.entries() ?? []) {
-      const to = route?.[index + 1];
-      if (to === undefined || drawn.get(from)?.has(to) || drawn.get(to)?.has(from)) continue;
-      getOrInsert(drawn, from, () => new Set()).add(to);
-      lines.push({ from, to, colour });
-    }
-  return lines;
+    for (const line of route ?? []) colours.set(line, colour);
+  return [...colours];
 });

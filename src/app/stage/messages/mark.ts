@@ -1,7 +1,7 @@
 /** One mark on the stage: a message in flight, or a stack of them. Only its position changes. */
 import type { Shape } from '../../../core/kernel/present.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
-import type { Point } from '../../widgets/geometry/curve.ts';
+import type { Curve, Point } from '../../widgets/geometry/curve.ts';
 
 export interface MessageMark {
   /** Id of the message, or of the first one in a stack. */
@@ -30,8 +30,8 @@ export interface MessageMark {
   readonly side: 1 | -1;
   /** True if it has shrunk on a crowded ring. A dot never leaves its link, and has no words beside it. */
   readonly isDot: boolean;
-  /** The replicas on its way, if a line shows it. */
-  route: readonly Point[] | null;
+  /** The lines that show its way. Null if it has none. */
+  route: readonly Curve[] | null;
   /** "240 COMMITs": how many of its kind are in flight. Null if they are few enough to count at a glance. */
   total: string | null;
   /** Number of messages that the mark stands for. */

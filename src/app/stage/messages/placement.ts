@@ -19,8 +19,9 @@ import {
   valueKey,
 } from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
-import type { Point } from '../../widgets/geometry/curve.ts';
-import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import type { Curve } from '../../widgets/geometry/curve.ts';
+import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { lineBetween } from '../../widgets/geometry/link-curves.ts';
 import { groupFlights, isBetweenReplicas, type Singled, type Stack } from './groups.ts';
 import { asBursts, assignLanes, burstPositions } from './lanes.ts';
 import type { Chip, MessageMark } from './mark.ts';
@@ -118,8 +119,9 @@ function nameFlight({ summary, held }: Flight, { typeWords }: StillScene, count 
   return held ? `${name} delayed` : name;
 }
 
-function routeOf({ from, via = [], to }: Flight, layout: Layout): readonly Point[] {
-  return [from, ...via.map(({ replica }) => replica), to].map((end) => endpointPosition(layout, end));
+function routeOf({ from, via = [], to }: Flight, layout: Layout): readonly Curve[] {
+  const senders = [Number(from), ...via.map(({ replica }) => replica)];
+  return senders.map((sender, hop) => lineBetween(layout, sender, senders[hop + 1] ?? Number(to)));
 }
 
 /** A dot has no room for letters. Where they matter, one copy of each broadcast keeps its full size. */

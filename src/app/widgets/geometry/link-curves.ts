@@ -2,7 +2,7 @@
  * Computes the path of each message. Between replicas it keeps to the right of the link, so that the two
  * directions pass each other. A client's path bends around the replicas in its way.
  */
-import type { Endpoint } from '../../../core/kernel/ids.ts';
+import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Curve, linkCurve, type Point, pointAt } from './curve.ts';
 import { endpointPosition, HALO, type Layout } from './geometry.ts';
@@ -25,6 +25,16 @@ export function curveForLink(layout: Layout, from: Endpoint, to: Endpoint): Curv
 
 /** Cached, because every animation frame needs the same curves. */
 const curves = new WeakMap<Layout, Map<string, Curve>>();
+
+/** The line from the rim of one replica to that of another. Both directions get the same object. */
+export function lineBetween(layout: Layout, a: ReplicaId, b: ReplicaId): Curve {
+  if (a > b) return lineBetween(layout, b, a);
+  const known = getOrInsert(curves, layout, () => new Map());
+  const radius = layout.level.glyph / 2;
+  return getOrInsert(known, `${a}-${b}`, () =>
+    linkCurve(endpointPosition(layout, a), radius, endpointPosition(layout, b), radius, 0),
+  );
+}
 
 /** The path of a dot. It runs on the line between two replicas, because dots need no room to pass. */
 export function centreLine(layout: Layout, from: Endpoint, to: Endpoint): Curve {
