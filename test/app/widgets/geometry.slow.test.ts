@@ -79,6 +79,10 @@ describe('layout', () => {
     }
   });
 
+  it('fills the sandbox’s height with ten replicas', () => {
+    expect(stageLayout(10, 1, 700, 363, 0, false, true).radii.y).toBeGreaterThan(125);
+  });
+
   it('uses the width of a very low box', () => {
     expect(stageLayout(4, 1, 366, 126).radii.x).toBeGreaterThan(70);
   });

@@ -77,6 +77,8 @@ const LABELS = [
 ] as const;
 /** The ring gives way to words down to these shares of its full size. */
 const SHRINK = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76] as const;
+/** In the sandbox, so many replicas do without words that would leave less than this share of the ring. */
+const MESH = { from: 8, minArea: 0.7 } as const;
 /** The least and the most width of the clients' words. */
 const CLIENT_WORDS = [76, 268] as const;
 /** The least sides of a stage on which these words have a second and a third line. */
@@ -122,7 +124,8 @@ export function stageLayout(
   const rings = centred.some(isFree)
     ? centred
     : candidateRings(aside, replicas).map((ring) => ({ ...ring, room }));
-  const { seating, labels } = chooseSeating(rings, !level.crowd);
+  const minArea = showsReplies && replicas >= MESH.from ? MESH.minArea : 0;
+  const { seating, labels } = chooseSeating(rings, !level.crowd, minArea);
   return {
     width: w,
     height: h,
@@ -211,13 +214,16 @@ function isFree({ replicas, taken, reach }: Ring): boolean {
 function chooseSeating(
   all: readonly Ring[],
   hasWords: boolean,
+  minArea: number,
 ): { readonly seating: Ring; readonly labels: readonly Box[] } {
-  const rings = all.filter(isFree);
+  const free = all.filter(isFree);
+  const areaOf = ({ radii }: Ring): number => radii.x * radii.y;
+  const rings = free.filter((ring) => areaOf(ring) >= minArea * areaOf(free[0] ?? ring));
   const tries = (hasWords ? LABELS : []).flatMap((size) =>
     rings.map((seating) => ({
       size,
       seating,
-      worth: size.worth * Math.sqrt(seating.radii.x * seating.radii.y),
+      worth: size.worth * Math.sqrt(areaOf(seating)),
     })),
   );
   for (const { size, seating } of tries.sort((a, b) => b.worth - a.worth)) {
