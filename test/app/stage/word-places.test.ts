@@ -151,8 +151,10 @@ describe('broadcasts drawn as one', () => {
     expect(said).toHaveLength(1);
     for (const [index, box] of said.entries()) {
       for (const other of said.slice(index + 1)) expect(intersects(box, other)).toBe(false);
-      for (const { x, y } of marks)
-        expect(intersects(box, { left: x - 5, top: y - 5, right: x + 5, bottom: y + 5 })).toBe(false);
+      const covered = marks.filter(({ x, y }) =>
+        intersects(box, { left: x - 5, top: y - 5, right: x + 5, bottom: y + 5 }),
+      );
+      expect(covered).toEqual([]);
     }
   });
 });

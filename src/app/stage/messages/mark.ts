@@ -36,7 +36,7 @@ export interface MessageMark {
   total: string | null;
   /** Number of messages that the mark stands for. */
   readonly count: number;
-  /** The ids of these messages. Absent for a single one. */
+  /** The ids of these messages. A single one may leave them out. */
   readonly members?: readonly string[];
   /** True if another stack of this type has the same count, which then needs no mention. */
   readonly usual: boolean;

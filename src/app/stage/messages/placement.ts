@@ -130,25 +130,39 @@ function layOutDots(stacks: readonly Stack[], scene: StillScene): MovingMark[] {
   const area = (DOT.cover * Math.PI * layout.radii.x * layout.radii.y) / stacks.length;
   const size = Math.max(DOT.min, Math.min(DOT.max, Math.round(Math.sqrt(area))));
   const positions = burstPositions(asBursts(stacks));
-  // The copies of a broadcast share their summary.
-  const broadcasts = groupBy(stacks, ([first]) => first.summary);
-  return [...broadcasts].flatMap(([{ slot, digest }, copies]) => {
+  const nextId = nextMessageId(scene);
+  return groupCopies(stacks, scene).flatMap((copies) => {
+    const sample = chooseSample(copies, layout.replicas.length);
+    const full = stackMark(sample, true, scene);
+    const dot = shrink(full, size);
+    const { slot, digest } = sample[0].summary;
     // A lesson's text speaks of letters even if a value has no rival.
     const isLetterUsed = Boolean(stepFocus) || letters.get(valueKey(slot, digest)) !== undefined;
-    const lettered = chooseLettered(copies, layout.replicas.length);
+    const needsLetters = (isLetterUsed && full.letter !== null) || full.chips !== undefined;
     return copies.map((stack): MovingMark => {
       const [flight] = stack;
-      const path = createWalker(flight, layout, { isCentred: true, inBurst: positions.get(flight.id) });
-      const full = stackMark(stack, true, scene);
-      const needsLetters = (isLetterUsed && full.letter !== null) || full.chips !== undefined;
-      const mark = needsLetters && stack === lettered ? full : shrink(full, size);
-      return { mark, flight, path };
+      const { id } = flight;
+      const path = createWalker(flight, layout, { isCentred: true, inBurst: positions.get(id) });
+      if (needsLetters && stack === sample) return { mark: full, flight, path };
+      const members = stack.map((member) => member.id);
+      return { mark: { ...dot, id, members, next: id === nextId }, flight, path };
     });
   });
 }
 
+/** The copies of a broadcast that look the same. Styling each of them would take much of a frame's time. */
+function groupCopies(stacks: readonly Stack[], scene: StillScene): (readonly Stack[])[] {
+  const lookOf = (stack: Stack): string => {
+    const [first] = stack;
+    const types = stack.map(({ summary }) => summary.type);
+    return `${types} ${first.from} ${first.resend} ${first.duplicate} ${isQuiet(first, scene)}`;
+  };
+  const broadcasts = groupBy(stacks, ([first]) => first.summary);
+  return [...broadcasts.values()].flatMap((copies) => [...groupBy(copies, lookOf).values()]);
+}
+
 /** The copy that goes a third of the way around. Those that go half-way would all meet in the middle. */
-function chooseLettered(copies: readonly Stack[], replicas: number): Stack {
+function chooseSample(copies: readonly Stack[], replicas: number): Stack {
   const deviation = ([{ from, to }]: Stack): number =>
     Math.abs(((Number(to) - Number(from) + replicas) % replicas) - replicas / 3);
   return copies.reduce((best, copy) => (deviation(copy) < deviation(best) ? copy : best));
