@@ -76,14 +76,23 @@ function countFaulty({ faulty, replicas }: Frame): string {
   const counted = listCounted(faulty);
   const names = replicas
     .filter(({ id }) => counted.includes(id))
-    .map((replica) => (faulty.now.includes(replica.id) ? faultName(replica) : 'repaired'));
+    .map((replica) => (faulty.now.includes(replica.id) ? faultName(replica, faulty.beyond) : 'repaired'));
   const [kind, ...others] = new Set(names);
   if (others.length > 0) return `${counted.length} faulty`;
-  return kind === 'liar' ? formatCount(counted.length, kind) : `${counted.length} ${kind}`;
+  return kind === 'liar' || kind === 'lost disk'
+    ? formatCount(counted.length, kind)
+    : `${counted.length} ${kind}`;
 }
 
-function faultName({ behaviour, status, corrupted }: ReplicaFrame): string {
-  if (behaviour !== 'honest') return 'liar';
+/** A fault that the protocol does not tolerate at all matters more than a crash of the same replica. */
+function faultName(
+  { id, behaviour, status, corrupted }: ReplicaFrame,
+  beyond: readonly Beyond[] = [],
+): string {
+  const kinds = beyond.filter(({ replicas }) => replicas.includes(id)).map(({ kind }) => kind);
+  if (behaviour !== 'honest' || kinds.includes('liar')) return 'liar';
+  if (kinds.includes('lost-disk')) return 'lost disk';
+  if (kinds.includes('damage')) return 'corrupted';
   if (status !== 'up') return status;
   return corrupted ? 'corrupted' : 'faulty';
 }
