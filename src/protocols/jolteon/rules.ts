@@ -32,6 +32,17 @@ export const rules = defineRules('jolteon', {
       'before, or as high as all that its TIMEOUTs name. The vote goes to R{to}, the next leader.',
     caption: {
       ...voteCaption,
+      cases: {
+        ...voteCaption.cases,
+        'gives-way': {
+          kind: 'quorum',
+          isKey: true,
+          says:
+            '{who} {holds|hold} a newer certificate, ' +
+            'but {votes|vote} for {digest} and {leaves|leave} {left} behind.',
+          why: 'That certificate acts as a lock, and gives way because no TIMEOUT in the proposal names it.',
+        },
+      },
       refusals: {
         'gap-unproved': {
           isKey: true,

@@ -71,7 +71,8 @@ export function adoptHigherTerm(turn: Turn, term: View): Done {
   // A follower's timer runs on. Otherwise candidates that cannot win would keep it from ever campaigning.
   if (roleOf(state) === 'follower') return;
   if (isPlanted(ctx, 'no-step-down')) return;
-  cite(turn, 'deposed', { self: ctx.self, term }, () => explainHigherTerm(state, term));
+  const because = { self: ctx.self, term, case: roleOf(state), own: state.currentTerm };
+  cite(turn, 'deposed', because, () => explainHigherTerm(state, term));
   signalRole(turn, 'deposed');
 }
 

@@ -97,6 +97,7 @@ export const rules = defineRules('simplex', {
       kind: 'timeout',
       says: '{who} {times|time} out and {votes|vote} to skip height {height}.',
       why: 'No block was notarised in time.',
+      whyAlone: '{who} cannot end the height alone, because that takes a quorum of SKIPs.',
     },
     bugs: {
       'no-skip-after-vote': {

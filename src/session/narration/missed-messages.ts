@@ -100,6 +100,9 @@ export class MissedMessages {
     // A replica that only notes the votes of others still waits for their proposal.
     const isProposal = styleOf(this.run.assembly.manifest, missed.message)?.hue === 'proposal';
     const acts = isProposal && event.sent.length === 0 ? facts.filter(({ kind }) => kind !== 'step') : facts;
+    // A replica that only now casts the same vote still needs those of the others.
+    const votesToo = !isProposal && event.sent.some(({ message }) => message.type === missed.message.type);
+    if (votesToo && facts.every(({ kind }) => kind !== 'decision')) return undefined;
     // A delayed message is followed until it arrives, even if nobody needs it any more.
     const isOver = missed.code === 'dropped' && acts.some((fact) => goesOnWithout(fact, missed));
     return isOver ? { ...about, kind: 'spared', event: event.index } : undefined;

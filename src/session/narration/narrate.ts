@@ -14,9 +14,8 @@ import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
 import { repairsInFlight } from './repairs/words.ts';
-import { replicaFacts, type Tallies } from './replica-facts.ts';
+import { narrationOf, replicaFacts, type Tallies } from './replica-facts.ts';
 import {
-  earlyTimeoutWords,
   factCause,
   leaderTrouble,
   quorumTrouble,
@@ -28,14 +27,23 @@ import { failedElectionWords, tellSplitVote } from './sentences/elections.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
 import {
   absenceWords,
+  loneLockWords,
   missedMessageFact,
   survivingCommitWords,
   tellSurvivedFault,
 } from './sentences/follow-up.ts';
+import { alreadyDecidedWords, keptValueWords } from './sentences/kept-value.ts';
 import { lastEventWords } from './sentences/last-event.ts';
 import { lieCause, tellFailedLie } from './sentences/lies.ts';
 import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
 import { chooseRequest, replyWords } from './sentences/replies.ts';
+import {
+  cutOffCandidateWords,
+  earlyTimeoutWords,
+  loneTimeoutWords,
+  longerTimeoutWords,
+  unfollowedWords,
+} from './sentences/timeouts.ts';
 import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
@@ -97,7 +105,7 @@ function tellWaiting(telling: Telling): Narration {
   const trouble = quorumTrouble(telling) || leaderTrouble(telling);
   const missed = missedMessageFact(telling);
   const waits = missed ? factWords(missed, telling) : waitingWords(telling) || 'Nothing new has happened.';
-  const sentences = [trouble, waits, unstableWords(telling)];
+  const sentences = [trouble, waits, loneTimeoutWords(telling), unstableWords(telling)];
   return { facts: missed ? [missed] : [], sentences: sentences.filter(Boolean) };
 }
 
@@ -136,6 +144,7 @@ function tell(top: Fact, telling: Telling): Narration {
       true,
     );
   for (const sentence of miningWords(top, telling)) add(sentence, true);
+  for (const sentence of listHighlights(top, telling)) add(sentence, true);
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
@@ -146,14 +155,31 @@ function tell(top: Fact, telling: Telling): Narration {
       add(fact, true);
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
-  add(missedMessageFact(telling), true);
+  const lone = top.kind === 'timeout' && loneTimeoutWords(telling);
+  add(lone, true);
+  // A reminder must not crowd a key event or an explanation.
+  add(missedMessageFact(telling), sentences.length < ROOM.sentences && !top.isKey);
   const essential = sentences.length;
   if (ranked.some(({ kind }) => kind === 'decision')) add(differingHashes(frame), true);
   for (const cause of listCauses(top, telling))
     if (headline === 1 && sentences.length === essential) add(cause);
   sentences.splice(headline, 0, ...sentences.splice(essential));
+  if (['quorum', 'decision', 'answer'].includes(top.kind)) add(unfollowedWords(telling));
   if (outcome === undefined) add(absenceWords(top, telling));
   return { facts, sentences };
+}
+
+/** What sets this step apart from an ordinary one of its kind. It takes the place of the usual cause. */
+function listHighlights(top: Fact, telling: Telling): readonly string[] {
+  if (top.kind === 'violation') return [];
+  const loneLock = loneLockWords(top, telling);
+  if (loneLock) return [factCause(top, telling), loneLock];
+  return [
+    earlyTimeoutWords(telling) || longerTimeoutWords(top, telling),
+    cutOffCandidateWords(top, telling),
+    alreadyDecidedWords(top, telling),
+    keptValueWords(top, telling),
+  ];
 }
 
 /** True if the lack of a quorum would say more than this fact. */
@@ -182,8 +208,9 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   const isAbsentLeader = ({ kind, who }: Fact): boolean =>
     kind === 'leader' &&
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
+  const isExplainedRefusal = ({ kind, code }: Fact): boolean =>
+    kind === 'refusal' && narrationOf(telling.run.assembly.manifest, code)?.why !== undefined;
   return [
-    earlyTimeoutWords(top, telling),
     refusedPaymentWords(top, telling),
     ['refusal', 'gap'].includes(top.kind) && factCause(top, telling),
     first('gap'),
@@ -194,6 +221,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     failedElectionWords(top, telling),
     ['timeout', 'retry'].includes(top.kind) && leaderTrouble(telling),
     ['decision', 'takeover', 'leader'].includes(top.kind) && factCause(top, telling),
+    others.find(isExplainedRefusal),
     others.find(isLoss),
     others.find(isAbsentLeader),
     first('takeover', 'timeout'),

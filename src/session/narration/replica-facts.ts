@@ -118,7 +118,7 @@ function ruleOf(manifest: Manifest, event: ReplicaEvent, cite: Cite | undefined)
 function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly Sending[]): readonly Found[] {
   const { input } = event;
   return citesOf(event).flatMap((cite) => {
-    const kind = narrationOf(manifest, cite.rule, cite.because)?.kind;
+    const { kind, says } = narrationOf(manifest, cite.rule, cite.because) ?? {};
     if (kind === undefined || kind === 'decision') return [];
     const received = input.kind === 'message' ? [cachedSummary(input.envelope.message, manifest)] : [];
     const about = [...sendings.map(({ message }) => message), ...received].find(
@@ -131,6 +131,7 @@ function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly S
       kind,
       ...ruleOf(manifest, event, cite),
       ...sent,
+      ...(input.kind === 'message' && says?.includes('{sender}') && { others: [input.envelope.from] }),
       ...(typeof slot === 'number' && { slot }),
       ...(about && { values: [about.digest] }),
     };

@@ -11,7 +11,7 @@ export const DELIVER = { kind: 'round', skipsRoutine: true } as const;
 
 /**
  * @param hasWords if false, the protocol is narrated as one that supplies no words
- * @param act what the user does before a Deliver, if anything
+ * @param act what the user does before a Deliver, if anything: a command, or a function that calls the engine
  * @param maxEvents a Deliver that goes beyond this event is the last, and is left out
  */
 export async function narrated(
@@ -29,7 +29,8 @@ export async function narrated(
   const captions: Told[] = [];
   while (captions.length < presses) {
     const intervention = captions.length > 0 ? act?.(now.frame) : undefined;
-    if (intervention) now = good(await engine.intervene(now.frame.cursor, intervention));
+    if (typeof intervention === 'function') now = await intervention(engine, now);
+    else if (intervention) now = good(await engine.intervene(now.frame.cursor, intervention));
     const from = now.frame.cursor;
     now = await engine.move(from, DELIVER);
     const { frame, info, stopped } = now;

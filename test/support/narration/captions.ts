@@ -9,6 +9,7 @@ import type { PageRun } from '../../../src/session/run/page-run.ts';
 import type { Told } from '../narration.ts';
 import type { Audit } from './audit.ts';
 import { checkClients, isAboutReplies } from './clients.ts';
+import { judgeConsequences } from './consequences.ts';
 import type { Knowledge } from './knowledge.ts';
 import { judgeLeaders } from './leaders.ts';
 import { judgeOutcomes } from './outcomes.ts';
@@ -79,6 +80,7 @@ export function checkCaption(delivery: Delivery, audit: Audit): void {
       ...judgeRule(sentence, readings, subjects, delivery).map((isTrue) => ({ name: 'rule', isTrue })),
       ...(isSpokenOfSubject(sentence) ? judgeVerbs(sentence, subject, delivery) : []),
       ...judgeOutcomes(sentence, subject, delivery),
+      ...judgeConsequences(sentence, subject, delivery),
       ...judgeRemarks(sentence, delivery),
       ...judgeLeaders(sentence, delivery).map((isTrue) => ({ name: 'leader', isTrue })),
     ];

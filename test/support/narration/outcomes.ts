@@ -1,6 +1,7 @@
 /** Checks what a caption says has come of a fault: a failed lie, a split vote, a gap, a replica left out. */
 import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { Delivery } from './captions.ts';
+import { glyphOf, membersOf, readHeadlineGroup } from './consequences.ts';
 import { areValues, GROUP, readGroup, VALUES } from './reading.ts';
 import { weigh } from './votes.ts';
 
@@ -55,18 +56,12 @@ const CLAIMS: Readonly<Record<string, readonly [pattern: string, isTrue: Judge]>
       subject.every((id) => glyphOf(id, delivery).executedSlot === Number(slot) - 1),
   ],
   'left behind': [
-    `^Meanwhile, (?<group>${GROUP}) (?:is|are) left behind`,
-    ({ group }, delivery, [decider]) =>
+    `^(?:Meanwhile, )?(?<group>${GROUP}) (?:is|are) left behind`,
+    ({ group }, delivery) =>
       readGroup(group, delivery.run).every(
-        (id) => glyphOf(id, delivery).executedSlot < glyphOf(decider, delivery).executedSlot,
+        (id) =>
+          glyphOf(id, delivery).executedSlot < glyphOf(readHeadlineGroup(delivery)[0], delivery).executedSlot,
       ),
-  ],
-  'quorum of the others': [
-    `^The others are a quorum without (?<group>${GROUP})`,
-    ({ group }, delivery) => {
-      const members = membersOf(delivery);
-      return members.total - weigh(members, readGroup(group, delivery.run)) >= members.quorum;
-    },
   ],
 };
 
@@ -75,14 +70,6 @@ export function judgeOutcomes(sentence: string, subject: readonly ReplicaId[], d
     const found = new RegExp(pattern).exec(sentence);
     return found === null ? [] : { name, isTrue: isTrue(found.groups, delivery, subject) };
   });
-}
-
-function membersOf({ run, frame }: Delivery) {
-  return run.recording.log.standingAt(frame.cursor).members.now;
-}
-
-function glyphOf(id: ReplicaId, { past }: Delivery) {
-  return past.findLast(({ replica }) => replica === id).glyphs[1];
 }
 
 function hasNoLeader(view: string, { past }: Delivery): boolean {

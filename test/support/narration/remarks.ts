@@ -50,11 +50,14 @@ const REMARKS: readonly Remark[] = [
     name: 'message still missing',
     pattern: new RegExp(`^R(?<to>\\d+) still lacks ${MESSAGE}, because it was (?<fault>dropped|delayed)`),
     isTrue: (words, delivery) =>
+      delivery.run.recording.stateAt(Number(words.to), delivery.frame.cursor) !== null &&
       listMeant(words, delivery).some((fate) => hasFault(fate, words.fault) && !hasReached(fate, delivery)),
   },
   {
     name: 'message never needed',
-    pattern: new RegExp(`^R(?<to>\\d+) goes on without ${MESSAGE}, which was (?<fault>dropped|delayed)`),
+    pattern: new RegExp(
+      `^R(?<to>\\d+) (?:goes on without|never got) ${MESSAGE}, which was (?<fault>dropped|delayed)`,
+    ),
     isTrue: (words, delivery) =>
       listMeant(words, delivery).some((fate) => hasFault(fate, words.fault) && fate.state !== 'arrived'),
   },

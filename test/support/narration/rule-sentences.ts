@@ -112,11 +112,8 @@ function fits(blank: string, words: string, cite: Cite, step: Step, delivery: De
   const decidesSeveral = step.commits.length > 1 && rowOf(run.assembly.manifest, cite).kind === 'decision';
   if (blank === 'value' && (cite.because.value === undefined || decidesSeveral))
     return isValueOfStep(words, cite, step, delivery);
-  const refused = cite.kind === 'refuse' && {
-    type: (cite.kept ?? step.received).type,
-    sender: `R${step.received?.peer}`,
-  };
-  const cited = { ...refused, ...cite.because }[blank];
+  const message = { type: (cite.kept ?? step.received)?.type, sender: `R${step.received?.peer}` };
+  const cited = { ...message, ...cite.because }[blank];
   const plain = words.replaceAll(MARK, '').replace(/ in slot \d+|, up to slot \d+/, '');
   if (Array.isArray(cited)) {
     const isReplicas = cited.length > 0 && cited.every((item) => /^R?\d+\b/.test(`${item}`));

@@ -3,7 +3,8 @@
 /**
  * What the caption says when a rule fires. The sentences have the blanks of the rule. Besides, `{who}` names
  * all replicas that followed the rule, `{value}` is their value, and `{has|have}` agrees with their number.
- * `{sends}` adds what they sent, if anything: " and send PREVOTE for nil".
+ * `{sends}` adds what they sent, if anything: " and send PREVOTE for nil". `{sender}` is whose message
+ * made the rule fire.
  */
 export interface RuleNarration {
   /** What kind of change the rule makes. The narrator ranks changes by their kind. */
@@ -14,6 +15,8 @@ export interface RuleNarration {
   readonly why?: string;
   /** The cause of a fork, if the rule has made a replica decide on the word of a liar. */
   readonly whyMisled?: string;
+  /** For a timeout, in all its cases: why it moves nobody else while at most f replicas have had it. */
+  readonly whyAlone?: string;
   /** True for one of the few events that the protocol exists for. It is always told, and comes first. */
   readonly isKey?: true;
   /** Other words for a special case of the rule. The rule names the case in its blank `case`. */

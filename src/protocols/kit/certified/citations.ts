@@ -6,7 +6,7 @@ import { withLeftBehind } from '../chain/reasons.ts';
 import type { Place } from '../chain/tree.ts';
 import type { Refusal } from '../messages/checks.ts';
 import { type Done, refuse } from '../steps/turn.ts';
-import { blockDigest, type Propose } from './messages.ts';
+import { blockDigest, certifiedBy, type Propose } from './messages.ts';
 import { certifies, commits, locks, proposes } from './reasons.ts';
 import {
   type CertifiedBlock,
@@ -59,9 +59,21 @@ export function citeVote(
   // The leader has said with its proposal what it leaves behind.
   const left = block.proposal?.replica === ctx.self ? undefined : findPassedOver(before.tree, high, view);
   const special = aboutBrokenLock(before, block) ?? aboutLeftBehind(left, block.proposal?.payload);
+  // Where TIMEOUTs prove the choice of a parent, the highest certificate stands in for a lock.
+  const givesWay =
+    parts.safety.showsTimeouts && special?.case === 'abandons' && certifiedBy(before.highQC).view > high;
+  const because = {
+    self: ctx.self,
+    view,
+    digest,
+    high,
+    to,
+    ...special,
+    ...(givesWay && { case: 'gives-way' }),
+  };
   const explain =
     explainVote && (() => withLeftBehind(explainVote(before, block, null), block, left, 'view'));
-  parts.rules.cite(turn, 'vote', { self: ctx.self, view, digest, high, to, ...special }, explain);
+  parts.rules.cite(turn, 'vote', because, explain);
 }
 
 /** The blanks of a vote for a block that does not extend the lock. */

@@ -152,7 +152,8 @@ function timeOut(parts: CertifiedParts, turn: CertifiedTurn): Done {
   const { view, voted } = turn.state;
   const to = leaderOf(view + 1, turn.ctx);
   const because = voted >= view && to !== turn.ctx.self ? { case: 'voted', to } : {};
-  giveUp(parts, turn, 'timeout', because, () => timesOut(turn));
+  const waited = timeoutAfter(turn.state.inVain, turn.ctx.options.requestTimeout);
+  giveUp(parts, turn, 'timeout', because, () => timesOut(turn, waited));
 }
 
 function giveUp(

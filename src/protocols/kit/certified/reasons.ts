@@ -1,6 +1,6 @@
 /** The tests that all certified chains make, as the stage draws them. Each protocol adds its voting rule. */
 import type { StepContext } from '../../../core/kernel/context.ts';
-import type { View } from '../../../core/kernel/ids.ts';
+import type { TimeUs, View } from '../../../core/kernel/ids.ts';
 import type {
   Comparison,
   Operand,
@@ -106,7 +106,7 @@ export function commits(
 }
 
 /** What did not come in time. The state is that of the view whose timer has run out. */
-export function timesOut({ state, ctx }: CertifiedTurn): Reason {
+export function timesOut({ state, ctx }: CertifiedTurn, waited: TimeUs): Reason {
   const { view, voted, tree } = state;
   const outcome = `gives up on view ${view}`;
   const next = leaderOf(view + 1, ctx);
@@ -116,13 +116,17 @@ export function timesOut({ state, ctx }: CertifiedTurn): Reason {
   if (block === undefined) {
     const leader = leaderOf(view, ctx);
     const label = leader === ctx.self ? 'No block to build on' : `No proposal from R${leader}`;
-    return { parts: [{ form: 'timeout', label }], outcome };
+    return { parts: [{ form: 'timeout', label, waited }], outcome };
   }
-  if (voted < view) return { parts: [{ form: 'timeout', label: 'No block it could vote for' }], outcome };
+  if (voted < view)
+    return { parts: [{ form: 'timeout', label: 'No block it could vote for', waited }], outcome };
   if (next !== ctx.self)
-    return { parts: [{ form: 'timeout', label: `No certificate from next leader R${next}` }], outcome };
+    return {
+      parts: [{ form: 'timeout', label: `No certificate from next leader R${next}`, waited }],
+      outcome,
+    };
   const votes = countVotes({ ...block, qc: votersOf(state, block) }, ctx);
-  return { parts: [votes, { form: 'timeout', label: 'No certificate in time' }], outcome };
+  return { parts: [votes, { form: 'timeout', label: 'No certificate in time', waited }], outcome };
 }
 
 export function joins(view: View, timeouts: readonly Timeout[], needed: number): Reason {

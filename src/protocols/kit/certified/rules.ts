@@ -150,6 +150,7 @@ function pacemakerRules(source: string) {
         kind: 'timeout',
         says: '{who} {times|time} out in view {view}.',
         why: 'No certificate came in time, so {it sends|they send} TIMEOUT.',
+        whyAlone: 'Nobody follows {who}, because {a lone TIMEOUT|so few TIMEOUTs} could be {a lie|lies}.',
         cases: {
           voted: {
             kind: 'timeout',

@@ -52,6 +52,14 @@ export const promiseRules = {
       kind: 'step',
       says: '{who} {promises|promise} to accept nothing below ballot {ballot}.',
       why: 'A promise also reports what its sender has accepted so far.',
+      refusals: {
+        'not-higher': {
+          says:
+            '{who} {refuses|refuse} ballot {ballot}, ' +
+            'because {it has|they have} already promised ballot {promised}.',
+          why: 'Only a higher ballot gets a new promise.',
+        },
+      },
       cases: {
         reports: {
           kind: 'step',

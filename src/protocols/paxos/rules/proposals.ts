@@ -86,6 +86,14 @@ export const proposalRules = {
       kind: 'step',
       says: '{who} {accepts|accept} {value} for slot {slot}.',
       why: 'A value is chosen once a quorum, normally a majority, has accepted it in one ballot.',
+      refusals: {
+        'below-promise': {
+          says:
+            '{who} {refuses|refuse} to follow {sender} in ballot {ballot}, ' +
+            'because {it has|they have} promised ballot {promised}.',
+          why: 'A NACK tells the old leader about the higher ballot.',
+        },
+      },
     },
     refusals: {
       'below-promise': 'ballot {ballot} is below ballot {promised}, which this replica has promised',

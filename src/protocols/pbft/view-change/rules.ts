@@ -49,6 +49,8 @@ export const changeRules = {
     caption: {
       kind: 'timeout',
       says: '{who} {times|time} out and {asks|ask} for a new leader.',
+      whyAlone:
+        'Nobody follows {who}, because {a lone VIEW-CHANGE|so few VIEW-CHANGEs} could be {a lie|lies}.',
       why: 'A request has waited for {timeoutMs} ms in view {view}.',
       cases: {
         prepared: {

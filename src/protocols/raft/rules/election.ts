@@ -119,6 +119,21 @@ export const electionRules = {
     caption: {
       kind: 'step',
       says: '{who} {hears|hear} of term {term} and {becomes a follower|become followers}.',
+      cases: {
+        leader: {
+          kind: 'step',
+          isKey: true,
+          says: '{who} hears of term {term} from {sender}, so it stops leading term {own}.',
+          why: 'A higher term always deposes a leader, whether or not anybody has won that term.',
+        },
+      },
+      refusals: {
+        'stale-term': {
+          says:
+            '{who} {refuses|refuse} a message of term {term} from {sender}, ' +
+            'because {it is|they are} already in term {found}.',
+        },
+      },
     },
     refusals: {
       'stale-term': 'term {term} is over: this is term {found}',

@@ -89,6 +89,7 @@ export const roundRules = {
     caption: {
       kind: 'timeout',
       says: '{who} {times|time} out without a proposal for round {round}, so {it prevotes|they prevote} nil.',
+      whyAlone: '{who} cannot end the round alone, because that takes the votes of a quorum.',
       cases: {
         unbacked: {
           kind: 'timeout',

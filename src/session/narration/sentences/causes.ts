@@ -105,18 +105,6 @@ function triggerWords({ event: index }: Fact, { run }: Telling): string {
   return `R${event.replica} has just received the ${summary.type} from ${groupName([from])}.`;
 }
 
-/** A timer that a command ends has not waited for its usual time. */
-export function earlyTimeoutWords({ kind, event, who }: Fact, { run }: Telling): string {
-  if (kind !== 'timeout') return '';
-  const { commands, index } = run.recording.log;
-  const now = commands.slice().filter(({ at, refused }) => at === index.timeOf(event) && !refused);
-  const early = who.filter((id) =>
-    now.some(({ command }) => command.do === 'expire' && command.replica === id),
-  );
-  if (early.length === 0) return '';
-  return about(early, 'The {timer|timers} of {who} {was|were} made to run out early.');
-}
-
 function clientWords(fact: Fact, { run }: Telling): string {
   const event = run.recording.glance(fact.event);
   const action = event?.kind === 'client' ? event.action : undefined;

@@ -189,6 +189,10 @@ function missedWords(fact: Fact, telling: Telling): string {
   if (fact.code === 'resent') return `{who} now gets ${message}, which makes up for the missing one.`;
   if (fact.code === 'carried') return `{who} now has ${message}, because another message has passed it on.`;
   if (fact.kind === 'late') return `${message} reaches {who} only now, because it was delayed.`;
+  const hasGivenUp =
+    telling.earlier.some(({ kind, event }) => kind === 'timeout' && event === fact.event) ||
+    telling.frame.replicas.some(({ id, glyph }) => fact.who.includes(id) && glyph?.change);
+  if (fact.kind === 'spared' && hasGivenUp) return `{who} never got ${message}, which was ${fact.code}.`;
   if (fact.kind === 'spared') return `{who} goes on without ${message}, which was ${fact.code}.`;
   return `{who} still lacks ${message}, because it was ${fact.code}.`;
 }

@@ -3,12 +3,16 @@
 import type { Electorate } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
+import type { ReasonPart } from '../../../core/kernel/shown/reason.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
 import { fateOfMessages } from '../../frames/fault-tools.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
+import { limits } from '../../limits.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { listStillMissed } from '../missed-messages.ts';
+import { sameKey } from '../rank.ts';
+import { recordedParts } from '../reasons/recorded.ts';
 import { about } from '../text/replicas.ts';
 import { type FaultCaption, factWords, type Telling, valueNames } from './facts.ts';
 
@@ -18,10 +22,45 @@ interface Absence {
   readonly words: string;
 }
 
-/** The end of a dropped or delayed message in this delivery, and else the latest that is still missing. */
-export function missedMessageFact({ ranked, earlier, start }: Telling): Fact | undefined {
+/**
+ * The end of a dropped or delayed message in this delivery. Otherwise it is one that is still missing, if
+ * that explains the headline or the lack of news.
+ */
+export function missedMessageFact(telling: Telling): Fact | undefined {
+  const { ranked, start } = telling;
+  const [top] = ranked;
   const ended = ranked.find(({ kind, weight }) => (kind === 'late' || kind === 'spared') && !weight);
-  return ended ?? listStillMissed(earlier).find(({ event }) => event < start);
+  if (ended !== undefined) return ended;
+  const needed = listNeeded(telling).filter(({ event }) => event < start);
+  if (top === undefined || top.weight === 'routine' || top.kind === 'answer') return needed[0];
+  if (top.isKey) return undefined;
+  const values = [...(top.values ?? []), top.because?.digest, top.message?.digest];
+  return (
+    needed.find(({ who }) => who.some((end) => top.who.includes(end))) ??
+    needed.find(({ message }) => message?.digest && values.includes(message.digest))
+  );
+}
+
+/** The missing messages whose receiver is running, and is not yet past their view and their slot. */
+function listNeeded({ frame, earlier }: Telling): readonly Fact[] {
+  return listStillMissed(earlier).filter(({ who: [receiver], message }) => {
+    if (typeof receiver !== 'number') return true;
+    const replica = frame.replicas[receiver];
+    if (replica?.status !== 'up' || !replica.glyph) return false;
+    const { view, executedSlot } = replica.glyph;
+    return view <= (message?.view ?? view) && (!message?.slot || executedSlot < message.slot);
+  });
+}
+
+/** One replica has locked on a value, and messages for that value have not reached the others. */
+export function loneLockWords(top: Fact, telling: Telling): string {
+  const digest = top.because?.digest;
+  if (top.kind !== 'quorum' || top.isKey || typeof digest !== 'string') return '';
+  const { replicas } = telling.frame;
+  const locked = replicas.filter(({ glyph, onDisk }) => (glyph ?? onDisk)?.lock?.digest === digest);
+  const isAlone = locked.length === 1 && locked.every(({ id }) => top.who.includes(id));
+  const isKeptFromOthers = listNeeded(telling).some(({ message }) => message?.digest === digest);
+  return isAlone && isKeptFromOthers ? `Nobody else is locked on ${valueNames([digest], telling)}.` : '';
 }
 
 /** The first decision after the user's last act, if a fault keeps some replicas out of it. */
@@ -32,14 +71,13 @@ export function tellSurvivedFault(top: Fact, telling: Telling): FaultCaption | u
     ({ kind, event }) => event < top.event && (kind === 'command' || kind === 'decision'),
   );
   if (before?.kind !== 'command' || frame.faulty.work !== undefined) return undefined;
-  const absence = findAbsence(top, frame) ?? findDeprived(top, telling);
+  const deprived = findDeprived(top, telling);
+  const absence = findAbsence(top, frame) ?? deprived;
   if (absence === undefined) return undefined;
   const headline = factWords(top, telling).replace(/\.$/, about(absence.who, `, although ${absence.words}.`));
-  const present = frame.replicas
-    .filter((replica) => !absence.who.includes(replica.id) && absenceOf(replica, frame) === '')
-    .map(({ id }) => id);
-  const members = membersAtCursor(run, frame.cursor).now;
-  const isQuorum = !frame.task && weightOf(members, present) >= mostVotesNeeded(members);
+  if (deprived !== undefined && deprived !== absence)
+    return { facts: [top], sentences: [headline, about(deprived.who, `${deprived.words}.`)] };
+  const isQuorum = !frame.task && isQuorumWithout(top, absence.who, telling);
   const why = goesOnWithoutLeader(top, absence.who, telling)
     ? 'The leader {who} is no longer needed for this, because the others are a quorum.'
     : 'The others are a quorum without {who}, so they need not wait.';
@@ -70,7 +108,7 @@ export function absenceWords(top: Fact, telling: Telling): string {
   const { frame } = telling;
   if (frame.viewer !== undefined || frame.faulty.work !== undefined) return '';
   if (top.kind !== 'quorum' && top.kind !== 'decision') return '';
-  const absence = findAbsence(top, frame);
+  const absence = findDeprived(top, telling) ?? findAbsence(top, frame);
   if (absence === undefined) return behindWords(top, telling);
   if (goesOnWithoutLeader(top, absence.who, telling))
     return about(absence.who, 'The leader {who} is down, but the others are a quorum without it.');
@@ -85,22 +123,43 @@ function findAbsence(top: Fact, frame: Frame): Absence | undefined {
 }
 
 /** The replicas that lack a dropped or delayed message, and have not made this decision. */
-function findDeprived({ slot = 0 }: Fact, { frame, earlier }: Telling): Absence | undefined {
+function findDeprived({ kind, slot = 0 }: Fact, { frame, earlier }: Telling): Absence | undefined {
+  if (kind !== 'decision') return undefined;
   const receivers = listStillMissed(earlier).flatMap(({ who }) => who);
   const who = frame.replicas
+    .filter((replica) => absenceOf(replica, frame) === '')
     .filter(({ id, glyph }) => receivers.includes(id) && glyph && glyph.executedSlot < slot)
     .map(({ id }) => id);
   return who.length === 0 ? undefined : { who, words: '{who} {is|are} left behind' };
 }
 
+/** True if the replicas of the fact have counted a quorum of votes, and none of them is from the absent. */
+function isQuorumWithout(top: Fact, absent: readonly ReplicaId[], telling: Telling): boolean {
+  const { run, frame, earlier, start } = telling;
+  const { manifest } = run.assembly;
+  const members = membersAtCursor(run, frame.cursor).now;
+  const isWithout = (part: ReasonPart): boolean =>
+    part.form === 'count' &&
+    weightOf(members, part.voters) >= mostVotesNeeded(members) &&
+    !part.voters.some((id) => absent.includes(id));
+  return earlier
+    .filter((fact) => fact.event >= start && sameKey(fact, manifest) === sameKey(top, manifest))
+    .slice(1, limits.reasonsTried)
+    .concat(top)
+    .every((fact) => recordedParts(run, fact).some(isWithout));
+}
+
 /** True if only the crashed leader is absent, and the replicas of the fact are a quorum by themselves. */
-function goesOnWithoutLeader({ who }: Fact, absent: readonly ReplicaId[], { run, frame }: Telling): boolean {
+function goesOnWithoutLeader(top: Fact, absent: readonly ReplicaId[], telling: Telling): boolean {
+  const { run, frame } = telling;
+  const { who } = top;
   const acting = frame.replicas.filter(({ id }) => who.includes(id));
   const isLeader = (id: ReplicaId): boolean => acting.every(({ glyph }) => glyph?.leaders.includes(id));
   const isLostLeader = (id: ReplicaId): boolean => frame.replicas[id]?.status === 'crashed' && isLeader(id);
   const members = membersAtCursor(run, frame.cursor).now;
   const weight = weightOf(members, who.map(Number));
-  return absent.length === 1 && absent.every(isLostLeader) && weight >= mostVotesNeeded(members);
+  if (absent.length !== 1 || !absent.every(isLostLeader)) return false;
+  return weight >= mostVotesNeeded(members) && isQuorumWithout(top, absent, telling);
 }
 
 function absenceOf({ id, status, away, behaviour }: ReplicaFrame, frame: Frame): string {

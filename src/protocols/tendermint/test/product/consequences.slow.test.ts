@@ -1,0 +1,13 @@
+/** What the captions say about a replica that acts alone. */
+import { expect, it } from 'vitest';
+import { tellStory } from '../../../../../test/support/app/story.ts';
+
+it('tells that one replica locks alone, and that another one times out alone', async () => {
+  const { claims } = await tellStory('tendermint-first', 7, {
+    1: [
+      { do: 'drop-all', type: 'PREVOTE', from: [3] },
+      { do: 'drop-all', type: 'PROPOSAL', to: [2] },
+    ],
+  });
+  expect(claims).toEqual(expect.arrayContaining(['lone lock', 'too few to end a view']));
+});

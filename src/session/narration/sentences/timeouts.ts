@@ -1,0 +1,126 @@
+/** What is special about a timeout: it was forced, it has grown, or the others do not follow. */
+import type { ReplicaId, TimerName, TimeUs } from '../../../core/kernel/ids.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
+import type { Fact } from '../../frames/narration.ts';
+import { membersAtCursor } from '../../run/members-at.ts';
+import { recordedParts } from '../reasons/recorded.ts';
+import { narrationOf } from '../replica-facts.ts';
+import { about, isAbsent } from '../text/replicas.ts';
+import type { Telling } from './facts.ts';
+
+/** Replicas that have timed out, and are too few to make the others follow. */
+interface LoneTimeout {
+  readonly who: readonly ReplicaId[];
+  readonly why: string;
+}
+
+/** A timer that a command ends has not waited for its usual time. */
+export function earlyTimeoutWords({ run, earlier, start }: Telling): string {
+  const { commands, index } = run.recording.log;
+  const isForced = ({ event, who }: Fact): boolean =>
+    commands
+      .slice()
+      .filter(({ at, refused }) => at === index.timeOf(event) && !refused)
+      .some(({ command }) => command.do === 'expire' && who.includes(command.replica));
+  const timeouts = earlier.filter(({ kind, event }) => kind === 'timeout' && event >= start);
+  const early = new Set(timeouts.filter(isForced).flatMap(({ who }) => who));
+  if (early.size === 0) return '';
+  return about([...early], 'The {timer|timers} of {who} {was|were} made to run out early.');
+}
+
+/** Compares a timeout with the last one of the same timer in an earlier view. */
+export function longerTimeoutWords(top: Fact, telling: Telling): string {
+  const { run, earlier } = telling;
+  if (top.kind !== 'timeout') return '';
+  const { viewWord = 'view' } = run.assembly.manifest;
+  const viewOf = ({ because }: Fact): number => Number(because?.[viewWord]);
+  const timer = timerOf(top, telling);
+  const previous = earlier.findLast(
+    (fact) => fact.kind === 'timeout' && viewOf(fact) < viewOf(top) && timerOf(fact, telling) === timer,
+  );
+  const before = previous && lengthOf(previous, telling);
+  const now = before && lengthOf(top, telling);
+  if (!previous || !before || !now || now <= before) return '';
+  const grown = now === 2 * before ? 'doubled' : 'grown';
+  const view = `${viewWord} ${viewOf(previous)}`;
+  return `The timeout has ${grown} since ${view}, from ${inMs(before)} to ${inMs(now)}.`;
+}
+
+/** Why a timeout moves nobody else. It is told with the timeout, and whenever nothing else happens. */
+export function loneTimeoutWords(telling: Telling): string {
+  const lone = findLoneTimeout(telling);
+  return lone ? about(lone.who, lone.why) : '';
+}
+
+/** What has become of such replicas while the others go on. */
+export function unfollowedWords(telling: Telling): string {
+  const { run, frame } = telling;
+  const who = findLoneTimeout(telling)?.who ?? [];
+  const change = frame.replicas.find(({ id }) => who.includes(id))?.glyph?.change;
+  if (!change) return '';
+  const view = `${run.assembly.manifest.viewWord ?? 'view'} ${change.target}`;
+  return about(who, `Nobody has followed {who}, which {is|are} still waiting for ${view}.`);
+}
+
+/** A candidate that is cut off gets ahead of a leader whom the others still follow. */
+export function cutOffCandidateWords({ kind, who }: Fact, { run, frame }: Telling): string {
+  const { replicas, viewer } = frame;
+  if (kind !== 'timeout' || viewer !== undefined || hasChangedRules(run.assembly)) return '';
+  const leader = replicas.find((one) => !isAbsent(one) && one.glyph?.leaders.includes(one.id));
+  const led = leader?.glyph?.view;
+  if (leader === undefined || led === undefined) return '';
+  const isAhead = (glyph: ReplicaGlyph): boolean =>
+    glyph.leaders.length === 0 && glyph.change?.target === glyph.view && glyph.view > led;
+  const candidates = replicas.filter(({ id }) => who.includes(id));
+  if (!candidates.every(({ away, glyph }) => away && glyph && isAhead(glyph))) return '';
+  const { viewWord = 'view' } = run.assembly.manifest;
+  return about(
+    who,
+    `{who} {is|are} cut off, so each attempt only raises {its|their} ${viewWord}, ` +
+      `while the leader R${leader.id} stays in ${viewWord} ${led}.`,
+  );
+}
+
+function findLoneTimeout(telling: Telling): LoneTimeout | undefined {
+  const { run, frame, earlier, start } = telling;
+  const timeouts = earlier.filter(({ kind }) => kind === 'timeout');
+  const last = timeouts.at(-1);
+  if (last === undefined || frame.viewer !== undefined || hasChangedRules(run.assembly)) return undefined;
+  const { manifest } = run.assembly;
+  const why = narrationOf(manifest, last.code)?.whyAlone;
+  const view = last.because?.[manifest.viewWord ?? 'view'];
+  if (why === undefined || typeof view !== 'number' || last.message === undefined) return undefined;
+
+  const alike = timeouts.filter(({ message }) => message?.view === last.message?.view);
+  const timedOut = alike.filter(({ slot }) => slot === last.slot).flatMap(({ who }) => who);
+  const few = frame.replicas.filter(({ id }) => timedOut.includes(id));
+  const others = frame.replicas.filter(({ id }) => !timedOut.includes(id));
+  const areWaiting = few.every(({ glyph }) =>
+    glyph?.change ? glyph.change.target === view + 1 : glyph?.view === view && last.event >= start,
+  );
+  const haveOthersLeft = others
+    .map(({ glyph, onDisk }) => glyph ?? onDisk)
+    .some((glyph) => glyph && (glyph.change !== null || glyph.view > view));
+  // Without their leader, the others are about to time out by themselves.
+  const leaders = others.flatMap(({ glyph }) => glyph?.leaders ?? []);
+  const isLeaderAbsent = frame.replicas.some((one) => leaders.includes(one.id) && isAbsent(one));
+  if (!areWaiting || haveOthersLeft || isLeaderAbsent || few.some(isAbsent)) return undefined;
+
+  // A liar's timeouts are no facts, so it may have asked too.
+  const who = few.map(({ id }) => id);
+  const members = membersAtCursor(run, frame.cursor).now;
+  const weight = weightOf(members, [...new Set([...who, ...frame.faulty.liars])]);
+  return weight <= members.faults ? { who, why } : undefined;
+}
+
+function timerOf(fact: Fact, { run }: Telling): TimerName | undefined {
+  const event = run.recording.glance(fact.event);
+  return event?.kind === 'replica' && event.input.kind === 'timer' ? event.input.timer : undefined;
+}
+
+function lengthOf(fact: Fact, { run }: Telling): TimeUs | undefined {
+  return recordedParts(run, fact).find((part) => part.form === 'timeout')?.waited;
+}
