@@ -8,6 +8,7 @@ import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Fact } from '../frames/narration.ts';
 import { applyEvent, type Picture } from '../frames/picture.ts';
+import { receivedMessage } from '../history/taken-in.ts';
 import { limits } from '../limits.ts';
 import { alarmAt } from '../playback/moves.ts';
 import { type RoundWatch, watchRound } from '../playback/round.ts';
@@ -119,6 +120,9 @@ class Section {
       this.open.hasNews ||= fact.weight !== 'routine';
       this.open.hasEssential ||= fact.weight === 'essential';
     }
+    // Idle messages end no round, so a key event that one of them causes would be told much too late.
+    const isIdle = this.run.assembly.manifest.idleTypes.includes(receivedMessage(event)?.message.type ?? '');
+    this.open.hasEssential ||= isIdle && facts.some(({ isKey }) => isKey);
     this.last = event;
   }
 

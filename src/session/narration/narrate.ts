@@ -3,8 +3,9 @@
  * delivery. Then it tells every other essential fact, and as many causes as there is room for.
  */
 
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { isClient, type ReplicaId } from '../../core/kernel/ids.ts';
 import { PRETENCE_RULE } from '../../core/kernel/lie.ts';
+import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Fact, Narration } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
@@ -91,7 +92,11 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const isPastRepair = ({ repair }: Fact): boolean =>
     repair !== undefined && !frame.inFlight.some(({ id }) => id === repair.id);
   const lasting = current.filter(
-    (fact) => !isClosedGap(fact) && !isPastShortage(fact) && !isPastRepair(fact),
+    (fact) =>
+      !isClosedGap(fact) &&
+      !isPastShortage(fact) &&
+      !isPartOfPastAct(fact, run, frame) &&
+      !isPastRepair(fact),
   );
   // Two balances show a wrong reply better than two receipts do.
   const isBalance = ({ kind, who }: Fact): boolean =>
@@ -99,6 +104,15 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   lasting.sort((a, b) => Number(isBalance(b)) - Number(isBalance(a)));
   const ranked = withoutOpenChoices(rankFacts(lasting, run.assembly.manifest, absent), frame);
   return { run, frame, start, ranked, earlier };
+}
+
+/** A lie may bring its own payments. They are sent with the user's act, and are no news after it. */
+function isPartOfPastAct({ event, who }: Fact, run: PageRun, frame: Frame): boolean {
+  const at = run.recording.log.index.timeOf(event);
+  if (at === frame.at || !who.some(isClient)) return false;
+  return run.session.interventions.some(
+    (act) => act.do === 'submit' && act.joins && toMicroseconds(act.atMs) === at,
+  );
 }
 
 function tellWaiting(telling: Telling): Narration {

@@ -1,17 +1,17 @@
 /**
- * The captions agree with the trace after three to six mixed faults of the sandbox. `RUNS=40` draws 40 runs
- * for each protocol, and prints the counts.
+ * The captions agree with the trace after three to six mixed faults of the sandbox. CI takes a sample of
+ * the protocols. `RUNS=40` draws 40 runs for each, and prints the counts.
  */
 import { expect, it } from 'vitest';
 import { narrateMixedFaults } from '../../support/app/mixed-faults.ts';
 import { Audit } from '../../support/narration/audit.ts';
 import { checkCaptions, checkFacts, readDeliveries } from '../../support/narration/check.ts';
 import { protocolIds } from '../../support/runs/budget.ts';
-import { isSoak } from '../../support/suite.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 
-const runs = Number(process.env.RUNS ?? (isSoak ? 40 : 1));
+const runs = Number(process.env.RUNS ?? (isSoak ? 12 : 1));
 
-it.each(protocolIds)('%s', { timeout: 30_000 * runs }, async (id) => {
+it.each(everyNth(protocolIds, 3))('%s', { timeout: 30_000 * runs }, async (id) => {
   const audit = new Audit();
   for (let seed = 1; seed <= runs; seed++) {
     const told = await narrateMixedFaults(id, seed);

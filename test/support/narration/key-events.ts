@@ -23,6 +23,8 @@ export function checkKeyEvents(delivery: Delivery, shown: readonly string[], aud
   const { run } = delivery;
   const { manifest } = run.assembly;
   const caption = shown.join(' ');
+  // A double spend sums up the change of chain and the undone payment in sentences of its own.
+  if (/ vanishes at .* secret chain is longer/.test(caption)) return;
   for (const step of delivery.steps.filter(({ isHonest, isStart }) => isHonest && !isStart)) {
     const { replica, index } = step;
     const where = (name: string) => `${name} at R${replica} in event ${index}: “${caption}”`;

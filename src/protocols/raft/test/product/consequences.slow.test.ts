@@ -5,13 +5,15 @@ import { tellStory } from '../../../../../test/support/app/story.ts';
 import { faultStatus } from '../../../../app/guarantees/status.ts';
 
 it('tells that a cut-off follower raises its term, and deposes the leader on its return', async () => {
-  const { claims, facts } = await tellStory('raft-first', 12, {
+  const { claims, facts, captions } = await tellStory('raft-first', 12, {
     3: [{ do: 'partition', groups: [[0], [1, 2]] }],
-    7: [{ do: 'expire', replica: 0, timer: 'election' }],
     9: [{ do: 'heal' }],
   });
   expect(claims).toContain('cut-off candidate');
   expect(facts.find(({ code }) => code === 'raft/deposed')).toMatchObject({ who: [2], others: [0] });
+  // Deliver stops there, before the next election begins.
+  const { frame } = captions.find((told) => told.facts[0]?.code === 'raft/deposed');
+  expect(frame.replicas[0].glyph.view).toBe(frame.replicas[2].glyph.view);
 });
 
 it('blames the lost disk, and not a crash', async () => {

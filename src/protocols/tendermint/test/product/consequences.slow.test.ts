@@ -1,6 +1,8 @@
 /** What the captions say about a replica that acts alone. */
 import { expect, it } from 'vitest';
+import { narrateMixedFaults } from '../../../../../test/support/app/mixed-faults.ts';
 import { tellStory } from '../../../../../test/support/app/story.ts';
+import { findInventions } from '../../../../../test/support/narration.ts';
 
 it('tells that one replica locks alone, and that another one times out alone', async () => {
   const { claims } = await tellStory('tendermint-first', 7, {
@@ -10,4 +12,10 @@ it('tells that one replica locks alone, and that another one times out alone', a
     ],
   });
   expect(claims).toEqual(expect.arrayContaining(['lone lock', 'too few to end a view']));
+});
+
+it('does not tell the payments of a lie again after the next Deliver', async () => {
+  const { run, captions } = await narrateMixedFaults('tendermint', 10);
+  expect(run.session.interventions).toContainEqual(expect.objectContaining({ do: 'submit', joins: true }));
+  expect(findInventions(run, captions)).toEqual([]);
 });
