@@ -158,7 +158,7 @@ function tell(top: Fact, telling: Telling): Narration {
       true,
     );
   for (const sentence of miningWords(top, telling)) add(sentence, true);
-  for (const sentence of listHighlights(top, telling)) add(sentence, true);
+  for (const highlight of listHighlights(top, telling)) add(highlight, true);
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
@@ -169,8 +169,7 @@ function tell(top: Fact, telling: Telling): Narration {
       add(fact, true);
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
-  const lone = top.kind === 'timeout' && loneTimeoutWords(telling);
-  add(lone, true);
+  if (top.kind === 'timeout') add(loneTimeoutWords(telling), true);
   // A reminder must not crowd a key event or an explanation.
   add(missedMessageFact(telling), sentences.length < ROOM.sentences && !top.isKey);
   const essential = sentences.length;
@@ -179,21 +178,32 @@ function tell(top: Fact, telling: Telling): Narration {
     if (headline === 1 && sentences.length === essential) add(cause);
   sentences.splice(headline, 0, ...sentences.splice(essential));
   if (['quorum', 'decision', 'answer'].includes(top.kind)) add(unfollowedWords(telling));
+  if (outcome === undefined) add(findExplainedRefusal(top, telling));
   if (outcome === undefined) add(absenceWords(top, telling));
   return { facts, sentences };
 }
 
 /** What sets this step apart from an ordinary one of its kind. It takes the place of the usual cause. */
-function listHighlights(top: Fact, telling: Telling): readonly string[] {
+function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
   if (top.kind === 'violation') return [];
   const loneLock = loneLockWords(top, telling);
   if (loneLock) return [factCause(top, telling), loneLock];
+  const forced = earlyTimeoutWords(telling);
   return [
-    earlyTimeoutWords(telling) || longerTimeoutWords(top, telling),
+    forced && telling.ranked.find((fact) => fact.kind === 'timeout' && fact !== top),
+    forced || longerTimeoutWords(top, telling),
     cutOffCandidateWords(top, telling),
     alreadyDecidedWords(top, telling),
     keptValueWords(top, telling),
   ];
+}
+
+/** A refusal that the protocol explains, such as that of a ballot, is worth telling beside greater news. */
+function findExplainedRefusal(top: Fact, { run, ranked }: Telling): Fact | undefined {
+  return ranked.find(
+    ({ kind, code }) =>
+      kind === 'refusal' && code !== top.code && narrationOf(run.assembly.manifest, code)?.why,
+  );
 }
 
 /** True if the lack of a quorum would say more than this fact. */
@@ -222,8 +232,6 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   const isAbsentLeader = ({ kind, who }: Fact): boolean =>
     kind === 'leader' &&
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
-  const isExplainedRefusal = ({ kind, code }: Fact): boolean =>
-    kind === 'refusal' && narrationOf(telling.run.assembly.manifest, code)?.why !== undefined;
   return [
     refusedPaymentWords(top, telling),
     ['refusal', 'gap'].includes(top.kind) && factCause(top, telling),
@@ -235,7 +243,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     failedElectionWords(top, telling),
     ['timeout', 'retry'].includes(top.kind) && leaderTrouble(telling),
     ['decision', 'takeover', 'leader'].includes(top.kind) && factCause(top, telling),
-    others.find(isExplainedRefusal),
+    findExplainedRefusal(top, telling),
     others.find(isLoss),
     others.find(isAbsentLeader),
     first('takeover', 'timeout'),

@@ -29,6 +29,7 @@ it.each([
 ])('leaves a replica out of the quorum only if its vote was not counted (%i)', async (presses, isLeftOut) => {
   const { claims } = await tellStory('first-light', 4, { [presses]: [{ do: 'crash', replica: 1 }] });
   expect(claims.includes('quorum of the others')).toBe(isLeftOut);
+  expect(claims.includes('vote before a crash')).toBe(!isLeftOut);
 });
 
 it.each([

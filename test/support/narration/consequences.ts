@@ -16,6 +16,15 @@ const VIEW = '\\w+ (?<view>\\d+)';
 const CLAIMS: Readonly<Record<string, readonly [pattern: string, isTrue: Judge]>> = {
   'quorum of the others': [`^The others are a quorum without ${WHO}`, isQuorumWithout],
   'quorum without the leader': [`^The leader ${WHO} .* the others are a quorum`, isQuorumWithout],
+  'vote before a crash': [
+    `^${WHO} had voted before`,
+    ({ group }, delivery) =>
+      readGroup(group, delivery.run).every(
+        (id) =>
+          delivery.run.recording.stateAt(id, delivery.frame.cursor) === null &&
+          delivery.steps.some((step) => listCounted(step, delivery).flat().includes(id)),
+      ),
+  ],
   'forced timeout': [`^The timers? of ${WHO} \\w+ made to run out early`, isForced],
   'longer timeout': [
     `^The timeout has (?<verb>\\w+) since ${VIEW}, from (?<before>.+)ms to (?<now>.+)ms`,
@@ -86,13 +95,18 @@ function isQuorumWithout({ group }: Words, delivery: Delivery): boolean {
   const absent = readGroup(group, delivery.run);
   const members = membersOf(delivery);
   const hasCounted = (step: Step) =>
-    (repeat(step) ?? [])
-      .flatMap(({ reason }) => reason?.parts ?? [])
-      .filter(({ form, voters }) => form === 'count' && weigh(members, voters) >= members.quorum)
-      .some((count) =>
-        count.voters.every((id) => !absent.includes(id) && hasVoted(id, count, step, delivery.knowledge)),
-      );
+    listCounted(step, delivery).some(
+      (voters) => weigh(members, voters) >= members.quorum && !voters.some((id) => absent.includes(id)),
+    );
   return readHeadlineGroup(delivery).every((id) => delivery.stepsOf(id).some(hasCounted));
+}
+
+/** For each count in a step: the voters whose vote had really reached the replica. */
+function listCounted(step: Step, { knowledge }: Delivery): readonly (readonly ReplicaId[])[] {
+  return (repeat(step) ?? [])
+    .flatMap(({ reason }) => reason?.parts ?? [])
+    .filter(({ form }) => form === 'count')
+    .map((count) => count.voters.filter((id) => hasVoted(id, count, step, knowledge)));
 }
 
 function isTimer({ event }: Step): boolean {

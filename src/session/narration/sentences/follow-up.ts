@@ -75,13 +75,26 @@ export function tellSurvivedFault(top: Fact, telling: Telling): FaultCaption | u
   const absence = findAbsence(top, frame) ?? deprived;
   if (absence === undefined) return undefined;
   const headline = factWords(top, telling).replace(/\.$/, about(absence.who, `, although ${absence.words}.`));
-  if (deprived !== undefined && deprived !== absence)
-    return { facts: [top], sentences: [headline, about(deprived.who, `${deprived.words}.`)] };
-  const isQuorum = !frame.task && isQuorumWithout(top, absence.who, telling);
-  const why = goesOnWithoutLeader(top, absence.who, telling)
-    ? 'The leader {who} is no longer needed for this, because the others are a quorum.'
-    : 'The others are a quorum without {who}, so they need not wait.';
-  return { facts: [top], sentences: isQuorum ? [headline, about(absence.who, why)] : [headline] };
+  const why =
+    deprived !== undefined && deprived !== absence
+      ? about(deprived.who, `${deprived.words}.`)
+      : about(absence.who, countedWords(top, absence.who, telling));
+  return { facts: [top], sentences: [headline, why].filter(Boolean) };
+}
+
+/** What the counted votes say about the absent replicas, with a blank for them. */
+function countedWords(top: Fact, absent: readonly ReplicaId[], telling: Telling): string {
+  const { task, replicas } = telling.frame;
+  if (task) return '';
+  if (goesOnWithoutLeader(top, absent, telling))
+    return 'The leader {who} is no longer needed for this, because the others are a quorum.';
+  if (isQuorumWithout(top, absent, telling))
+    return 'The others are a quorum without {who}, so they need not wait.';
+  const voters = recordedParts(telling.run, top).find((part) => part.form === 'count')?.voters ?? [];
+  const haveVoted = absent.every((id) => voters.includes(id) && replicas[id]?.status === 'crashed');
+  return haveVoted
+    ? '{who} had voted before {it|they} crashed, and {that vote still counts|those votes still count}.'
+    : '';
 }
 
 /** Why a payment survives the crash of the only replica that knew of its commit. */
@@ -144,8 +157,7 @@ function isQuorumWithout(top: Fact, absent: readonly ReplicaId[], telling: Telli
     !part.voters.some((id) => absent.includes(id));
   return earlier
     .filter((fact) => fact.event >= start && sameKey(fact, manifest) === sameKey(top, manifest))
-    .slice(1, limits.reasonsTried)
-    .concat(top)
+    .slice(0, limits.reasonsTried)
     .every((fact) => recordedParts(run, fact).some(isWithout));
 }
 

@@ -22,7 +22,7 @@ it.each([1, 2, 3])('after %i deliveries, the others commit A without the leader'
   const { fact, reason, words } = await playTo(page, 'committed');
   expect(fact.who).toEqual([1, 2, 3]);
   expect(reason.parts).toMatchObject([{ form: 'count', value: fact.values[0], needed: 3 }]);
-  expect(words).toMatch(/leader R0.*quorum/);
+  expect(words).toMatch(reason.parts[0].voters.includes(0) ? /R0 had voted/ : /leader R0.*quorum/);
 });
 
 it('before the proposal, the new leader has nothing to carry over', async () => {

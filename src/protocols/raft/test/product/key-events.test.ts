@@ -7,7 +7,7 @@ import { known } from '../../../../assembly/known.ts';
 it('Figure 8 tells the refused vote, the old entry on a majority, and the overwritten entry', async () => {
   const { captions } = await narrated(findSource('raft-figure-8', known), 70);
   const keys = captions.flatMap(({ facts }) => facts.filter(({ isKey }) => isKey).map(({ code }) => code));
-  expect([...new Set(keys)]).toEqual(['log-behind', 'raft/old-term', 'raft/store']);
+  expect([...new Set(keys)]).toEqual(['log-behind', 'raft/old-term', 'raft/deposed', 'raft/store']);
 });
 
 it('a commit during joint consensus counts the old members and the new ones', async () => {
