@@ -86,6 +86,8 @@ export const limits = {
   /** How far back the search for an earlier quorum goes, in events, and the most steps that it repeats. */
   quorumSearch: 5_000,
   quorumSteps: 100,
+  /** The most replicas whose steps are repeated to confirm that they share a reason. */
+  alikeSteps: 9,
   /** The most events of the extra run that checks the scenario's expected end. */
   eventsToEnd: 50_000,
   /** The editor of lies offers twice this many values besides those on the stage. */

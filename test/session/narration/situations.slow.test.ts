@@ -33,6 +33,9 @@ it.each(protocols)('tells the runs of situations in %s truly', { timeout: 600_00
     if (run === undefined) continue;
     audit.source = `${JSON.stringify(text)}, “${run.label}”`;
     const told = await narrated(run.session, MAX_PRESSES, true, undefined, run.to);
+    // A written caption tells a whole view at once, so the narrator's words behind it are checked.
+    for (const caption of told.captions)
+      if (caption.frame.caption) caption.text = caption.frame.narration.sentences.join(' ');
     if (told.captions.length > 0) await checkRun(told, audit);
   }
   if (process.env.COUNTS)

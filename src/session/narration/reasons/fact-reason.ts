@@ -2,9 +2,9 @@
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Operand, Reason } from '../../../core/kernel/shown/reason.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
-import { formatText } from '../../../core/text/fill.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { ShownReason } from '../../frames/reason.ts';
+import { limits } from '../../limits.ts';
 import type { Telling } from '../sentences/facts.ts';
 import { groupName } from '../text/replicas.ts';
 import { nameValues } from './name-values.ts';
@@ -19,26 +19,22 @@ export function factReason(fact: Fact, telling: Telling): ShownReason | undefine
   if (event === undefined || reason === undefined) return undefined;
   const outcome = `R${event.replica} ${reason.outcome}`;
   const step = describeStep(fact, event, telling);
-  const sameRule = telling.earlier.filter(
-    ({ code, event: index }) => code === fact.code && index >= event.index,
-  );
-  const alike = step.alike.filter((id) => {
-    const own = sameRule.filter(({ who }) => who.includes(id));
-    return own.length === 0 || own.some((other) => hasSameOutcome(other, event, reason, telling));
-  });
+  const isChecked = step.alike.length <= limits.alikeSteps;
+  const alike = step.alike.filter((id) => !isChecked || hasSameOutcome(id, fact, reason, telling));
   return withQuorums(nameValues({ ...step, alike, parts: reason.parts, outcome }, telling), telling);
 }
 
 /** One sentence may cover different deeds, such as storing one entry or two up to the same slot. */
-function hasSameOutcome(other: Fact, shown: ReplicaEvent, { outcome }: Reason, telling: Telling): boolean {
-  const step = findStep(other, telling);
-  const inputOf = ({ input }: ReplicaEvent): string =>
-    input.kind === 'message'
-      ? formatText(telling.run.assembly.manifest.summary(input.envelope.message).text)
-      : input.kind;
-  // Reading a reason repeats its step, which is too slow for every receiver of a broadcast.
-  if (step === undefined || inputOf(step) === inputOf(shown)) return true;
-  return (readReason(other, step, telling)?.outcome ?? outcome) === outcome;
+function hasSameOutcome(replica: ReplicaId, fact: Fact, { outcome }: Reason, telling: Telling): boolean {
+  const since = Math.min(fact.event, telling.start);
+  const outcomes = telling.earlier
+    .filter(({ kind, code }) => kind === fact.kind && code === fact.code)
+    .filter(({ event, who }) => event >= since && who.includes(replica))
+    .flatMap((own) => {
+      const step = findStep(own, telling);
+      return (step && readReason(own, step, telling)?.outcome) ?? [];
+    });
+  return outcomes.length === 0 || outcomes.includes(outcome);
 }
 
 /** The step in which a replica of the fact acted itself. A loss or a change of leader has none. */

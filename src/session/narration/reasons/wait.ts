@@ -144,8 +144,11 @@ function findSent(
   const first = searchStart({ frame });
   const sought = new Set(senders);
   const found = new Map<ReplicaId, Envelope>();
+  const speakers = new Map<number, ReplicaId>();
+  for (const { index, command } of run.recording.log.commands.slice())
+    if (command.do === 'say') speakers.set(index, command.replica);
   for (let index = frame.cursor - 1; index >= first && sought.size > 0; index--) {
-    const sender = run.recording.log.index.placeOf(index);
+    const sender = speakers.get(index) ?? run.recording.log.index.placeOf(index);
     if (sender === null || !sought.has(sender)) continue;
     const envelope = run.recording.glance(index)?.sent.findLast(isAwaited);
     if (envelope === undefined) continue;
@@ -171,7 +174,7 @@ function findCause(
   if (sent === undefined) {
     const { status, behaviour } = frame.replicas[sender] ?? {};
     if (status === 'crashed' || status === 'paused') return status;
-    if (behaviour === 'silent') return 'withheld';
+    if (behaviour === 'silent' || behaviour === 'scripted') return 'withheld';
     return isCut ? 'cut' : 'unsent';
   }
   if (sent.lost !== null) return ({ cut: 'cut', loss: 'lost', rule: 'dropped' } as const)[sent.lost];
