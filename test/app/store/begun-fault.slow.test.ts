@@ -23,6 +23,7 @@ it.each([
   ['Play', (actions) => actions.play()],
   ['a run to a goal', (actions) => actions.untilGoal(false)],
   ['another tool', (actions) => actions.pickTool('crash')],
+  ['another fault', (actions) => actions.applyFault({ commands: [{ do: 'crash', replica: 1 }] })],
   ['a payment', (actions) => actions.intervene({ do: 'submit' })],
 ])('%s first cuts off the chosen replica', async (_, press) => {
   const { actions, state } = await withTool('partition', 3);

@@ -148,7 +148,7 @@ test(
       const { words } = await inspect(page, await textOf(await save(page, 'Ring and board', 'SVG')));
       expect(words).toContainEqual(expect.stringMatching(/loses every COMMIT of view.0/));
       // The headline follows the title and the line about the run.
-      await expect(page.locator('.caption strong')).toHaveText(words[2]);
+      await expect(page.locator('.caption strong')).toContainText(words[2]);
     },
     'motion on screen leaves no trace in the file': async (page) => {
       await openPage(page, '#/pbft/primary-crash?at=200');

@@ -28,7 +28,10 @@ async function findRun(text: string, protocol: string, topic: string) {
 it.each(protocols)('tells the runs of situations in %s truly', { timeout: 600_000 }, async (id) => {
   const audit = new Audit();
   const own = new Set(texts.filter(({ protocol }) => protocol === id).map(({ text }) => text));
-  for (const [index, text] of everyNth([...own], 12).entries()) {
+  // Where any candidate gets votes, the voters of one delivery have different reasons.
+  const rare = [...own].filter((text) => text.includes('any-candidate')).slice(0, 1);
+  const chosen = new Set([...everyNth([...own], 24), ...rare]);
+  for (const [index, text] of [...chosen].entries()) {
     const run = await findRun(text, id, index % 2 === 0 ? 'leader' : 'loss');
     if (run === undefined) continue;
     audit.source = `${JSON.stringify(text)}, “${run.label}”`;

@@ -40,6 +40,8 @@ const MARGIN = 16;
 const MIN_WIDTH = 420;
 const GAP = 8;
 const LEADING = 5;
+/** The width of text is only estimated, and the reader's font may be wider, above all in bold. */
+const TEXT_SHARE = 0.82;
 
 interface TextStyle {
   readonly 'font-size': number;
@@ -79,7 +81,7 @@ export function renderSheetSvg({ width, height, markup }: Drawing, caption: Figu
   const lines: string[] = [];
   let y = MARGIN - LEADING;
   const write = (paragraph: string, style: TextStyle): void => {
-    for (const text of wrapText(paragraph, style['font-size'], room).filter(Boolean)) {
+    for (const text of wrapText(paragraph, style['font-size'], TEXT_SHARE * room).filter(Boolean)) {
       y += style['font-size'] + LEADING;
       lines.push(element('text', { x: MARGIN, y: svgNumber(y), ...style }, escapeXml(text)));
     }

@@ -154,7 +154,11 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       applyChosenSide(store);
       return act(dependencies, store, controller, parts, control);
     },
-    applyFault: (fault, control = 'faults') => act(dependencies, store, controller, [fault], control),
+    applyFault: (fault, control = 'faults') => {
+      const isPartition = 'commands' in fault && fault.commands.some((command) => command.do === 'partition');
+      if (!isPartition) applyChosenSide(store);
+      return act(dependencies, store, controller, [fault], control);
+    },
     followCorruption: () => {
       putToolAway();
       return controller.jump('faults', () => engine.followCorruption(selectCursor(get())));
