@@ -185,10 +185,9 @@ function tell(top: Fact, telling: Telling): Narration {
 
 /** What sets this step apart from an ordinary one of its kind. It takes the place of the usual cause. */
 function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
-  if (top.kind === 'violation') return [];
   const loneLock = loneLockWords(top, telling);
   if (loneLock) return [factCause(top, telling), loneLock];
-  const forced = earlyTimeoutWords(telling);
+  const forced = top.kind === 'timeout' && earlyTimeoutWords(telling);
   return [
     forced && telling.ranked.find((fact) => fact.kind === 'timeout' && fact !== top),
     forced || longerTimeoutWords(top, telling),

@@ -71,11 +71,11 @@ function checkFinalBlocks({ frame, past }: Delivery, audit: Audit): void {
 }
 
 function checkSubject({ frame: { narration, subject, corruption, cursor } }: Delivery, audit: Audit): void {
-  const { kind, who = [] } = narration?.facts[0] ?? {};
+  const { kind, who = [], others } = narration?.facts[0] ?? {};
   if (corruption === undefined && kind !== 'lost' && typeof who[0] === 'number')
     audit.claim(
       'subject: the headline is about it',
-      who.includes(subject.replica),
+      (kind === 'repair' ? others : who).includes(subject.replica),
       `@${cursor} R${subject.replica}`,
     );
 }
