@@ -7,6 +7,7 @@ import { layoutGraph } from '../../../src/app/board/graph/layout.ts';
 import { fitGrid } from '../../../src/app/board/grid/fit.ts';
 import { layoutSlots } from '../../../src/app/board/slots/layout.ts';
 import { fitTree } from '../../../src/app/board/tree/fit.ts';
+import { selectIsCrowded } from '../../../src/app/screens/sandbox/cards/layout.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { splitAtValues } from '../../../src/session/narration/text/values.ts';
 import { narrated } from '../../support/app/narrated.ts';
@@ -18,13 +19,15 @@ import { listSeeds, protocolIds } from '../../support/runs/budget.ts';
 import { isSoak } from '../../support/suite.ts';
 
 const LAPTOP = { width: 612, height: 225, font: 14 };
+const WITH_PANEL_FOLDED = { ...LAPTOP, height: 360 };
 /** CI takes one run with liars, and one in which the user drops, delays and crashes. */
 const SEEDS = isSoak || process.env.RUNS ? listSeeds(KINDS_OF_RUN) : [1, 4];
 const PRESSES = 16;
 const MAX_EVENTS = 400;
 
 /** The blocks, columns and rows that are drawn. */
-function draw({ board, subject }: Frame) {
+function draw(frame: Frame) {
+  const { board, subject } = frame;
   if (board.kind === 'graph') {
     const { boxes, rows } = layoutGraph(board, LAPTOP, board.focus, subject.replica);
     const inGraph = board.blocks.filter((_, index) => boxes[index]);
@@ -33,7 +36,8 @@ function draw({ board, subject }: Frame) {
   if (board.kind !== 'tree')
     return { rows: board.rows, columns: fitGrid({ ...board, focus: subject.slot }, LAPTOP).columns };
   if (board.epochs) {
-    const { marks, rows } = layoutSlots({ ...board, subject }, board.epochs, LAPTOP);
+    const room = selectIsCrowded({ frame, selection: null }) ? WITH_PANEL_FOLDED : LAPTOP;
+    const { marks, rows } = layoutSlots({ ...board, subject }, board.epochs, room);
     return { rows: rows?.rows ?? [], blocks: marks.map(({ block }) => block) };
   }
   const { tree, rows } = fitTree({ ...board, subject }, LAPTOP);
