@@ -281,7 +281,8 @@ function resultChips(
   return hasRoom || isFirst ? [{ letter: says, colour: 'neutral' }] : [];
 }
 
-function isQuiet(flight: Flight, { styles, stepFocus }: StillScene): boolean {
+function isQuiet(flight: Flight, { styles, stepFocus, frame }: StillScene): boolean {
+  if (frame.narration?.repairs?.ids.includes(flight.id)) return false;
   const style = styles.get(flight.summary.type);
   const isNamed = stepFocus?.marks[markKey.message(flight.id)] || flight.altered || flight.held;
   // Entries that repair a log count as sent again, but they are news to their receiver.
