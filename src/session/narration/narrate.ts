@@ -19,6 +19,7 @@ import { narrationOf, replicaFacts, type Tallies } from './replica-facts.ts';
 import {
   factCause,
   leaderTrouble,
+  lostRepairWords,
   quorumTrouble,
   refusedPaymentWords,
   unstableWords,
@@ -119,7 +120,12 @@ function tellWaiting(telling: Telling): Narration {
   const trouble = quorumTrouble(telling) || leaderTrouble(telling);
   const missed = missedMessageFact(telling);
   const waits = missed ? factWords(missed, telling) : waitingWords(telling) || 'Nothing new has happened.';
-  const sentences = [trouble, waits, loneTimeoutWords(telling), unstableWords(telling)];
+  const sentences = [
+    trouble,
+    waits,
+    loneTimeoutWords(telling) || lostRepairWords(telling),
+    unstableWords(telling),
+  ];
   return { facts: missed ? [missed] : [], sentences: sentences.filter(Boolean) };
 }
 
@@ -142,8 +148,9 @@ function tell(top: Fact, telling: Telling): Narration {
     if (isFact) facts.push(said);
     if (!sentences.includes(sentence)) sentences.push(sentence);
   };
-  const outcome =
-    tellFailedLie(top, telling) ?? tellSurvivedFault(top, telling) ?? tellSplitVote(top, telling);
+  // A lie that leaves one replica locked alone has not failed yet.
+  const failedLie = loneLockWords(top, telling) ? undefined : tellFailedLie(top, telling);
+  const outcome = failedLie ?? tellSurvivedFault(top, telling) ?? tellSplitVote(top, telling);
   if (outcome !== undefined) {
     facts.push(...outcome.facts);
     sentences.push(...outcome.sentences);
@@ -171,7 +178,8 @@ function tell(top: Fact, telling: Telling): Narration {
   add(unstableWords(telling), top.kind === 'timeout');
   if (top.kind === 'timeout') add(loneTimeoutWords(telling), true);
   // A reminder must not crowd a key event or an explanation.
-  add(missedMessageFact(telling), sentences.length < ROOM.sentences && !top.isKey);
+  const lostRepair = top.weight === 'routine' && lostRepairWords(telling);
+  add(lostRepair || missedMessageFact(telling), sentences.length < ROOM.sentences && !top.isKey);
   const essential = sentences.length;
   if (ranked.some(({ kind }) => kind === 'decision')) add(differingHashes(frame), true);
   for (const cause of listCauses(top, telling))
@@ -227,7 +235,10 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     code === top.code &&
     message?.type === top.message?.type &&
     weight !== 'routine';
-  const isLoss = ({ kind, code }: Fact): boolean => kind === 'lost' && code !== 'crashed';
+  // What a standing rule loses does not explain why the others succeed.
+  const isSuccess = top.kind === 'quorum' || top.kind === 'answer';
+  const isLoss = ({ kind, code }: Fact): boolean =>
+    kind === 'lost' && code !== 'crashed' && !(code === 'rule' && isSuccess);
   const isAbsentLeader = ({ kind, who }: Fact): boolean =>
     kind === 'leader' &&
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));

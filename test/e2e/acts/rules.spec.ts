@@ -11,6 +11,7 @@ import {
   expectCursor,
   replica,
   side,
+  useTool,
   waitForMove,
 } from '../support/page.ts';
 
@@ -53,6 +54,19 @@ test(
       await page.getByLabel('Keep its other lies').check();
       await waitForMove(page, () => button(page, 'Let R0 do so').press('Enter'));
       await expect(await allFaults(page, 0)).toContainText(/It lies: [^.]*nothing[^.]*waits/);
+    },
+    'Play pauses at a repair, which one button loses and another lets through': async (page) => {
+      await openPage(page, '#/pbft/first-light?at=6');
+      await expectCursor(page, 6);
+      await useTool(page, 'Drop');
+      await replica(page, 0).press('ArrowUp');
+      await waitForMove(page, () => page.locator('.message-stop').press('Enter'));
+      await button(page, 'Play').click();
+      await expect(button(page, 'Pause')).toBeVisible();
+      await expect(button(page, 'Play')).toBeVisible();
+      await page.getByRole('button', { name: /^Keep losing/ }).click();
+      await page.getByRole('button', { name: /^Let them through/ }).click();
+      await expect(list(page)).toBeHidden();
     },
     'the list names a message that does the job of a lost one': async (page) => {
       await openPage(page, '#/raft/raft-first');

@@ -1,9 +1,9 @@
 /** Deliver stops at a message that would undo the user's drop or delay, and a rule can lose that one too. */
 import { describe, expect, it } from 'vitest';
 import { pausesPlay } from '../../../src/app/store/playback/move-shown.ts';
+import { deliverToRepair, dropNext, keepLosing, listTold } from '../../support/app/lecturer.ts';
 import { DELIVER } from '../../support/app/narrated.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
-import { deliverToRepair, dropNext, keepLosing, listTold } from '../../support/app/stories.ts';
 
 const executed = (page: Sandbox) => page.now().frame.replicas.map(({ glyph }) => glyph?.executedSlot);
 const listRepairs = async (page: Sandbox) => (await listTold(page)).filter(({ kind }) => kind === 'repair');

@@ -78,6 +78,16 @@ const REMARKS: readonly Remark[] = [
     isTrue: (words, delivery) => listMeant(words, delivery).some((fate) => hasReached(fate, delivery)),
   },
   {
+    name: 'lost repair',
+    pattern: new RegExp(`^The network also loses what is resent to (?<group>${GROUP})`),
+    isTrue({ group }, { run, from, frame }) {
+      const sent = run.recording.slice(from, frame.cursor).flatMap((event) => event.sent);
+      return readGroup(group, run).every((id) =>
+        sent.some(({ to, resend, lost }) => to === id && resend && lost === 'rule'),
+      );
+    },
+  },
+  {
     name: 'trigger',
     pattern: new RegExp(`^R(?<replica>\\d+) has just received the ${TYPE} from (?<from>\\w+)`),
     isTrue: ({ replica, type, from }, delivery) =>

@@ -9,6 +9,7 @@ import { inMs } from '../../../core/kernel/time-text.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
 import { pluralOf, sentenceCase, withFullStop } from '../../../core/text/names.ts';
 import { subjectWords } from '../../../core/text/waiting.ts';
+import { focusTimer } from '../../frames/focus.ts';
 import type { ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { reasonWords, resultWords } from '../../frames/text/explain.ts';
@@ -192,6 +193,23 @@ function faultOf({ status, away, behaviour }: ReplicaFrame): string {
   if (status !== 'up') return status === 'crashed' ? 'down' : 'paused';
   if (behaviour !== 'honest') return behaviour === 'silent' ? 'silent' : 'a liar';
   return away ? 'cut off' : '';
+}
+
+/** Why a wait goes on although the replicas resend. */
+export function lostRepairWords({ run, frame, start }: Telling): string {
+  if (frame.viewer !== undefined || frame.rules === undefined) return '';
+  const { idleTypes } = run.assembly.manifest;
+  const repairs = run.recording
+    .slice(start, frame.cursor)
+    .flatMap(({ sent }) => sent)
+    .filter(({ resend, lost, message }) => resend && lost === 'rule' && !idleTypes.includes(message.type));
+  const deprived = frame.replicas.filter(
+    ({ id, status }) => status === 'up' && repairs.some(({ to }) => to === id),
+  );
+  if (deprived.length === 0) return '';
+  const hasNoTimer = deprived.every((replica) => replica.glyph?.armed?.length && !focusTimer(replica));
+  const outlook = hasNoTimer ? ', and no timeout runs at this step' : '';
+  return `The network also loses what is resent to ${groupName(deprived.map(({ id }) => id))}${outlook}.`;
 }
 
 export function unstableWords({ run, frame }: Telling): string {

@@ -1,7 +1,7 @@
 /** Faults that lecturers stage in PBFT's first scenario play out to their end. */
 import { expect, it } from 'vitest';
+import { deliverToRepair, dropNext, keepLosing, listTold } from '../../../../../test/support/app/lecturer.ts';
 import { sandbox } from '../../../../../test/support/app/sandbox.ts';
-import { deliverToRepair, dropNext, keepLosing, listTold } from '../../../../../test/support/app/stories.ts';
 
 it('one replica decides alone, the leader dies, and the next view keeps the payment', async () => {
   const page = await sandbox('first-light');

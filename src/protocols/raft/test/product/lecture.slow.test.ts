@@ -1,7 +1,7 @@
 /** Faults that lecturers stage in Raft's first scenario play out to their end. */
 import { expect, it } from 'vitest';
+import { deliverToRepair, dropNext, listTold } from '../../../../../test/support/app/lecturer.ts';
 import { sandbox } from '../../../../../test/support/app/sandbox.ts';
-import { deliverToRepair, dropNext, listTold } from '../../../../../test/support/app/stories.ts';
 
 const terms = (page) => page.now().frame.replicas.map(({ glyph }) => glyph.view);
 

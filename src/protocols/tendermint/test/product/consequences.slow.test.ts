@@ -19,3 +19,9 @@ it('does not tell the payments of a lie again after the next Deliver', async () 
   expect(run.session.interventions).toContainEqual(expect.objectContaining({ do: 'submit', joins: true }));
   expect(findInventions(run, captions)).toEqual([]);
 });
+
+it('tells why a round never ends if all but one replica lose its PREVOTEs', async () => {
+  const rule = { do: 'drop-all', type: 'PREVOTE', to: [0, 1, 2] };
+  const { claims } = await tellStory('tendermint-first', 5, { 1: [rule] });
+  expect(claims).toContain('lost repair');
+});
