@@ -56,11 +56,16 @@ function listNeeded({ frame, earlier }: Telling): readonly Fact[] {
 export function loneLockWords(top: Fact, telling: Telling): string {
   const digest = top.because?.digest;
   if (top.kind !== 'quorum' || top.isKey || typeof digest !== 'string') return '';
-  const { replicas } = telling.frame;
+  const { replicas, inFlight } = telling.frame;
   const locked = replicas.filter(({ glyph, onDisk }) => (glyph ?? onDisk)?.lock?.digest === digest);
   const isAlone = locked.length === 1 && locked.every(({ id }) => top.who.includes(id));
   const isKeptFromOthers = listNeeded(telling).some(({ message }) => message?.digest === digest);
-  return isAlone && isKeptFromOthers ? `Nobody else is locked on ${valueNames([digest], telling)}.` : '';
+  const isSplitByLie =
+    telling.earlier.some(({ kind, values }) => kind === 'equivocation' && values?.includes(digest)) &&
+    inFlight.every(({ from, summary }) => top.who.includes(from) || summary.digest !== digest);
+  return isAlone && (isKeptFromOthers || isSplitByLie)
+    ? `Nobody else is locked on ${valueNames([digest], telling)}.`
+    : '';
 }
 
 /** The first decision after the user's last act, if a fault keeps some replicas out of it. */
