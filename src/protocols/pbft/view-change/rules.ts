@@ -77,9 +77,7 @@ export const changeRules = {
       when: 'enough replicas have left the view, but no valid NEW-VIEW comes in time',
       action: 'I ask for the next view [and double my timeout](timeout-fixed).',
     },
-    sentence:
-      'No valid NEW-VIEW came within {timeoutMs} ms: R{self} gives up on view {view} and will wait twice ' +
-      'as long for the next one.',
+    sentence: 'No valid NEW-VIEW came within {timeoutMs} ms: R{self} gives up on view {view}.',
     caption: {
       kind: 'timeout',
       says: '{who} {times|time} out again and {gives|give} up on view {view}.',
