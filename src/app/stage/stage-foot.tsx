@@ -56,7 +56,9 @@ function Remark({ frame }: { readonly frame: Frame }) {
   return (
     stopped !== null &&
     stopped.kind !== 'choice' &&
-    frame.broken === undefined && <p className="stage-remark">{wholeSentence(stopWords(stopped))}</p>
+    (frame.broken === undefined || stopped.kind === 'endless') && (
+      <p className="stage-remark">{wholeSentence(stopWords(stopped))}</p>
+    )
   );
 }
 
@@ -98,12 +100,8 @@ const CROWD_NOTES: readonly (readonly [number, string])[] = [
     'a table instead of a ring: row sends to column, a cell is the newest message; ' +
       'Inside › Log shows the votes',
   ],
-  [
-    11,
-    'a broadcast is one line with one mark, and links and votes are left out; ' +
-      'Inside › Log shows the votes',
-  ],
-  [6, 'among many messages, a broadcast is one line with one mark: point at it to see its messages'],
+  [11, 'idle links and votes are left out; Inside › Log shows the votes'],
+  [6, 'among many messages, each is a dot: select a replica to see its messages at full size'],
 ];
 
 const CHOICE_NOTE =

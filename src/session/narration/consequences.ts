@@ -28,8 +28,9 @@ export async function hasConsequences(run: PageRun, cursor: number): Promise<boo
   );
   const keyOf = (fact: Fact): string => `${fact.who} ${sameKey(fact, manifest)}`;
   const told = new Set(factsBefore(run, cursor).map(keyOf));
+  const isNew = (fact: Fact): boolean => fact.weight === 'essential' || !told.has(keyOf(fact));
   return factsBetween(copy, cursor, copy.length).some(
-    (fact) => CONSEQUENCES.includes(fact.kind) && isHonest(fact, frame) && !told.has(keyOf(fact)),
+    (fact) => CONSEQUENCES.includes(fact.kind) && isHonest(fact, frame) && isNew(fact),
   );
 }
 

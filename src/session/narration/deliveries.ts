@@ -2,7 +2,7 @@
  * Divides a run into the deliveries that the narrator tells one at a time. A delivery ends with the first
  * round that holds more than routine, or earlier at an essential fact or an action of the user. The ends
  * depend only on the trace, so Back, a jump and a reload all find the same ones. A long run is read in
- * sections that know nothing of each other, which limits the cost of any one moment.
+ * sections that know little of each other, which limits the cost of any one moment.
  */
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
@@ -14,6 +14,7 @@ import { alarmAt } from '../playback/moves.ts';
 import { type RoundWatch, watchRound } from '../playback/round.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { FactReader } from './fact-reader.ts';
+import { hasUserLostMessages, Losses } from './repairs/losses.ts';
 import { RepairReader } from './repairs/repair-reader.ts';
 import { replyFacts } from './reply-facts.ts';
 
@@ -50,8 +51,7 @@ export function factsBetween(run: PageRun, from: number, to: number): readonly F
 /** The section with this event, read at least so far. Sections begin and end between two instants. */
 function sectionOf(run: PageRun, event: number): Section {
   const { index } = run.recording.log;
-  const { replicas } = run.assembly.plan;
-  const size = Math.max(limits.eventsPerSection, 2 * replicas * replicas);
+  const size = sectionSize(run);
   const first = size * Math.floor(index.instantStart(event) / size);
   const start = first === 0 ? 0 : index.cursorAt(index.timeOf(first - 1));
   const kept = sections.get(run) ?? [];
@@ -61,13 +61,17 @@ function sectionOf(run: PageRun, event: number): Section {
   return section;
 }
 
+function sectionSize({ assembly: { plan } }: PageRun): number {
+  return Math.max(limits.eventsPerSection, 2 * plan.replicas * plan.replicas);
+}
+
 class Section {
   readonly facts: Fact[] = [];
   /** Its start, and then the cursors at which deliveries end. */
   readonly ends: number[];
   private readonly run: PageRun;
   private readonly reader: FactReader;
-  /** Absent if the user has not acted. */
+  /** Absent if the user has dropped and delayed nothing. */
   private readonly repairs: RepairReader | undefined;
   /** It ends before the first instant that begins at this index or later. */
   private readonly limit: number;
@@ -82,7 +86,9 @@ class Section {
   constructor(run: PageRun, start: number, limit: number) {
     this.run = run;
     this.reader = new FactReader(run, start);
-    if (run.session.interventions.length > 0) this.repairs = new RepairReader(run, start);
+    // A loss near the end of one section is repaired in the next.
+    const before = Math.max(0, start - sectionSize(run));
+    if (hasUserLostMessages(run)) this.repairs = new RepairReader(run, new Losses(run, before, start));
     this.limit = limit;
     this.picture = run.recording.pictureAt(start);
     this.next = start;

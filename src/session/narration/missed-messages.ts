@@ -12,6 +12,7 @@ import { receivedMessage } from '../history/taken-in.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { isUsersRule } from './repairs/losses.ts';
+import { holdsSignature } from './repairs/undo.ts';
 import { isOrdering, listSendings, messageKey, styleOf } from './replica-facts.ts';
 
 /** A fact of kind `missed`. Its `who` is the receiver, and `others` is the sender. */
@@ -113,7 +114,7 @@ export class MissedMessages {
     for (let index = Math.max(0, before - limits.copySearch); index < before; index++) {
       const event = this.run.recording.glance(index);
       const envelope = event?.kind === 'replica' ? receivedMessage(event) : null;
-      if (envelope?.to === receiver && JSON.stringify(envelope.message).includes(signature)) return true;
+      if (envelope?.to === receiver && holdsSignature(envelope.message, signature)) return true;
     }
     return false;
   }
@@ -121,7 +122,7 @@ export class MissedMessages {
   /** A signed message can also arrive inside another one, such as a certificate, a block or an echo. */
   private carries({ message }: Envelope, { messageId }: Missed): boolean {
     const signature = this.signatures.get(messageId);
-    return signature !== undefined && JSON.stringify(message).includes(signature);
+    return signature !== undefined && holdsSignature(message, signature);
   }
 
   /** Anybody can pass on a proposal, but a vote is replaced only by the same voter's. */

@@ -14,7 +14,7 @@ import { withoutOpenChoices } from './before-choice.ts';
 import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
-import { repairsInFlight } from './repairs/words.ts';
+import { isOnItsWay, repairsInFlight } from './repairs/words.ts';
 import { narrationOf, replicaFacts, type Tallies } from './replica-facts.ts';
 import {
   factCause,
@@ -90,8 +90,7 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
     kind === 'gap' && replicas[Number(who[0])]?.glyph?.executedSlot !== Number(because?.open) - 1;
   const isPastShortage = (fact: Fact): boolean =>
     fact.kind === 'replies' && replyWords(fact, frame).length === 0;
-  const isPastRepair = ({ repair }: Fact): boolean =>
-    repair !== undefined && !frame.inFlight.some(({ id }) => id === repair.id);
+  const isPastRepair = ({ repair }: Fact): boolean => repair !== undefined && !isOnItsWay(repair, frame);
   const lasting = current.filter(
     (fact) =>
       !isClosedGap(fact) &&

@@ -56,7 +56,7 @@ export async function moveFrom(run: PageRun, cursor: number, move: PlayheadMove)
     case 'quiet':
       return untilQuiet(search);
     case 'wait':
-      return letTimePass(run, cursor);
+      return letTimePass(run, cursor, move.target);
     case 'start':
       await openingCursor(run);
       return { cursor: startCursor(run), stopped: null };
@@ -206,15 +206,16 @@ async function untilTime(run: PageRun, move: PlayheadMove): Promise<Arrival> {
   return { cursor, stopped: cursor === run.length ? arrival.stopped : null };
 }
 
-/** Goes on in a run that rests. It stops early if anybody sends something new. */
-async function letTimePass(run: PageRun, cursor: number): Promise<Arrival> {
+/** Goes on in a run that rests. It stops early if the replica, or else anybody, sends something new. */
+async function letTimePass(run: PageRun, cursor: number, replica: number | undefined): Promise<Arrival> {
   const { idleTypes } = run.assembly.manifest;
   const search = createSearch(run, cursor, { kind: 'round' });
   const until = timeAt(run, cursor) + limits.waitTime;
-  const isNews: WantedAt = (index) =>
-    run.recording
-      .glance(index)
-      ?.sent.some(({ resend, message }) => !resend && !idleTypes.includes(message.type)) ?? false;
+  const isNews: WantedAt = (index) => {
+    if (replica !== undefined && !isAt(run, index, replica)) return false;
+    const sent = run.recording.glance(index)?.sent ?? [];
+    return sent.some(({ resend, message }) => !resend && !idleTypes.includes(message.type));
+  };
   const found = await seek(search, (index) => isNews(index) || timeAt(run, index + 1) >= until);
   if (found.stopped !== null) return found;
   const arrival = await untilTime(run, { kind: 'time', target: timeAt(run, found.cursor) });

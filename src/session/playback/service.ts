@@ -104,6 +104,7 @@ async function moveToChoice(session: OpenSession, from: number, move: PlayheadMo
 async function moveToCaption(session: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
   const { run, told, view, narration } = session;
   // In a local view, the place where such a move ends would reveal what happens elsewhere.
+  if (move.kind === 'wait' && view !== null) return moveFrom(run, from, { ...move, target: view.replica });
   const skips = move.kind === 'round' && move.skipsRoutine === true && view === null && narration;
   const arrival = await (skips
     ? narration.deliver(run, from, move.back === true)

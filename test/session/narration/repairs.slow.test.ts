@@ -82,6 +82,13 @@ describe('a repair', () => {
     expect((await listRepairs(page)).map(({ repair }) => repair.fault)).toEqual(faults);
   });
 
+  it('is not a copy that a rule delays as much as the original', async () => {
+    const page = await sandbox('first-light');
+    await page.act([{ do: 'delay-all', type: 'REPLY', byMs: 700 }]);
+    expect(await listRepairs(page)).toEqual([]);
+    expect(page.now().frame.clients[0].accepted).toBe(1);
+  });
+
   it('is not the catching up after a partition', async () => {
     const page = await sandbox('first-light');
     await page.play(3);

@@ -113,7 +113,7 @@ function eventText({ frame }: Moved): string {
 function failureText({ stopped }: Moved): string {
   const isMissed = stopped?.kind === 'missed' && stopped.sought.kind !== 'round';
   const hasFailed = isMissed || stopped?.kind === 'limit' || stopped?.kind === 'failed';
-  return hasFailed ? wholeSentence(stopWords(stopped)) : '';
+  return hasFailed || stopped?.kind === 'endless' ? wholeSentence(stopWords(stopped)) : '';
 }
 
 function join(...sentences: readonly string[]): string {

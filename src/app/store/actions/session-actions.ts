@@ -160,6 +160,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       return act(dependencies, store, controller, [fault], control);
     },
     followCorruption: () => {
+      applyChosenSide(store);
       putToolAway();
       return controller.jump('faults', () => engine.followCorruption(selectCursor(get())));
     },

@@ -55,7 +55,7 @@ export const promiseRules = {
       refusals: {
         'not-higher': {
           says:
-            '{who} {refuses|refuse} ballot {ballot}, ' +
+            '{who} {refuses|refuse} the PREPARE of ballot {ballot}, ' +
             'because {it has|they have} already promised ballot {promised}.',
           why: 'Only a higher ballot gets a new promise.',
         },

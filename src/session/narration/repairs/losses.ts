@@ -3,24 +3,26 @@ import { patternId, type StandingRule } from '../../../core/kernel/commands/stan
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { CommandEvent, Envelope, TraceEvent } from '../../../core/kernel/trace.ts';
 import { cachedSummary } from '../../frames/frame-of.ts';
-import type { Picture } from '../../frames/picture.ts';
+import { applyEvent, type Picture } from '../../frames/picture.ts';
 import { receivedMessage } from '../../history/taken-in.ts';
 import { limits } from '../../limits.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { contains, decidesWithout, isCopy, type Loss } from './undo.ts';
 
+const LOSING_COMMANDS = ['drop', 'delay', 'drop-all', 'delay-all'];
+
 export class Losses {
   private readonly run: PageRun;
   private readonly byReceiver = new Map<Endpoint, readonly Loss[]>();
 
-  /** @param start the index of the first event that it will read. It recalls the last drops before that. */
-  constructor(run: PageRun, start: number) {
+  /** It begins with the losses that the events between these two cursors leave open. */
+  constructor(run: PageRun, from: number, to: number) {
     this.run = run;
-    const recent = run.recording.log.commands
-      .slice()
-      .filter(({ index }) => index < start && index >= start - limits.eventsPerSection)
-      .slice(-limits.lossesPerReceiver);
-    for (const event of recent) this.readCommand(event, run.recording.pictureAt(event.index));
+    const picture = run.recording.pictureAt(from);
+    for (const event of run.recording.slice(from, to)) {
+      this.read(event, picture);
+      applyEvent(picture, event, { isRefusal: () => false });
+    }
   }
 
   /** The oldest comes first. */
@@ -80,6 +82,10 @@ export class Losses {
   }
 }
 
+export function hasUserLostMessages({ session }: PageRun): boolean {
+  return session.interventions.some((act) => LOSING_COMMANDS.includes(act.do));
+}
+
 /** False for a rule of the scenario. */
 export function isUsersRule({ pattern }: StandingRule, { session }: PageRun): boolean {
   return session.interventions.some(
@@ -91,5 +97,5 @@ export function isUsersRule({ pattern }: StandingRule, { session }: PageRun): bo
 function isChosenByUser(messageId: string, { session: { interventions } }: PageRun): boolean {
   const part = interventions.findLastIndex((act) => 'message' in act && act.message === messageId);
   const action = interventions.findLast(({ joins }, index) => index <= part && joins !== true);
-  return action !== undefined && ['drop', 'delay', 'drop-all', 'delay-all'].includes(action.do);
+  return action !== undefined && LOSING_COMMANDS.includes(action.do);
 }

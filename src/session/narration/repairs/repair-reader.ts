@@ -11,7 +11,7 @@ import type { Fact, Repair } from '../../frames/narration.ts';
 import type { Picture } from '../../frames/picture.ts';
 import { receivedMessage } from '../../history/taken-in.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import { Losses } from './losses.ts';
+import type { Losses } from './losses.ts';
 import { contains, decidesWithout, isCopy, type Loss, tryArrival } from './undo.ts';
 
 interface Undone {
@@ -25,10 +25,9 @@ export class RepairReader {
   /** By type, view and slot of the lost messages: the time until which a repair is only a further copy. */
   private readonly toldUntil = new Map<string, TimeUs>();
 
-  /** @param start the index of the first event that it will read */
-  constructor(run: PageRun, start: number) {
+  constructor(run: PageRun, losses: Losses) {
     this.run = run;
-    this.losses = new Losses(run, start);
+    this.losses = losses;
   }
 
   /** @param picture the picture before the event */
@@ -42,10 +41,14 @@ export class RepairReader {
     return facts;
   }
 
-  private findUndone(envelope: Envelope, event: TraceEvent, { flights }: Picture): Undone | undefined {
+  private findUndone(envelope: Envelope, event: TraceEvent, picture: Picture): Undone | undefined {
     const { run } = this;
     const { manifest } = run.assembly;
-    const losses = this.losses.of(envelope.to);
+    const isOvertaken = (loss: Loss): boolean => {
+      const delayed = picture.flights.get(envelopeId(loss.envelope));
+      return delayed === undefined || delayed.dueAt > envelope.dueAt;
+    };
+    const losses = this.losses.of(envelope.to).filter(isOvertaken);
     if (losses.length === 0 || envelope.lost !== null || envelope.held) return undefined;
     const message = cachedSummary(envelope.message, manifest);
     const isPassedOn = envelope.resend || message.relayed !== undefined;
@@ -61,13 +64,7 @@ export class RepairReader {
     const replaceable = envelope.resend || isFetched ? losses : losses.filter(repeats);
     if (restored === undefined && replaceable.length === 0) return undefined;
 
-    // The receiver may do without the repair, once the ordinary messages on their way have arrived.
-    const earlier = [...flights.values()]
-      .filter(
-        ({ to, dueAt, held, resend }) => to === envelope.to && dueAt < envelope.dueAt && !held && !resend,
-      )
-      .sort((a, b) => a.dueAt - b.dueAt);
-    const effects = tryArrival(run, envelope, earlier);
+    const effects = tryArrival(run, envelope, picture);
     if (effects === null) return undefined;
     if (restored !== undefined) {
       const isResent = restored.envelope.from === envelope.from && restored.message.type === message.type;

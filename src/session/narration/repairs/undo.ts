@@ -3,10 +3,13 @@
  * this needs no knowledge of the protocol, and a copy that the receiver would ignore is no repair.
  */
 import { type Effect, findRefusal } from '../../../core/kernel/effect.ts';
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
+import type { Message } from '../../../core/kernel/message.ts';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
 import type { Envelope } from '../../../core/kernel/trace.ts';
 import { cachedSummary } from '../../frames/frame-of.ts';
 import type { Repair } from '../../frames/narration.ts';
+import type { Picture } from '../../frames/picture.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { messageKey, styleOf } from '../replica-facts.ts';
 
@@ -16,6 +19,8 @@ export interface Loss {
   readonly message: MessageSummary;
   readonly fault: Repair['fault'];
 }
+
+const stringCache = new WeakMap<Message, ReadonlySet<string>>();
 
 /** True for the same message again. Anybody can pass on a proposal, a request or a signed message. */
 export function isCopy(run: PageRun, envelope: Envelope, loss: Loss): boolean {
@@ -36,7 +41,13 @@ export function contains(run: PageRun, envelope: Envelope, loss: Loss): boolean 
   if (holdsType && isProposal(run, loss) && loss.message.digest !== null)
     return [digest, ...carried].includes(loss.message.digest);
   const signature = signatureOf(loss.envelope);
-  return signature !== undefined && JSON.stringify(envelope.message).includes(signature);
+  return signature !== undefined && holdsSignature(envelope.message, signature);
+}
+
+/** True if the signature stands anywhere in the message, as in a certificate, a block or an echo. */
+export function holdsSignature(message: Message, signature: string): boolean {
+  const strings = getOrInsert(stringCache, message, () => new Set(JSON.stringify(message).split('"')));
+  return strings.has(signature);
 }
 
 /** True if these effects decide what the lost message was about. */
@@ -49,16 +60,20 @@ export function decidesWithout(effects: readonly Effect[], { message: { slot, di
 }
 
 /**
- * What the receiver would do with a message. Null if it is down, or would learn nothing.
- * @param earlier the messages that it gets first, in their order
+ * What the receiver would do with a message, after the ordinary ones that reach it first. Null if it is down,
+ * or would learn nothing.
  */
-export function tryArrival(
-  run: PageRun,
-  envelope: Envelope,
-  earlier: readonly Envelope[],
-): readonly Effect[] | null {
+export function tryArrival(run: PageRun, envelope: Envelope, { flights }: Picture): readonly Effect[] | null {
   const { to, cause } = envelope;
-  if (typeof to !== 'number') return [];
+  if (typeof to !== 'number') {
+    const client = run.frame(cause).clients.find(({ id }) => id === to);
+    return client?.request?.state === 'waiting' ? [] : null;
+  }
+  const { idleTypes } = run.assembly.manifest;
+  const earlier = [...flights.values()]
+    .filter((flight) => flight.to === to && flight.dueAt < envelope.dueAt)
+    .filter(({ held, resend, message }) => !held && !resend && !idleTypes.includes(message.type))
+    .sort((a, b) => a.dueAt - b.dueAt);
   let state = run.recording.stateAt(to, cause + 1);
   if (state === null) return null;
   let effects: readonly Effect[] | null = null;

@@ -47,11 +47,15 @@ export function joinRepairs(first: Repair, facts: readonly Fact[]): Repair {
   };
 }
 
+/** False once it has arrived, or the user has dropped it or crashed its receiver. */
+export function isOnItsWay({ id }: Repair, { inFlight, replicas }: Frame): boolean {
+  const flight = inFlight.find((other) => other.id === id);
+  return flight !== undefined && replicas[Number(flight.to)]?.status !== 'crashed';
+}
+
 /** Undefined if no repair is in flight. */
-export function repairsInFlight(facts: readonly Fact[], { inFlight }: Frame): Narration['repairs'] {
-  const repairs = facts.flatMap(({ repair }) =>
-    repair && inFlight.some(({ id }) => id === repair.id) ? repair : [],
-  );
+export function repairsInFlight(facts: readonly Fact[], frame: Frame): Narration['repairs'] {
+  const repairs = facts.flatMap(({ repair }) => (repair && isOnItsWay(repair, frame) ? repair : []));
   if (repairs.length === 0) return undefined;
   const patterns = new Map(repairs.map(({ pattern }) => [patternId(pattern), pattern]));
   return { ids: repairs.map(({ id }) => id), patterns: [...patterns.values()] };

@@ -208,7 +208,7 @@ export function lostRepairWords({ run, frame, start }: Telling): string {
   );
   if (deprived.length === 0) return '';
   const hasNoTimer = deprived.every((replica) => replica.glyph?.armed?.length && !focusTimer(replica));
-  const outlook = hasNoTimer ? ', and no timeout runs at this step' : '';
+  const outlook = hasNoTimer ? ', and no timer will end the wait' : '';
   return `The network also loses what is resent to ${groupName(deprived.map(({ id }) => id))}${outlook}.`;
 }
 

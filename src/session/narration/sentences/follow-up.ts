@@ -141,11 +141,20 @@ function findAbsence(top: Fact, frame: Frame): Absence | undefined {
 }
 
 /** The replicas that lack a dropped or delayed message, and have not made this decision. */
-function findDeprived({ kind, slot = 0 }: Fact, { frame, earlier }: Telling): Absence | undefined {
+function findDeprived(
+  { kind, slot = 0, values = [] }: Fact,
+  { frame, earlier }: Telling,
+): Absence | undefined {
   if (kind !== 'decision') return undefined;
   const receivers = listStillMissed(earlier).flatMap(({ who }) => who);
+  // Votes that are still on their way may complete its quorum.
+  const mayFollow = (id: ReplicaId): boolean =>
+    frame.inFlight.some(
+      ({ to, held, sentAt, summary }) =>
+        to === id && !held && sentAt < frame.at && values.includes(summary.digest),
+    );
   const who = frame.replicas
-    .filter((replica) => absenceOf(replica, frame) === '')
+    .filter((replica) => absenceOf(replica, frame) === '' && !mayFollow(replica.id))
     .filter(({ id, glyph }) => receivers.includes(id) && glyph && glyph.executedSlot < slot)
     .map(({ id }) => id);
   return who.length === 0 ? undefined : { who, words: '{who} {is|are} left behind' };

@@ -19,26 +19,25 @@ interface LoneTimeout {
 
 /** A timer that a command ends has not waited for its usual time. */
 export function earlyTimeoutWords({ run, earlier, start }: Telling): string {
-  const { commands, index } = run.recording.log;
-  const isForced = ({ event, who }: Fact): boolean =>
-    commands
-      .slice()
-      .filter(({ at, refused }) => at === index.timeOf(event) && !refused)
-      .some(({ command }) => command.do === 'expire' && who.includes(command.replica));
+  const isForced = (fact: Fact): boolean => {
+    const event = run.recording.glance(fact.event);
+    return event?.kind === 'replica' && run.wording.isForced?.(event) === true;
+  };
   const timeouts = earlier.filter(({ kind, event }) => kind === 'timeout' && event >= start);
   const early = new Set(timeouts.filter(isForced).flatMap(({ who }) => who));
   if (early.size === 0) return '';
   return about([...early], 'The {timer|timers} of {who} {was|were} made to run out early.');
 }
 
-/** Compares a timeout with the last one of the same timer in an earlier view. */
+/** Compares a timeout with the last one of the same replicas and timer in an earlier view. */
 export function longerTimeoutWords(top: Fact, telling: Telling): string {
   const { run, earlier } = telling;
   if (top.kind !== 'timeout') return '';
   const { viewWord = 'view' } = run.assembly.manifest;
   const viewOf = ({ because }: Fact): number => Number(because?.[viewWord]);
   const timer = timerOf(top, telling);
-  const previous = earlier.findLast(
+  const own = earlier.filter(({ who }) => who.some((id) => top.who.includes(id)));
+  const previous = own.findLast(
     (fact) => fact.kind === 'timeout' && viewOf(fact) < viewOf(top) && timerOf(fact, telling) === timer,
   );
   const before = previous && lengthOf(previous, telling);
