@@ -187,7 +187,7 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
         : alarmHeadline(verdict, verdict.slot ?? null, spec, viewWord),
     );
     const isTold = (sentence: string) =>
-      (frame.broken?.property === 'decide-stable' && / vanishes at /.test(sentence)) ||
+      (run.assembly.manifest.cluster.work && / vanishes at /.test(sentence)) ||
       (isFooled && / is fooled by /.test(sentence)) ||
       headlines.some((headline) => sentence === `${headline}.`);
     if (violated.length > 0) demand('violation', violated[0].event, isTold);

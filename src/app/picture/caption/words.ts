@@ -61,7 +61,7 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
       const isUndone = info.cluster.byWork && said.broken.property === 'decide-stable';
       if (isUndone && said.own === frame.caption?.text) return split(said.own);
       const alarm = frame.narration?.alarm ?? split(spokenBroken(said.broken, frame));
-      const told = tellsViolation(frame, said.broken) ? narrated : alarm;
+      const told = tellsViolation(frame, said.broken) ? narrated : [...alarm, ...keyEvent.slice(0, 1)];
       return said.own === null ? told : [...told.slice(0, 1), said.own];
     }
     case 'own':
