@@ -18,6 +18,7 @@ async function openAt(type: string, from: number, to: number): Promise<Sandbox> 
 async function follow(page: Sandbox): Promise<string[]> {
   const told = [];
   while ((await page.play(1)) > 0) {
+    if (page.now().frame.narration.facts[0]?.kind === 'repair') continue;
     const facts = page.now().frame.narration.facts.filter(({ kind }) => FOLLOWING.includes(kind));
     told.push(facts.map(({ kind, code, who, others }) => `${kind} ${code} ${others}>${who}`).join());
   }
