@@ -62,6 +62,12 @@ it.each([16, 31])('with %i replicas, all-to-all is a faint mesh and all-to-one a
   expect(mesh[0]).toBeLessThan(fan[0]);
 });
 
+it('a few votes keep their size, and still form a fan', () => {
+  const votes = allToAll(10).filter(({ to }) => to === 0);
+  const placed = place(10, votes);
+  expect([placed.fullSize.length, drawLines(placed).length]).toEqual([9, 9]);
+});
+
 it('a round has a total from five replicas on', () => {
   const totals = [4, 5, 16].map((n) => place(n).marks[0].total?.split(' ')[0]);
   expect(totals).toEqual([undefined, '20', '240']);

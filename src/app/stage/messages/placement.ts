@@ -21,6 +21,7 @@ import {
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Curve } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { DENSE_FROM } from '../../widgets/geometry/level.ts';
 import { lineBetween } from '../../widgets/geometry/link-curves.ts';
 import { groupFlights, isBetweenReplicas, type Singled, type Stack } from './groups.ts';
 import { asBursts, assignLanes, burstPositions } from './lanes.ts';
@@ -89,10 +90,12 @@ export function layoutMessages(scene: StillScene): MessageLayout {
     isCounted ? frame.inFlight.filter((flight) => isSeenInFlight(flight, scene)) : [],
     scene,
   );
-  const placed = [...layOutDots(dots, scene), ...layOutStacks(fullSize, scene)];
+  // Among many links, a short tail does not show where a message goes.
+  const hasRoutes = isDense || (layout.replicas.length >= DENSE_FROM && !scene.stepFocus);
+  const placed = [...layOutDots(dots, scene), ...layOutStacks(fullSize, scene, hasRoutes && !isDense)];
   for (const { mark, flight } of placed) {
     mark.total = totals.get(nameFlight(flight, scene)) ?? null;
-    mark.route = isDense && isBetweenReplicas(flight) ? routeOf(flight, layout) : null;
+    mark.route = hasRoutes && isBetweenReplicas(flight) ? routeOf(flight, layout) : null;
   }
   return { marks: placed.map(({ mark }) => mark), moving: placed };
 }
@@ -173,7 +176,7 @@ function shrink(mark: MessageMark, maxSize: number): MessageMark {
   return { ...mark, isDot: true, size, letter: null, chips: undefined, pips: 0, double: false };
 }
 
-function layOutStacks(stacks: readonly Stack[], scene: StillScene): MovingMark[] {
+function layOutStacks(stacks: readonly Stack[], scene: StillScene, isCentred: boolean): MovingMark[] {
   const { frame, layout } = scene;
   const single = asBursts(stacks);
   const isUsualStack = usualCounts(stacks);
@@ -187,6 +190,7 @@ function layOutStacks(stacks: readonly Stack[], scene: StillScene): MovingMark[]
     const from = flight.to === gate ? '' : flight.from;
     const path = createWalker(flight, layout, {
       queued: nextIn(`${from}>${flight.to}/${flight.dueAt}`),
+      isCentred: isCentred && isBetweenReplicas(flight),
       lane: lanes.get(flight.id),
       inBurst: positions.get(flight.id),
     });
