@@ -1,6 +1,6 @@
 /** The diagram as a file: drawn from real runs, and read from what the pen wrote. */
 import { describe, expect, it } from 'vitest';
-import { figureTitle, renderColumnSvg } from '../../../src/app/parts/export/sheet.ts';
+import { figureTitle, renderColumnSvg } from '../../../src/app/image/sheet.ts';
 import { SvgPen } from '../../../src/app/parts/export/svg-pen.ts';
 import { NO_FILTER } from '../../../src/app/store/state/filter.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';

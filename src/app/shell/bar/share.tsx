@@ -7,7 +7,7 @@ import { Check } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
 import { LINK_LIMITS } from '../../../core/scenario/links/limits.ts';
 import { inMs } from '../../format/names.ts';
-import { FigureButtons } from '../../parts/export/figure-buttons.tsx';
+import { FigureButtons } from '../../image/figure-buttons.tsx';
 import { FrameField } from '../../parts/export/frame-field.tsx';
 import { screenForHash } from '../../routes/screens.ts';
 import { linkNow } from '../../routes/view-state.ts';

@@ -1,6 +1,6 @@
 /** The pen that writes SVG: what scenes draw on a canvas becomes elements that any reader understands. */
 import { describe, expect, it } from 'vitest';
-import { renderSheetSvg } from '../../../../src/app/parts/export/sheet.ts';
+import { renderSheetSvg } from '../../../../src/app/image/sheet.ts';
 import { createTilePattern } from '../../../../src/app/parts/export/svg-pattern.ts';
 import { SvgPen } from '../../../../src/app/parts/export/svg-pen.ts';
 import { wrapText } from '../../../../src/app/parts/export/svg-text.ts';

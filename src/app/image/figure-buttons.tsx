@@ -4,17 +4,17 @@
  */
 import { useEffect, useId, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { EngineApi } from '../../../engine/engine.ts';
-import { inMs } from '../../format/names.ts';
-import { hashNow } from '../../routes/view-state.ts';
-import { usePage } from '../../store/hooks/use-store.ts';
-import { selectOpenChoice } from '../../store/state/choosing.ts';
-import { selectCursor, type UiState } from '../../store/state/state.ts';
-import { Button } from '../../widgets/button.tsx';
-import { download, fileName } from '../../widgets/download.ts';
-import { Checkbox } from '../../widgets/fields/checkbox.tsx';
-import { Select } from '../../widgets/fields/select.tsx';
-import { drawFigure, type ExportableFigure, findFigures, findLayouts } from './figure.ts';
+import type { EngineApi } from '../../engine/engine.ts';
+import { inMs } from '../format/names.ts';
+import { drawFigure, type ExportableFigure, findFigures, findLayouts } from '../parts/export/figure.ts';
+import { hashNow } from '../routes/view-state.ts';
+import { usePage } from '../store/hooks/use-store.ts';
+import { selectOpenChoice } from '../store/state/choosing.ts';
+import { selectCursor, type UiState } from '../store/state/state.ts';
+import { Button } from '../widgets/button.tsx';
+import { download, fileName } from '../widgets/download.ts';
+import { Checkbox } from '../widgets/fields/checkbox.tsx';
+import { Select } from '../widgets/fields/select.tsx';
 import { describeMoment } from './moment.ts';
 import { type FigureCaption, figureTitle, renderColumnSvg, renderSheetSvg } from './sheet.ts';
 

@@ -1,11 +1,11 @@
 /** The page writes its caption and its faults as HTML, so a saved drawing needs them as text of its own. */
-import { applyNames } from '../../../core/text/display-names.ts';
-import { sentenceCase } from '../../../core/text/names.ts';
-import { ruleClause } from '../../../core/text/standing-rules.ts';
-import type { EngineApi } from '../../../engine/engine.ts';
-import { captionForFrame } from '../../picture/caption/content.ts';
-import { captionWords } from '../../picture/caption/words.ts';
-import type { UiState } from '../../store/state/state.ts';
+import { applyNames } from '../../core/text/display-names.ts';
+import { sentenceCase } from '../../core/text/names.ts';
+import { ruleClause } from '../../core/text/standing-rules.ts';
+import type { EngineApi } from '../../engine/engine.ts';
+import { captionForFrame } from '../picture/caption/content.ts';
+import { captionWords } from '../picture/caption/words.ts';
+import type { UiState } from '../store/state/state.ts';
 import type { FigureCaption } from './sheet.ts';
 
 /** The figures that show what the caption speaks of. */

@@ -3,15 +3,15 @@
  * run. The file refers to nothing outside itself.
  */
 
-import { escapeXml } from '../../../core/text/markup.ts';
-import { joinWithAnd } from '../../../core/text/names.ts';
-import { actionKind } from '../../../session/frames/action-kind.ts';
-import type { RunInfo } from '../../../session/open/run-info.ts';
-import type { CaptionWords } from '../../picture/caption/words.ts';
-import type { Drawing } from './figure.ts';
-import { PRINT } from './print-palette.ts';
-import { svgNumber } from './svg-matrix.ts';
-import { element, FONT, wrapText } from './svg-text.ts';
+import { escapeXml } from '../../core/text/markup.ts';
+import { joinWithAnd } from '../../core/text/names.ts';
+import { actionKind } from '../../session/frames/action-kind.ts';
+import type { RunInfo } from '../../session/open/run-info.ts';
+import type { Drawing } from '../parts/export/figure.ts';
+import { PRINT } from '../parts/export/print-palette.ts';
+import { svgNumber } from '../parts/export/svg-matrix.ts';
+import { element, FONT, wrapText } from '../parts/export/svg-text.ts';
+import type { CaptionWords } from '../picture/caption/words.ts';
 
 export interface FigureCaption {
   readonly title: string;
