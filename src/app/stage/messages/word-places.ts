@@ -124,8 +124,8 @@ export class WordPlaces {
   }
 
   /**
-   * Draws a total in a free corner, or else in the middle of the ring. It ignores the marks, so that it stands
-   * still while they move.
+   * Draws a total in a free corner, or else in the middle of the ring. It ignores the marks, so that it
+   * stands still while they move.
    * @returns the place for its shape; null if it has no room
    */
   inCorner(pen: Pen, text: string, palette: Palette): Point | null {

@@ -3,6 +3,7 @@
  * other click on it is a click on the empty stage, which closes it.
  */
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
+import { ruleSender } from '../../../session/frames/fault-tools.ts';
 import type { ShownReason } from '../../../session/frames/reason.ts';
 import { describeReason } from '../../../session/narration/text/reason.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
@@ -33,6 +34,11 @@ interface ReasonLayerProps extends Pick<BubbleScene, 'layout' | 'taken'> {
 
 export function ReasonLayer(props: ReasonLayerProps): ReactNode {
   const reason = useShownReason();
+  const isAsked = useUi((state) => state.reasonChoice?.frame === state.frame);
+  // The dock also lists the rules. A wait may last until one is lifted, so it must not cover their buttons.
+  const listsRules =
+    props.layout.dock && props.telling.frame.rules?.some((rule) => ruleSender(rule) === null);
+  if (listsRules && !isAsked && reason?.parts.every(({ form }) => form === 'wait')) return null;
   // A new key starts the animation again.
   return reason && <OpenReason key={`${reason.replica} ${reason.event}`} reason={reason} {...props} />;
 }
