@@ -20,6 +20,7 @@ import {
   factCause,
   leaderTrouble,
   lostRepairWords,
+  minorityWords,
   quorumTrouble,
   refusedPaymentWords,
   unstableWords,
@@ -185,6 +186,7 @@ function tell(top: Fact, telling: Telling): Narration {
     if (headline === 1 && sentences.length === essential) add(cause);
   sentences.splice(headline, 0, ...sentences.splice(essential));
   if (['quorum', 'decision', 'answer'].includes(top.kind)) add(unfollowedWords(telling));
+  add(minorityWords(top, telling));
   if (outcome === undefined) add(findExplainedRefusal(top, telling));
   if (outcome === undefined) add(absenceWords(top, telling));
   return { facts, sentences };

@@ -54,6 +54,7 @@ export function timeOutNow(
     return 'All replicas follow one clock, so none can time out early.';
   if (viewer !== undefined && viewer !== id) return `R${viewer} cannot see the timers of R${id}.`;
   if (status !== 'up') return `It is ${status === 'paused' ? 'paused' : 'down'}.`;
+  if (replica.timers.length === 0) return 'It has no timer yet. If it has just recovered, press Step first.';
   const timer = focusTimer(replica);
   if (timer !== undefined) return { do: 'expire', replica: id, timer: timer.name };
   return glyph?.leaders.includes(id)

@@ -118,7 +118,9 @@ const block = unsigned(
     hue: 'neutral',
     double: true,
     relays: ['PROPOSE', 'VOTE'],
-    says: 'It carries a block that the receiver lacks, with its certificate if the sender has one.',
+    says:
+      'It carries a block that the receiver lacks. Blocks are fetched backwards, and can be trusted ' +
+      'because each names its parent’s hash.',
     text: 'BLOCK: {value} with {votes:vote}',
     view: ({ proposal }) => proposal.view,
     value: ({ proposal }) => blockDigest(proposal),

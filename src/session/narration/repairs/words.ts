@@ -28,9 +28,10 @@ export function repairCause({ repair, message, who, others = [] }: Fact): string
   const { type, answers } = repair;
   const carrier = type === undefined || type === message?.type ? 'This' : `The ${type}`;
   const receivers = groupName(others);
+  const effect = repair.fault === 'dropped' ? 'repair the loss' : 'make up for the delay';
   return answers === undefined
-    ? `${carrier} will undo your fault when it reaches ${receivers}.`
-    : `${carrier} answers the ${answers} from ${receivers}, and will undo your fault when it arrives.`;
+    ? `${carrier} will ${effect} when it reaches ${receivers}.`
+    : `${carrier} answers the ${answers} from ${receivers}, and will ${effect}.`;
 }
 
 /** Several repairs as one. It keeps only what is true of them all. */

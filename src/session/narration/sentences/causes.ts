@@ -90,7 +90,8 @@ function sendingCause(fact: Fact, telling: Telling): string {
   const payment = kind === 'proposal' && message?.digest && frame.payments[message.digest];
   if (payment && !message.hollow && !frame.task && frame.letters?.[message.digest])
     return `${valueNames([message.digest], telling)} stands for “${payment}”.`;
-  const { asks = '', why = '' } = styleOf(manifest, message) ?? {};
+  const { asks = '', why = '', says } = styleOf(manifest, message) ?? {};
+  if (message?.relayed !== undefined && says) return says;
   const words = manifest.rules[code]?.sentence ?? (why && `${asks} ${why}`.trim());
   return (words.length <= LONGEST_CAUSE && fillFact(words, fact, telling)) || triggerWords(fact, telling);
 }
@@ -146,6 +147,19 @@ export function quorumTrouble({ run, frame }: Telling): string {
     return about(up, `${outcome}: it takes ${needed} votes, and only {who} {is|are} running.`);
   const isSplit = groups.flat().length === replicas.length && groups.every(lacksQuorum);
   return isSplit ? `No side of the partition has the ${needed} votes that a quorum needs.` : '';
+}
+
+/** A proposal on a side of a partition that has too few votes. */
+export function minorityWords({ kind, who }: Fact, { run, frame }: Telling): string {
+  const { work, leakRule } = run.assembly.manifest.cluster;
+  if (kind !== 'proposal' || frame.viewer !== undefined || frame.task || work || leakRule) return '';
+  const side = frame.groups.find((group) => who.every((id) => group.includes(Number(id))));
+  if (side === undefined || frame.groups.flat().length < frame.replicas.length) return '';
+  if (hasChangedRules(run.assembly)) return '';
+  const members = membersAtCursor(run, frame.cursor).now;
+  const needed = votesTo('decide', members);
+  if (weightOf(members, side) >= needed) return '';
+  return about(who, `A decision takes ${needed} votes, and {its|their} side of the partition has too few.`);
 }
 
 /** Why the replicas of the headline do not hear their leader. */

@@ -13,6 +13,7 @@ import { membersAtCursor } from '../../run/members-at.ts';
 import { listStillMissed } from '../missed-messages.ts';
 import { sameKey } from '../rank.ts';
 import { recordedParts } from '../reasons/recorded.ts';
+import { narrationOf } from '../replica-facts.ts';
 import { about } from '../text/replicas.ts';
 import { type FaultCaption, factWords, type Telling, valueNames } from './facts.ts';
 
@@ -30,7 +31,7 @@ export function missedMessageFact(telling: Telling): Fact | undefined {
   const { ranked, start } = telling;
   const [top] = ranked;
   const ended = ranked.find(({ kind, weight }) => (kind === 'late' || kind === 'spared') && !weight);
-  if (ended !== undefined) return ended;
+  if (ended !== undefined) return findRefusalOf(ended, telling) ?? ended;
   const needed = listNeeded(telling).filter(({ event }) => event < start);
   if (top === undefined || top.weight === 'routine' || top.kind === 'answer') return needed[0];
   if (top.isKey) return undefined;
@@ -38,6 +39,14 @@ export function missedMessageFact(telling: Telling): Fact | undefined {
   return (
     needed.find(({ who }) => who.some((end) => top.who.includes(end))) ??
     needed.find(({ message }) => message?.digest && values.includes(message.digest))
+  );
+}
+
+/** A late message that is refused must not sound as if it had counted. */
+function findRefusalOf(late: Fact, { run, ranked }: Telling): Fact | undefined {
+  return ranked.find(
+    ({ kind, event, code }) =>
+      kind === 'refusal' && event === late.event && narrationOf(run.assembly.manifest, code) !== undefined,
   );
 }
 
@@ -141,17 +150,16 @@ function findAbsence(top: Fact, frame: Frame): Absence | undefined {
 }
 
 /** The replicas that lack a dropped or delayed message, and have not made this decision. */
-function findDeprived(
-  { kind, slot = 0, values = [] }: Fact,
-  { frame, earlier }: Telling,
-): Absence | undefined {
+function findDeprived({ kind, slot = 0, values = [] }: Fact, telling: Telling): Absence | undefined {
   if (kind !== 'decision') return undefined;
-  const receivers = listStillMissed(earlier).flatMap(({ who }) => who);
+  const { run, frame } = telling;
+  const { delay } = run.assembly.plan.network;
+  const receivers = listNeeded(telling).flatMap(({ who }) => who);
   // Votes that are still on their way may complete its quorum.
   const mayFollow = (id: ReplicaId): boolean =>
     frame.inFlight.some(
-      ({ to, held, sentAt, summary }) =>
-        to === id && !held && sentAt < frame.at && values.includes(summary.digest),
+      ({ to, sentAt, dueAt, summary }) =>
+        to === id && sentAt < frame.at && dueAt - sentAt <= delay.max && values.includes(summary.digest),
     );
   const who = frame.replicas
     .filter((replica) => absenceOf(replica, frame) === '' && !mayFollow(replica.id))

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { deliverToRepair, dropNext, listTold } from '../../../../../test/support/app/lecturer.ts';
 import { sandbox } from '../../../../../test/support/app/sandbox.ts';
+import { timeOutNow } from '../../../../app/controls/faults/replica-actions.tsx';
 
 const terms = (page) => page.now().frame.replicas.map(({ glyph }) => glyph.view);
 
@@ -19,6 +20,28 @@ it('a follower that is cut off raises its term, and deposes the leader when it r
   expect((await listTold(page)).map(({ kind }) => kind)).toContain('takeover');
   expect(Math.min(...terms(page))).toBeGreaterThan(term + 1);
   expect(page.now().stopped.kind).toBe('done');
+});
+
+it('a leader that is cut off is told how many votes its proposal would need', async () => {
+  const page = await sandbox('raft-first');
+  await page.play();
+  await page.use('partition', 2);
+  await page.act([{ do: 'submit', to: 2 }]);
+  await page.play(1);
+  expect(page.now().frame.narration.facts[0]).toMatchObject({ kind: 'proposal', who: [2] });
+  expect(page.caption().words).toContain('2 votes');
+});
+
+it('a replica that has just recovered says how its timer starts', async () => {
+  const page = await sandbox('raft-first');
+  await page.play(3);
+  await page.use('crash', 0);
+  await page.play(1);
+  await page.act([{ do: 'recover', replica: 0 }]);
+  const timeOut = () => timeOutNow(page.now().frame.replicas[0], page.now().info);
+  expect(timeOut()).toContain('Step');
+  await page.press(page.engine.move(page.now().frame.cursor, { kind: 'step' }));
+  expect(timeOut()).toMatchObject({ do: 'expire', replica: 0 });
 });
 
 it.each([
