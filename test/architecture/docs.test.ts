@@ -137,3 +137,9 @@ function listLayers(): readonly string[] {
     .filter((name) => !name.includes('.'))
     .sort();
 }
+
+test('every script that a release documented still exists', () => {
+  const tests = ['watch', 'slow', 'full', 'soak', 'browsers', 'changed'].map((name) => `test:${name}`);
+  const others = 'start dev test build types lint format rules sim bench pictures'.split(' ');
+  expect(scripts).toEqual(expect.arrayContaining([...tests, ...others]));
+});
