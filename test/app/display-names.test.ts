@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
 import { jsx, jsxs, NamesProvider } from '../../src/app/widgets/jsx-runtime.ts';
+import { nameRun } from '../../src/assembly/situation/run-names.ts';
 import { applyNames, renumberAfter, replicaInitial, splitWords } from '../../src/core/text/display-names.ts';
 import { nameClient } from '../../src/session/frames/text/clients.ts';
 import { sandbox } from '../support/app/sandbox.ts';
@@ -79,7 +80,22 @@ it('does not take a client for the replica whose number is its name', () => {
   expect(renderToStaticMarkup(jsx(NamesProvider, { value, children }))).toBe('<p>R2</p>');
 });
 
-it.each(['', '{who}', 'a\nb', 'x'.repeat(26)])('refuses the name %j', async (name) => {
-  const { engine } = await sandbox('first-light');
-  expect((await engine.restart({ names: { replicas: { 0: name } } })).problem).toContain('/names/replicas/0');
-});
+it.each(['', '{who}', 'a\nb', 'x'.repeat(26), '\u200c', 'a\u202eb', `a${'\u0301'.repeat(100)}`])(
+  'refuses the name %j',
+  async (name) => {
+    const { engine } = await sandbox('first-light');
+    expect((await engine.restart({ names: { replicas: { 0: name } } })).problem).toContain(
+      '/names/replicas/0',
+    );
+  },
+);
+
+it.each(['علی\u200cرضا', 'ශ්\u200dරියානි', 'लक्ष्मीनारायण', 'דוד\u200f', '𠮷田', 'O’Brien'])(
+  'accepts the name %s',
+  async (name) => {
+    const { engine } = await sandbox('first-light');
+    const given = { accounts: { 1: name } };
+    expect((await engine.restart({ names: given })).frame.names).toEqual(given);
+    expect(nameRun({ names: [name] }).names.replicas).toEqual({ 0: name });
+  },
+);

@@ -1,5 +1,10 @@
 /** Gives the run behind an answer the user's names and numbers. */
-import { type DisplayNames, MAX_NAME_LENGTH, MAX_REPLICA_NAME_LENGTH } from '../../core/kernel/ids.ts';
+import {
+  type DisplayNames,
+  MAX_NAME_LENGTH,
+  MAX_REPLICA_NAME_LENGTH,
+  SPELLING_CONTROLS,
+} from '../../core/kernel/ids.ts';
 import { limits } from '../../core/scenario/limits.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
 import type { Situation } from '../../core/situation/situation.ts';
@@ -35,9 +40,11 @@ export function distinguishValues(scenario: Scenario): Scenario {
   return { ...scenario, workload: { ...workload, names: [...free, ...taken].slice(0, limits.valueNames) } };
 }
 
+const REFUSED = new RegExp(String.raw`^[\s\p{C}{}]+|(?![${SPELLING_CONTROLS}])[\p{C}{}]`, 'gu');
+
 /** A name that a scenario would refuse must not cost the user the answer. */
 function toDisplayName(written: string, id: number): string {
-  const name = written.replace(/[\p{C}{}]/gu, '').trim() || `R${id}`;
+  const name = written.replace(REFUSED, '').trim() || `R${id}`;
   // In a sentence, a bare number would read as a count, and a bare "a" as a word.
   if (/^\d{1,3}$/.test(name)) return `#${name}`;
   return /^\p{Ll}$/u.test(name) ? `(${name})` : shortenName(name, MAX_REPLICA_NAME_LENGTH);

@@ -81,6 +81,9 @@ export interface DisplayNames extends Numbering {
 export const MAX_NAME_LENGTH = 12;
 export const MAX_REPLICA_NAME_LENGTH = 25;
 
+/** The invisible characters that ordinary names need: joiners, and marks of direction. For a pattern. */
+export const SPELLING_CONTROLS = String.raw`\u061c\u180e\u200c-\u200f`;
+
 /** "prevSlot" becomes "prev slot". */
 export function fieldName(name: string): string {
   return name.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);

@@ -6,7 +6,7 @@
 
 import * as v from 'valibot';
 import { VALUE_NAME } from '../kernel/form.ts';
-import { MAX_NAME_LENGTH, MAX_REPLICA_NAME_LENGTH } from '../kernel/ids.ts';
+import { MAX_NAME_LENGTH, MAX_REPLICA_NAME_LENGTH, SPELLING_CONTROLS } from '../kernel/ids.ts';
 import type { Declaration } from '../kernel/operation.ts';
 import { sharedProperties } from '../kernel/verdicts/property.ts';
 import { commentaryEntries } from './captions.ts';
@@ -103,12 +103,14 @@ const valueNames = list(
   'By client: what the page calls its first value. Default: A, B and so on.',
 );
 
+/** Accents, vowel signs and joiners belong to the character before them, and have only a generous limit. */
 function createNamesSchema(length: number) {
+  const character = String.raw`[^\p{C}\p{M}{}][\p{M}${SPELLING_CONTROLS}]*`;
   return record(
     matching(/^(0|[1-9][0-9]{0,9})$/, 'a number as the key'),
     matching(
-      new RegExp(String.raw`^(?!\s)[^\p{C}{}]{1,${length}}$`, 'u'),
-      `a name of 1 to ${length} characters without braces`,
+      new RegExp(String.raw`^(?!\s)(?=[\s\S]{1,${4 * length}}$)\p{M}*(?:${character}){0,${length}}$`, 'u'),
+      `a name of 1 to ${length} characters without braces, control characters or a leading space`,
     ),
     'an object such as {"1": "Alice"}',
   );

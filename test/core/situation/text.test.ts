@@ -73,3 +73,11 @@ it.each([
   expect(problem).toMatch(/^expected .*, found .*$/);
   expect(problem).toContain(place);
 });
+
+it.each([
+  ['pbft', 'n = 13', 'R1: prepared A in view 0'],
+  ['pbft', 'n = 2', 'R1: prepared A in view 0'],
+  ['tendermint', 'n=100', 'V1: locked on A in round 0'],
+])('quotes the size that %s cannot have: %s', async (protocol, size, rows) => {
+  expect((await parseSituation(`${size}\n${rows}`, protocol)).problem).toContain(`replicas, found "${size}"`);
+});

@@ -1,6 +1,6 @@
 /** The form that gives names to replicas and accounts. The run stays where it is. */
 import { type ReactElement, useState } from 'react';
-import { type DisplayNames, MAX_NAME_LENGTH } from '../../../core/kernel/ids.ts';
+import type { DisplayNames } from '../../../core/kernel/ids.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions } from '../../store/hooks/use-store.ts';
@@ -64,7 +64,6 @@ function NameFields({ noun, numbers, names, onChange }: NameFieldsProps): ReactE
             className="input"
             aria-label={`${noun} number ${number}`}
             autoComplete="off"
-            maxLength={MAX_NAME_LENGTH}
             value={names[number] ?? ''}
             onChange={({ target }) => onChange({ ...names, [number]: target.value })}
           />

@@ -126,6 +126,10 @@ export function checkSize(
   if (!text.endsWith('?') && toCount(part) > replicas)
     throw new TextMistake('the size of the whole cluster, as in "There are 5 replicas"', aside);
   const [n, number] = N.exec(text) ?? [];
+  // Beside enough rows, such an n may be a sequence number or a ballot.
+  const isOutOfRange = Number(number) < form.minReplicas || Number(number) > maxReplicasOf(form);
+  if (isOutOfRange && replicas < form.minReplicas && isFiller(text.replace(N, '')))
+    throw new TextMistake(`${form.minReplicas} to ${maxReplicasOf(form)} replicas`, aside);
   if (Number(number) > replicas)
     remarks.warn(`If “${n}” in line ${line} is the number of replicas, write “${number} replicas”.`);
   const faults = F.exec(text);
