@@ -22,6 +22,7 @@ import type { ReplicaEntry, ReplicaLog, RunReport } from '../core/sim/report-typ
 import { tooFewReplicas } from '../core/text/small-cluster.ts';
 import { type Assembly, assemble } from './assemble.ts';
 import { loaded } from './loaded.ts';
+import { listNameWarnings } from './name-warnings.ts';
 import { reportOwnMistake } from './own-mistake.ts';
 
 export interface RunOptions {
@@ -121,6 +122,7 @@ export async function beginRun(
       const notReached = unused.notReached(assembly);
       const warnings = [
         ...(rowsNotice === null ? [] : [{ event: 0, atMs: 0, text: rowsNotice }]),
+        ...listNameWarnings(scenario).map((text) => ({ event: 0, atMs: 0, text })),
         ...refusals.warnings,
         ...unused.withoutEffect(assembly),
         ...unpaid.warnings(assembly, engine.state.monitor.world),

@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import type { ControlId } from '../store/state/state.ts';
 import { Button } from '../widgets/button.tsx';
+import { Verbatim } from '../widgets/jsx-runtime.ts';
 import '../widgets/controls.css';
 
 export function NoticeFor({ control }: { readonly control: ControlId }) {
@@ -14,7 +15,7 @@ export function NoticeFor({ control }: { readonly control: ControlId }) {
   return (
     <div className={notice.tone === 'problem' ? 'problem ctl-notice' : 'hint ctl-notice'}>
       <p role={notice.tone === 'problem' ? 'alert' : role}>
-        {notice.text}
+        {control === 'names' ? <Verbatim text={notice.text} /> : notice.text}
         {notice.offer !== undefined && (
           <>
             {' '}

@@ -35,6 +35,11 @@ export function useNames(): DisplayNames | undefined {
   return useContext(NamesContext);
 }
 
+/** A bare string gets no display names, so the user's "R1" is not taken for ours. */
+export function Verbatim({ text }: { readonly text: string }): string {
+  return text;
+}
+
 function addNames(create: typeof react.jsx): (type: ElementType, props: Props, key?: string) => ReactNode {
   return (type, props, key) => {
     const isTag = typeof type === 'string';

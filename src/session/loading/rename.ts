@@ -1,4 +1,5 @@
 /** Gives display names to all branches. No event depends on a name, so the runs and their histories stay. */
+import { listNameWarnings } from '../../assembly/name-warnings.ts';
 import type { DisplayNames } from '../../core/kernel/ids.ts';
 import { remembered } from '../../core/kernel/maps/remembered.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
@@ -28,5 +29,5 @@ export function rename(open: OpenSession, names: DisplayNames, cursor: number): 
     kept.run.session = renameSession(kept.run.session);
     if (kept.plays !== undefined) kept.plays = renameSession(kept.plays);
   }
-  return shownAt(open, open.within(cursor));
+  return { ...shownAt(open, open.within(cursor)), nameWarnings: listNameWarnings(checked) };
 }

@@ -17,6 +17,7 @@ import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.
 const reading = () => import('../run/page-session.ts');
 const loading = () => import('./load-session.ts');
 const renaming = () => import('./rename.ts');
+const checkingNames = () => import('../../assembly/name-warnings.ts');
 const restoring = () => import('../branches/restore.ts');
 const carrying = () => import('../branches/carried.ts');
 
@@ -45,11 +46,18 @@ export const loadingService = (session: OpenSession) => ({
       if (branches && 'problem' in branches) return branches;
       session.host = host;
       const corrected = opened.edition === EDITION ? [] : (await reading()).correctionsFor(opened, cursor);
+      const hasOwnNames =
+        source.kind === 'json' && !opened.fromCatalogue && opened.scenario.names !== undefined;
+      const nameWarnings = hasOwnNames ? (await checkingNames()).listNameWarnings(opened.scenario) : [];
       const [run, at] = await begunAt(session, opened, cursor);
       const acts = opened.interventions.length > 0 ? await (await carrying()).actsInSession(run) : [];
       session.branches.startOver(run, acts);
       if (branches) await (await restoring()).restoreBranches(session, branches);
-      return { ...(await firstShown(session, at)), ...(corrected.length > 0 && { corrected }) };
+      return {
+        ...(await firstShown(session, at)),
+        ...(corrected.length > 0 && { corrected }),
+        ...(nameWarnings.length > 0 && { nameWarnings }),
+      };
     },
     local: 'same',
   }),

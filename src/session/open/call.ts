@@ -87,6 +87,8 @@ export interface Moved {
   readonly stopped: StopReason | null;
   /** Corrected rules by which an older session may run differently now; absent: none. */
   readonly corrected?: readonly string[];
+  /** Probable mistakes in the names that were just opened or entered. */
+  readonly nameWarnings?: readonly string[];
   /** Up to this cursor, the move passed only resends and waiting. */
   readonly routineUntil?: number;
   /** True when the move is not finished: call again with `looked: frame.cursor`. */

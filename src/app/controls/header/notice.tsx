@@ -14,6 +14,7 @@ const controls: readonly ControlId[] = [
   'page',
   'address',
   'edition',
+  'names',
   'undo',
   'scenario',
   'files',

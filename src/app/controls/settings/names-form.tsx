@@ -25,7 +25,9 @@ export function NamesForm({ info, onRenamed }: NamesFormProps): ReactElement {
   const replicaNumbers = [...Array(info.replicas).keys()];
   const accountNumbers = names?.accounts?.[0] ? [...info.accounts, 0] : info.accounts;
   const onSubmit = useSubmit(async () => {
-    const typed = { ...names, replicas: withoutBlanks(replicas), accounts: withoutBlanks(accounts) };
+    // A name without a replica has no field in which it could be deleted.
+    const existing = Object.fromEntries(replicaNumbers.map((id) => [id, replicas[id] ?? '']));
+    const typed = { ...names, replicas: withoutBlanks(existing), accounts: withoutBlanks(accounts) };
     if (await restart({ names: typed })) onRenamed();
   });
   return (

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import type { DisplayNames, ReplicaId } from '../../../core/kernel/ids.ts';
 import { replicaInitial, replicaName } from '../../../core/text/display-names.ts';
-import { useNames } from '../../widgets/jsx-runtime.ts';
+import { useNames, Verbatim } from '../../widgets/jsx-runtime.ts';
 import { estimateWidth } from './lines.ts';
 
 const FONT = { min: 12, max: 16 };
@@ -44,11 +44,6 @@ function fitName(id: ReplicaId, size: number, names: DisplayNames | undefined): 
   const others = short === whole ? [] : Object.values(names?.replicas ?? {});
   const isShared = others.some((other) => other !== whole && abbreviate(other, size) === short);
   return isShared ? replicaInitial(id, names) : short;
-}
-
-/** A bare string gets no display names, so the user's "R1" is not taken for ours. */
-function Verbatim({ text }: { readonly text: string }): string {
-  return text;
 }
 
 export function ReplicaInitial({ id }: { readonly id: ReplicaId }): string {

@@ -129,14 +129,9 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const putToolAway = (): void => {
     if (get().info !== null) store.setState({ activeTool: null });
   };
-  const anew = ({ info, corrected }: Moved): Partial<UiState> => ({
-    notices: withNotice(
-      // A notice about the address names the run that was open before.
-      { notices: withNotice(get(), 'address', null) },
-      'edition',
-      corrected ? { tone: 'info', text: correctedWords(corrected) } : null,
-    ),
-    ...withoutLastRun(get(), info),
+  const anew = (moved: Moved): Partial<UiState> => ({
+    notices: noticesOnOpening(get(), moved),
+    ...withoutLastRun(get(), moved.info),
   });
   return {
     open: (source, cursor, viewer, keepsLetters) => {
@@ -199,6 +194,16 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     },
     setLocalViewBeside: async (viewer) => (await controller.loadBeside())?.showLocalView(viewer),
     openMinimal: () => openMinimal(dependencies, store, controller),
+  };
+}
+
+/** Replaces the notices about the run that was open before. */
+function noticesOnOpening({ notices }: UiState, { corrected, nameWarnings = [] }: Moved): UiState['notices'] {
+  const { address: _address, edition: _edition, names: _names, ...others } = notices;
+  return {
+    ...others,
+    ...(corrected && { edition: { tone: 'info', text: correctedWords(corrected) } }),
+    ...(nameWarnings.length > 0 && { names: { tone: 'info', text: nameWarnings.join(' ') } }),
   };
 }
 

@@ -29,6 +29,7 @@ type ThemeChoice = Preferences['theme'];
 export type ControlId =
   | 'address'
   | 'edition'
+  | 'names'
   | 'page'
   | 'scenario'
   | 'parameters'
@@ -244,7 +245,8 @@ export function withNotice(
  */
 export function lastingNotices({ notices }: Pick<UiState, 'notices'>): UiState['notices'] {
   const lasting = Object.entries(notices).filter(
-    ([control, { tone }]) => ['own', 'page', 'address', 'edition'].includes(control) || tone === 'problem',
+    ([control, { tone }]) =>
+      ['own', 'page', 'address', 'edition', 'names'].includes(control) || tone === 'problem',
   );
   return lasting.length === Object.keys(notices).length ? notices : Object.fromEntries(lasting);
 }
