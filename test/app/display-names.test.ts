@@ -4,7 +4,8 @@ import { expect, it } from 'vitest';
 import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
 import { jsx, jsxs, NamesProvider } from '../../src/app/widgets/jsx-runtime.ts';
 import { nameRun } from '../../src/assembly/situation/run-names.ts';
-import { applyNames, renumberAfter, replicaInitial, splitWords } from '../../src/core/text/display-names.ts';
+import { applyNames, renumberAfter, splitWords } from '../../src/core/text/display-names.ts';
+import { replicaInitial } from '../../src/core/text/initials.ts';
 import { nameClient } from '../../src/session/frames/text/clients.ts';
 import { sandbox } from '../support/app/sandbox.ts';
 
@@ -38,9 +39,21 @@ it('keeps a number with its noun', () => {
   expect(lineBreakOptions('in view 1 already')[1]).toContain('view 1');
 });
 
-it('gives similar names different initials', () => {
-  const replicas = { 0: 'Alice', 1: 'Anna', 2: 'Bob' };
-  expect([0, 1, 2].map((id) => replicaInitial(id, { replicas }))).toEqual(['Al', 'An', 'B']);
+const labelFour = (list) => [0, 1, 2, 3].map((id) => replicaInitial(id, { replicas: { ...list } }));
+
+it.each([
+  ['Alice Anna Bob', 'Al An B 3'],
+  ['us-east-1 eu-west-1 ap-south-1 sa-east-1', 'u1 e1 a1 s1'],
+  ['us-east-1 us-east-2 us-west-1 us-west-2', 'e1 e2 w1 w2'],
+  ['Anna Anna S3', 'A0 A1 3 R3'],
+])('labels the seats of %s as %s', (given, labels) => {
+  expect(labelFour(given.split(' '))).toEqual(labels.split(' '));
+});
+
+it('never gives two seats the same label', () => {
+  const pool = ['Ann', 'Anna', 'A0', 'A1', 'R3', 'S3', '3', '#1', '🙂', '東京'];
+  const lists = pool.flatMap((a) => pool.flatMap((b) => pool.map((c) => [a, b, c])));
+  expect(lists.filter((list) => new Set(labelFour(list)).size < 4)).toEqual([]);
 });
 
 it('renames a run where it stands, and keeps the names in its file', async () => {

@@ -10,23 +10,6 @@ export function replicaName(replica: ReplicaId, names: DisplayNames | undefined)
   return names?.replicas?.[replica] ?? `R${replica}`;
 }
 
-/** What fits on a seat: "3" for S3, "P" for Paris, and "Pa" if there is also Prague. */
-export function replicaInitial(replica: ReplicaId, names: DisplayNames | undefined): string {
-  const name = replicaName(replica, names);
-  const number = name.match(/\d{1,3}$/)?.[0];
-  if (number !== undefined) return number;
-  const letters = lettersOf(name);
-  const others = Object.values(names?.replicas ?? {}).filter((other) => other !== name);
-  const rivals = others.map(lettersOf).filter(([first]) => first === letters[0]);
-  if (rivals.length === 0) return letters[0] ?? String(replica);
-  const distinct = letters.find((letter, at) => rivals.every((rival) => rival[at] !== letter));
-  return `${letters[0] ?? replica}${distinct ?? ''}`;
-}
-
-function lettersOf(name: string): readonly string[] {
-  return name.match(/\p{L}/gu) ?? [];
-}
-
 /** A client is called after the account that its request is about. Null if that account has no name. */
 export function clientName(account: number | undefined, names: DisplayNames | undefined): string | null {
   return account === undefined ? null : (names?.accounts?.[account] ?? null);

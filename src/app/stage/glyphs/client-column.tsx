@@ -3,7 +3,7 @@
  * phone has no room for it, and shows the seats below the ring.
  */
 import type { ReactNode } from 'react';
-import { replicaInitial, replicaName, splitWords } from '../../../core/text/display-names.ts';
+import { replicaName, splitWords } from '../../../core/text/display-names.ts';
 import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
 import { isFooled, nameClient, referToOwner } from '../../../session/frames/text/clients.ts';
 import { valueColour } from '../../format/value-colours.ts';
@@ -15,6 +15,7 @@ import { useOpenChoice } from '../gestures/gestures.ts';
 import { cutLines, ValueTag } from './client.tsx';
 import { Label, Sign } from './label.tsx';
 import { estimateWidth, fitLines, type LabelLine, SIGN_WIDTH } from './lines.ts';
+import { ReplicaInitial } from './replica-name.tsx';
 import { chooseClient, countReplies, type ReplySeat, type ShownClient, seatReplies } from './reply-seats.ts';
 import './client-column.css';
 
@@ -172,7 +173,7 @@ function Seat({ seat: { senders, says, look }, frame: { names }, box }: SeatProp
   const [first = 0] = senders;
   const room = right - SEAT.padding - estimateWidth(says) - 4;
   const hasRoom = estimateWidth(replicaName(first, names)) <= room;
-  const sender = hasRoom ? `R${first}` : replicaInitial(first, names);
+  const sender = hasRoom ? `R${first}` : <ReplicaInitial id={first} />;
   return (
     <g className={`reply-seat is-${look}`} transform={`translate(${box.left} ${box.top})`}>
       <rect width={width} height={SEAT.height} rx={5} />

@@ -1,7 +1,8 @@
 /** A replica's name in its disc, and its initial on a seat. */
 import type { ReactElement } from 'react';
 import type { DisplayNames, ReplicaId } from '../../../core/kernel/ids.ts';
-import { replicaInitial, replicaName } from '../../../core/text/display-names.ts';
+import { replicaName } from '../../../core/text/display-names.ts';
+import { replicaInitial } from '../../../core/text/initials.ts';
 import { useNames, Verbatim } from '../../widgets/jsx-runtime.ts';
 import { estimateWidth } from './lines.ts';
 
@@ -41,8 +42,8 @@ function fitName(id: ReplicaId, size: number, names: DisplayNames | undefined): 
   const whole = names?.replicas?.[id];
   if (whole === undefined) return '';
   const short = abbreviate(whole, size);
-  const others = short === whole ? [] : Object.values(names?.replicas ?? {});
-  const isShared = others.some((other) => other !== whole && abbreviate(other, size) === short);
+  const others = Object.entries(names?.replicas ?? {}).filter(([other]) => Number(other) !== id);
+  const isShared = others.some(([, other]) => (short === whole ? other : abbreviate(other, size)) === short);
   return isShared ? replicaInitial(id, names) : short;
 }
 

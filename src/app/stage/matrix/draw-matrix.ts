@@ -4,7 +4,7 @@
  */
 
 import type { MessageStyle, MessageSummary, Shape } from '../../../core/kernel/present.ts';
-import { replicaInitial } from '../../../core/text/display-names.ts';
+import { replicaInitial } from '../../../core/text/initials.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { valueColour } from '../../format/value-colours.ts';
