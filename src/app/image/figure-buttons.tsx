@@ -4,6 +4,7 @@
  */
 import { useEffect, useId, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { applyNames } from '../../core/text/display-names.ts';
 import type { EngineApi } from '../../engine/engine.ts';
 import { inMs } from '../format/names.ts';
 import { drawFigure, type ExportableFigure, findFigures, findLayouts } from '../parts/export/figure.ts';
@@ -138,9 +139,9 @@ async function buildCaption(
   const hash = await engine.traceHash(cursor);
   const { protocol, replicas, faults, seed } = info;
   return {
-    title: figureTitle(info),
+    title: applyNames(figureTitle(info), frame.names),
     line: [
-      name,
+      applyNames(name, frame.names),
       `${protocol.title}, n = ${replicas}, ${info.cluster.byWork ? '' : `f = ${faults}, `}seed ${seed}`,
       `t = ${inMs(frame.at)}, event ${cursor}`,
     ].join(' · '),

@@ -103,7 +103,7 @@ export function captionAt(frame: Frame, info: RunInfo): CaptionWords & { readonl
 
 /** The captions of a video with their times, for who cannot see it. */
 export function formatTranscript({ stills, info }: Storyboard): string {
-  const lines = [info.scenario.title];
+  const lines = [applyNames(info.scenario.title, stills[0]?.landed.names)];
   let [ticks, last] = [0, ''];
   for (const still of stills) {
     const { headline, rest } = captionAt(still.landed, info);

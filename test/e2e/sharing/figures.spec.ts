@@ -196,3 +196,15 @@ function traceOf(page: Page) {
     }),
   }));
 }
+
+test('a figure is headed with the user’s names, and a warning quotes them as typed', async ({ page }) => {
+  await openPage(page, MOMENT);
+  await page.getByRole('button', { name: 'Settings' }).click();
+  await page.getByRole('button', { name: 'Names', exact: true }).click();
+  for (const [id, name] of ['Zürich', 'Lima', 'R1', 'R1'].entries())
+    await page.getByLabel(`Replica number ${id}`).fill(name);
+  await page.getByRole('button', { name: 'Rename' }).click();
+  await expect(page.locator('.ctl-notices')).toContainText('“R1”');
+  const svg = await textOf(await save(page, /^Statechart: Slot/, 'SVG'));
+  expect((await inspect(page, svg)).title).toMatch(/Slot \d+ of (Zürich|Lima)/);
+});
