@@ -1,14 +1,19 @@
 /** Finds the probable mistakes in a scenario's display names. None of them keeps it from running. */
 import type { Scenario } from '../core/scenario/types.ts';
-import { replicaName } from '../core/text/display-names.ts';
+import { applyNames, replicaName } from '../core/text/display-names.ts';
 import { joinWithAnd } from '../core/text/names.ts';
+import { findScenario } from './on-demand/catalogue.ts';
+import { known } from './on-demand/known.ts';
+
+/** The id of the run behind a situation, whose texts are generated. */
+export const SITUATION_RUN = 'situation';
 
 const MAX_LISTED = 3;
 
 /** The sentences quote the user, so no display names may be put into them. */
 export function listNameWarnings(scenario: Scenario): readonly string[] {
   if (scenario.names === undefined) return [];
-  return [...warnOfUnusedNames(scenario), ...warnOfSharedNames(scenario)];
+  return [...warnOfUnusedNames(scenario), ...warnOfSharedNames(scenario), ...warnOfRenamedText(scenario)];
 }
 
 function warnOfUnusedNames({ names, protocol }: Scenario): readonly string[] {
@@ -40,4 +45,38 @@ function warnOfSharedNames({ names, protocol }: Scenario): readonly string[] {
     else warnings.push(`Both ${first} and ${owner} are called “${shown}”.`);
   }
   return warnings.slice(0, MAX_LISTED);
+}
+
+/** If replica 0 is called "R1", an author who writes "R1" may mean it, but the page reads replica 1. */
+function warnOfRenamedText(scenario: Scenario): readonly string[] {
+  const { names } = scenario;
+  const given = [...Object.values(names?.replicas ?? {}), ...Object.values(names?.accounts ?? {})];
+  const mentions: readonly string[] =
+    listOwnTexts(scenario)
+      .join('\n')
+      .match(/\b(?:R|[Aa]ccount )\d+\b/g) ?? [];
+  const renamed = mentions.filter((mention) => applyNames(mention, names) !== mention);
+  const ambiguous = renamed.find((mention) => given.includes(mention));
+  // An author who writes "R0" although nobody is called so already counts as the simulator does.
+  if (ambiguous === undefined || (renamed.includes('R0') && !given.includes('R0'))) return [];
+  return [
+    `This scenario’s text says “${ambiguous}”, which the page shows as “${applyNames(ambiguous, names)}”. ` +
+      'Titles and captions must use the simulator’s numbers, which begin with R0, because the page puts in ' +
+      'your names and numbers.',
+  ];
+}
+
+function listOwnTexts(scenario: Scenario): readonly string[] {
+  if (scenario.id === SITUATION_RUN) return [];
+  const ours = listTexts(findScenario(scenario.id, known) ?? {});
+  return listTexts(scenario).filter((text) => !ours.includes(text));
+}
+
+function listTexts({
+  title = '',
+  story = [],
+  captions = [],
+  conclusion = '',
+}: Partial<Scenario>): readonly string[] {
+  return [title, ...story, ...captions.map(({ say }) => say), conclusion];
 }

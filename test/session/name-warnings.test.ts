@@ -1,6 +1,8 @@
 /** Doubtful names get the same warnings on the page and in a report, and the scenario still runs. */
 import { expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
+import { listNameWarnings, SITUATION_RUN } from '../../src/assembly/name-warnings.ts';
+import { loadedSources } from '../../src/assembly/on-demand/catalogue.ts';
 import { runScenario } from '../../src/assembly/run.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { sandbox } from '../support/app/sandbox.ts';
@@ -27,4 +29,30 @@ it.each([
   expect(await listQuoted({ names })).toEqual(quoted);
   const { engine } = await sandbox('first-light');
   expect((await engine.restart({ names })).nameWarnings).toHaveLength(quoted.length);
+});
+
+const FROM_ONE = { replicas: { 0: 'R1', 1: 'R2', 2: 'R3', 3: 'R4' } };
+
+it.each([
+  [{ title: 'R1 crashes' }, ['R1', 'R2']],
+  [{ story: ['R2 waits.'] }, ['R2', 'R3']],
+  [{ captions: [{ on: 'start', say: 'R4 is the last, and R3 is not.' }] }, ['R3', 'R4']],
+  [{ conclusion: 'R1 is down.' }, ['R1', 'R2']],
+  [{ title: 'R1 replaces R0' }, []],
+  [{ title: 'R1 crashes', names: { replicas: { 1: 'Paris' } } }, []],
+  [{ title: 'R1 crashes', id: SITUATION_RUN }, []],
+])('in the text of %j, warns of %j', async (keys, quoted) => {
+  expect(await listQuoted({ names: FROM_ONE, ...keys })).toEqual(quoted);
+});
+
+it('does not warn of a text of the catalogue', async () => {
+  const isAmbiguous = (text: string) => /R[1-3]/.test(text) && !text.includes('R0');
+  const { id, story } = loadedSources().find((source) => source.story?.some(isAmbiguous));
+  expect(await listQuoted({ names: FROM_ONE, id, story: story.filter(isAmbiguous) })).toEqual([]);
+});
+
+it('finds no mistake in the names of the catalogue', () => {
+  const named = loadedSources().filter(({ names }) => names);
+  expect(named).not.toEqual([]);
+  expect(named.flatMap((source) => listNameWarnings(validateScenario(source, known).value))).toEqual([]);
 });

@@ -1,4 +1,5 @@
 /** Turns a solver's claim into an answer. A "yes" counts only if a run of the real replicas confirms it. */
+
 import { EDITION } from '../../core/scenario/edition.ts';
 import { limits } from '../../core/scenario/limits.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
@@ -11,6 +12,7 @@ import type {
   SituationRun,
 } from '../../core/situation/situation.ts';
 import { type Claim, ROUND_MS, type RunScript } from '../../core/situation/solver.ts';
+import { SITUATION_RUN } from '../name-warnings.ts';
 import { known } from '../on-demand/known.ts';
 import { Driver, ScriptFailure } from './driver.ts';
 import { distinguishValues, nameRun } from './run-names.ts';
@@ -45,7 +47,7 @@ async function recordRun(
   const { protocol, rows, bugs } = situation;
   const setup = {
     version: 1,
-    id: 'situation',
+    id: SITUATION_RUN,
     title: 'Your own situation',
     protocol: { id: protocol, replicas: rows.length, bugs, options: script.options },
     network: { delayMs: ROUND_MS },
