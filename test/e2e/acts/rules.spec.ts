@@ -58,13 +58,16 @@ test(
     'Play pauses at a repair, which one button loses and another lets through': async (page) => {
       await openPage(page, '#/pbft/first-light?at=6');
       await expectCursor(page, 6);
+      // Opening in place resets the store, including what the sandbox has set.
+      await page.evaluate(() => quorumscope.store.getState().actions.setSkipsRoutine(true));
       await useTool(page, 'Drop');
       await replica(page, 0).press('ArrowUp');
       await waitForMove(page, () => page.locator('.message-stop').press('Enter'));
       await button(page, 'Play').click();
-      await expect(button(page, 'Pause')).toBeVisible();
+      const keepLosing = page.getByRole('button', { name: /^Keep losing/ });
+      await expect(keepLosing).toBeVisible();
       await expect(button(page, 'Play')).toBeVisible();
-      await page.getByRole('button', { name: /^Keep losing/ }).click();
+      await keepLosing.click();
       await page.getByRole('button', { name: /^Let them through/ }).click();
       await expect(list(page)).toBeHidden();
     },
