@@ -38,9 +38,16 @@ function Indicator({ topic, moment }: TopicProps): ReactNode {
       align="start"
       open={open}
       onOpenChange={setOpen}
+      onOpenAutoFocus={focusPanel}
     >
       <TopicEvidence topic={topic} moment={moment} onLeave={() => setOpen(false)} />
       <LinkButton onClick={showAll}>Show all verdicts</LinkButton>
     </DropDown>
   );
+}
+
+/** The first button is often a term, whose definition would open and cover the evidence. */
+function focusPanel(opening: Event): void {
+  opening.preventDefault();
+  if (opening.target instanceof HTMLElement) opening.target.focus();
 }

@@ -19,6 +19,7 @@ test(
       await page.getByRole('button', { name: 'Play' }).click();
       await expect(verdict(page)).toBeVisible();
       const safety = await evidence(page, 'safety');
+      await expect(safety).toBeFocused();
       await expect(safety).toContainText('about slot 2');
       await expect(safety).toContainText(/A \(\d+ USD/);
       await expect(caption(page)).toContainText('(R0 and R3)');
