@@ -45,9 +45,9 @@ export const limits = {
   eventsInReach: 20_000,
   /** The simulated microseconds in which a lagging replica may catch up with routine messages alone. */
   catchUpTime: 10_000_000,
-  /** Play pauses whenever a fault has had consequences for so many more simulated microseconds. */
+  /** In a run without an end, Play pauses at this interval, in simulated microseconds. */
   consequenceTime: 10_000_000,
-  /** The simulated microseconds that pass when the user lets time pass, unless something happens sooner. */
+  /** How far "Let time pass" moves the clock if nothing happens, in simulated microseconds. */
   waitTime: 1_000_000,
   /** The request timeouts that the copies of a liar get to cause something, after all is answered. */
   timeoutsOfTwins: 2,

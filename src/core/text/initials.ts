@@ -1,5 +1,6 @@
 /** The labels of replicas where a name does not fit, as on a seat. No two replicas get the same one. */
 import type { DisplayNames, ReplicaId } from '../kernel/ids.ts';
+import { getOrInsert } from '../kernel/maps/remembered.ts';
 
 type Names = NonNullable<DisplayNames['replicas']>;
 
@@ -30,8 +31,7 @@ const labelsByNames = new WeakMap<Names, ReadonlyMap<ReplicaId, string>>();
 /** "3" for S3, "P" for Paris, "Pa" if there is also Prague, and "u1" for us-east-1 beside eu-west-1. */
 export function replicaInitial(replica: ReplicaId, names: DisplayNames | undefined): string {
   if (names?.replicas === undefined) return String(replica);
-  const labels = labelsByNames.get(names.replicas) ?? chooseLabels(names.replicas);
-  labelsByNames.set(names.replicas, labels);
+  const labels = getOrInsert(labelsByNames, names.replicas, chooseLabels);
   const taken = [...labels.values()];
   const free = [`${replica}`, `R${replica}`].find((label) => !taken.includes(label));
   return labels.get(replica) ?? free ?? `#${replica}`;
@@ -41,11 +41,11 @@ function chooseLabels(names: Names): ReadonlyMap<ReplicaId, string> {
   const all = Object.entries(names).slice(0, MAX_NAMES).map(spell);
   const labels = new Map<ReplicaId, string>();
   for (const form of FORMS) {
-    const wishes = all
+    const candidates = all
       .filter(({ id }) => !labels.has(id))
       .map((name) => ({ id: name.id, label: form(name, all) }));
-    const claimed = [...labels.values(), ...wishes.map(({ label }) => label)];
-    for (const { id, label } of wishes)
+    const claimed = [...labels.values(), ...candidates.map(({ label }) => label)];
+    for (const { id, label } of candidates)
       if (label !== '' && claimed.indexOf(label) === claimed.lastIndexOf(label)) labels.set(id, label);
   }
   return labels;

@@ -12,7 +12,7 @@ import { needsElection } from './text/replicas.ts';
 const CONSEQUENCES: readonly FactKind[] = ['timeout', 'takeover', 'decision', 'restored', 'repair'];
 
 /**
- * True if an honest replica does something new before the timers that run now have all fired. We play a copy
+ * True if an honest replica does something new before all the current timers have fired. We play a copy
  * of the run, so that the diagram does not grow if nothing happens.
  */
 export async function hasConsequences(run: PageRun, cursor: number): Promise<boolean> {
@@ -61,7 +61,7 @@ function keepsOwnEnd({ session }: PageRun, frame: Frame): boolean {
   return session.interventions.length === 0 && !needsElection(frame);
 }
 
-/** The latest time at which a timer fires with which an honest replica waits for somebody. */
+/** When the last timer of an honest replica expires. Housekeeping timers do not count. */
 function findLastTimer({ replicas }: Frame): TimeUs | undefined {
   const times = replicas
     .filter(({ status, behaviour }) => status === 'up' && behaviour === 'honest')

@@ -71,7 +71,7 @@ class Section {
   readonly ends: number[];
   private readonly run: PageRun;
   private readonly reader: FactReader;
-  /** Absent if the user has dropped and delayed nothing. */
+  /** Absent unless the user has dropped or delayed a message. */
   private readonly repairs: RepairReader | undefined;
   /** It ends before the first instant that begins at this index or later. */
   private readonly limit: number;

@@ -20,7 +20,7 @@ const MIN_WIDTH = 28;
 /** Above this size in px, the text of the rows is smaller than that of the tree. */
 const ROWS_FONT = 14;
 
-/** The numbers of the caption's blocks for which room is sought, in this order. */
+/** How many of the caption's blocks to keep. The first number that fits is used. */
 const TOLD_BLOCKS = [6, 2, 1] as const;
 
 export function fitTree(board: RowsBoard & ColumnRequest, room: Room): TreeFit {

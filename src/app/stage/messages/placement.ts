@@ -69,7 +69,7 @@ const MAX_CHIPS = 2;
 const AREA_PER_RESULT = 8000;
 /** What a mark grows by to hold a letter, px. A triangle has less room inside. */
 const FOR_LETTER = { triangle: 8, diamond: 8, other: 6 } as const;
-/** The least and the most size of a dot, px, and the share of the ring's area that all dots may cover. */
+/** The smallest and largest size of a dot, px, and the share of the ring's area that all dots may cover. */
 const DOT = { min: 3, max: 9, cover: 0.05 } as const;
 /** With fewer replicas, one can count a round's messages at a glance. */
 const TOTALS_FROM = 5;

@@ -107,7 +107,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const { engine } = dependencies;
   const { getState: get } = store;
   const again = async (words: string, of: 'undo' | 'redo'): Promise<boolean> => {
-    // A side that is only chosen is the user's last act, so nothing else is undone.
+    // If a partition is only half chosen, cancel that choice and leave the run alone.
     if (get().activeTool?.side.length) {
       get().actions.pickTool(null);
       return false;

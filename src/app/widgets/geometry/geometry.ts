@@ -77,7 +77,7 @@ const LABELS = [
 ] as const;
 /** The ring gives way to words down to these shares of its full size. */
 const SHRINK = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76] as const;
-/** In the sandbox, so many replicas do without words that would leave less than this share of the ring. */
+/** From this many replicas on, the sandbox omits labels that would shrink the ring below this share. */
 const MESH = { from: 8, minArea: 0.7 } as const;
 /** The least and the most width of the clients' words. */
 const CLIENT_WORDS = [76, 268] as const;

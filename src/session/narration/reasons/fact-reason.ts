@@ -24,7 +24,7 @@ export function factReason(fact: Fact, telling: Telling): ShownReason | undefine
   return withQuorums(nameValues({ ...step, alike, parts: reason.parts, outcome }, telling), telling);
 }
 
-/** One sentence may cover different deeds, such as storing one entry or two up to the same slot. */
+/** One sentence may cover different actions, such as storing one entry or two up to the same slot. */
 function hasSameOutcome(replica: ReplicaId, fact: Fact, { outcome }: Reason, telling: Telling): boolean {
   const since = Math.min(fact.event, telling.start);
   const outcomes = telling.earlier

@@ -1,4 +1,5 @@
 /** Explains a fork by the two groups whose overlap should have prevented it. */
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import { hasSeparateQuorums } from '../../../core/run/changed-thresholds.ts';
@@ -26,11 +27,9 @@ const forks = new WeakMap<PageRun, Map<string, Explained | undefined>>();
 
 /** Undefined if no two groups explain the violation. */
 export function explainFork(run: PageRun, violation: Violation): Explained | undefined {
-  const known = forks.get(run) ?? new Map<string, Explained | undefined>();
-  forks.set(run, known);
+  const known = getOrInsert(forks, run, () => new Map());
   const key = `${violation.property} ${violation.event}`;
-  if (!known.has(key)) known.set(key, findOverlap(run, violation));
-  return known.get(key);
+  return getOrInsert(known, key, () => findOverlap(run, violation));
 }
 
 function findOverlap(run: PageRun, violation: Violation): Explained | undefined {

@@ -22,7 +22,7 @@ interface Undone {
 export class RepairReader {
   private readonly run: PageRun;
   private readonly losses: Losses;
-  /** By type, view and slot of the lost messages: the time until which a repair is only a further copy. */
+  /** Until this time, more repairs of the same type, view and slot count as copies of the first. */
   private readonly toldUntil = new Map<string, TimeUs>();
 
   constructor(run: PageRun, losses: Losses) {
@@ -44,12 +44,13 @@ export class RepairReader {
   private findUndone(envelope: Envelope, event: TraceEvent, picture: Picture): Undone | undefined {
     const { run } = this;
     const { manifest } = run.assembly;
+    if (envelope.lost !== null || envelope.held) return undefined;
     const isOvertaken = (loss: Loss): boolean => {
       const delayed = picture.flights.get(envelopeId(loss.envelope));
       return delayed === undefined || delayed.dueAt > envelope.dueAt;
     };
     const losses = this.losses.of(envelope.to).filter(isOvertaken);
-    if (losses.length === 0 || envelope.lost !== null || envelope.held) return undefined;
+    if (losses.length === 0) return undefined;
     const message = cachedSummary(envelope.message, manifest);
     const isPassedOn = envelope.resend || message.relayed !== undefined;
     const restored = losses.find(
