@@ -33,7 +33,7 @@ export function StageFoot() {
         <Remark frame={frame} />
         <HeldBack frame={frame} />
         {info.interventions.length > 0 && <WithoutFaultButton />}
-        <BranchChip />
+        {!frame.narration?.repairs && <BranchChip />}
         <ChangeChip frame={frame} info={info} />
       </div>
       <LocalViewSwitch frame={frame} />

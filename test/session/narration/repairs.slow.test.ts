@@ -89,6 +89,12 @@ describe('a repair', () => {
     expect(page.now().frame.clients[0].accepted).toBe(1);
   });
 
+  it('lists its receivers in the order of their numbers', async () => {
+    const page = await openWith({}, 11);
+    await dropNext(page, 'PRE-PREPARE', [2, 10]);
+    expect((await deliverToRepair(page)).repair.pattern.to).toEqual([2, 10]);
+  });
+
   it('is not the catching up after a partition', async () => {
     const page = await sandbox('first-light');
     await page.play(3);

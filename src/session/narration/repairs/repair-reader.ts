@@ -4,7 +4,7 @@
  */
 import { fitsPattern } from '../../../core/kernel/commands/standing-rules.ts';
 import type { MessagePattern } from '../../../core/kernel/commands/types.ts';
-import type { TimeUs } from '../../../core/kernel/ids.ts';
+import { endpointIndex, type TimeUs } from '../../../core/kernel/ids.ts';
 import { type Envelope, envelopeId, type TraceEvent } from '../../../core/kernel/trace.ts';
 import { cachedSummary } from '../../frames/frame-of.ts';
 import type { Fact, Repair } from '../../frames/narration.ts';
@@ -107,7 +107,7 @@ export class RepairReader {
   /** A rule for the lost messages also catches those that relay them. Any other repair needs its own. */
   private choosePattern(envelope: Envelope, loss: Loss): MessagePattern {
     const message = cachedSummary(envelope.message, this.run.assembly.manifest);
-    const to = this.losses.listReceivers(loss).toSorted();
+    const to = this.losses.listReceivers(loss).toSorted((a, b) => endpointIndex(a) - endpointIndex(b));
     const patternOf = ({ type, view }: Loss['message']): MessagePattern => ({
       type,
       ...(view !== null && { view }),

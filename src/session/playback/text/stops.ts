@@ -17,7 +17,7 @@ export function stopWords(stop: StopReason): string {
     case 'choice':
       return 'the liar is waiting for your choice';
     case 'endless':
-      return `this has gone on for ${stop.lasted / 1_000_000} simulated seconds, and may never end`;
+      return `this has gone on for at least ${stop.lasted / 1_000_000} simulated seconds, and may never end`;
     case 'unknown':
       return 'what stops it is not known from this seat';
     case 'done':
