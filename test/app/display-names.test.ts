@@ -2,7 +2,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
-import { jsx, jsxs, NamesProvider } from '../../src/app/widgets/jsx-runtime.ts';
+import { jsx, jsxs } from '../../src/app/widgets/jsx-runtime.ts';
+import { NamesProvider } from '../../src/app/widgets/names.ts';
 import { nameRun } from '../../src/assembly/situation/run-names.ts';
 import { applyNames, renumberAfter, splitWords } from '../../src/core/text/display-names.ts';
 import { replicaInitial } from '../../src/core/text/initials.ts';

@@ -18,8 +18,8 @@ import { ValueChip } from '../parts/value-chip.tsx';
 import { type AskState, useAsk, useRunKey } from '../store/hooks/use-ask.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useCursor, useUi } from '../store/hooks/use-store.ts';
-import { useNames } from '../widgets/jsx-runtime.ts';
 import { withKeys } from '../widgets/keyed.ts';
+import { useNames } from '../widgets/names.ts';
 import { markDifferences } from './differences.ts';
 import './card.css';
 

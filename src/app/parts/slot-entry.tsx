@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { parseSlot, slots } from '../store/state/filter.ts';
 import { NumberEntry } from '../widgets/fields/number-entry.tsx';
-import { useNames } from '../widgets/jsx-runtime.ts';
+import { useNames } from '../widgets/names.ts';
 
 interface SlotEntryProps {
   readonly id: string;

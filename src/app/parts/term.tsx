@@ -2,7 +2,7 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { renumberAfter } from '../../core/text/display-names.ts';
 import { cutAtTerms, type Used } from '../format/terms.ts';
-import { useNames } from '../widgets/jsx-runtime.ts';
+import { useNames } from '../widgets/names.ts';
 import './term.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
 import { useDismiss } from '../widgets/use-dismiss.ts';

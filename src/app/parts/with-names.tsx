@@ -1,7 +1,7 @@
 /** Gives the display names of the open run to all text inside it. */
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { useUi } from '../store/hooks/use-store.ts';
-import { NamesProvider } from '../widgets/jsx-runtime.ts';
+import { NamesProvider } from '../widgets/names.ts';
 
 export function WithNames({ children }: { readonly children: ReactNode }): ReactElement {
   // Each frame brings a new copy, which must not render all text again.

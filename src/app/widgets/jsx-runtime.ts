@@ -3,11 +3,11 @@
  * the names go in here, where text enters an element. No markup is read after that, so a name stays text.
  * A component that returns a bare string must wrap it in a fragment.
  */
-import { createContext, createElement, type ElementType, type ReactNode, useContext } from 'react';
+import { createElement, type ElementType, type ReactNode } from 'react';
 import * as react from 'react/jsx-runtime';
-import type { DisplayNames } from '../../core/kernel/ids.ts';
 import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
 import { applyNames, canTakeNames } from '../../core/text/display-names.ts';
+import { useNamed, useNames } from './names.ts';
 
 const LABELS = ['title', 'aria-label', 'aria-description', 'aria-valuetext'] as const;
 
@@ -18,10 +18,8 @@ interface Props extends Partial<Record<(typeof LABELS)[number], string>> {
 /** These elements show text as it was written. */
 const VERBATIM: readonly unknown[] = ['code', 'pre', 'textarea'];
 
-const NamesContext = createContext<DisplayNames | undefined>(undefined);
 const labelledTags = new Map<string, ElementType>();
 
-export const NamesProvider = NamesContext.Provider;
 export const Fragment = react.Fragment;
 export const jsx = addNames(react.jsx);
 export const jsxs = addNames(react.jsxs);
@@ -29,10 +27,6 @@ export const jsxs = addNames(react.jsxs);
 /** The development server calls this instead of the two above. */
 export function jsxDEV(type: ElementType, props: Props, key: string, isStatic: boolean): ReactNode {
   return (isStatic ? jsxs : jsx)(type, props, key);
-}
-
-export function useNames(): DisplayNames | undefined {
-  return useContext(NamesContext);
 }
 
 /** A bare string gets no display names, so the user's "R1" is not taken for ours. */
@@ -83,5 +77,5 @@ function joinText(children: readonly ReactNode[]): ReactNode[] {
 }
 
 function NamedText({ text }: { readonly text: string }): string {
-  return applyNames(text, useNames());
+  return useNamed()(text);
 }

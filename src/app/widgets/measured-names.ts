@@ -1,7 +1,7 @@
 /** Lets the functions that lay out a drawing measure its texts with their display names. */
 import { type DisplayNames, MAX_NAME_LENGTH } from '../../core/kernel/ids.ts';
 import { applyNames, renumberAfter, shortenName } from '../../core/text/display-names.ts';
-import { useNames } from './jsx-runtime.ts';
+import { useNames } from './names.ts';
 
 let names: DisplayNames | undefined;
 

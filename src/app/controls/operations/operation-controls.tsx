@@ -5,7 +5,7 @@ import type { OperationField, RowValue } from '../../../core/kernel/operation.ts
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
 import { NumberInput } from '../../widgets/fields/number-field.tsx';
-import { useNames } from '../../widgets/jsx-runtime.ts';
+import { useNames } from '../../widgets/names.ts';
 import { type FormValues, findAssetField } from './operation-fields.ts';
 
 interface OperationControlsProps {

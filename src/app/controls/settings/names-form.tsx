@@ -4,7 +4,7 @@ import type { DisplayNames } from '../../../core/kernel/ids.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions } from '../../store/hooks/use-store.ts';
-import { useNames } from '../../widgets/jsx-runtime.ts';
+import { useNames } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 
 type Names = NonNullable<DisplayNames['accounts']>;

@@ -3,7 +3,8 @@ import type { ReactElement } from 'react';
 import type { DisplayNames, ReplicaId } from '../../../core/kernel/ids.ts';
 import { replicaName } from '../../../core/text/display-names.ts';
 import { replicaInitial } from '../../../core/text/initials.ts';
-import { useNames, Verbatim } from '../../widgets/jsx-runtime.ts';
+import { Verbatim } from '../../widgets/jsx-runtime.ts';
+import { useNames } from '../../widgets/names.ts';
 import { estimateWidth } from './lines.ts';
 
 const FONT = { min: 12, max: 16 };

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { viewWordOf } from '../../../../session/frames/focus.ts';
 import { useUi } from '../../../store/hooks/use-store.ts';
-import { useNames } from '../../../widgets/jsx-runtime.ts';
+import { useNames } from '../../../widgets/names.ts';
 
 export function NumberingKey(): ReactNode {
   const { slotOffset, viewOffset, viewDecimals } = useNames() ?? {};

@@ -7,7 +7,7 @@ import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
 import { useMarks, useUnused } from '../../../../app/store/hooks/use-focus.ts';
 import { useUi } from '../../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../../app/store/state/state.ts';
-import { NamesProvider, useNames } from '../../../../app/widgets/jsx-runtime.ts';
+import { NamesProvider, useNames } from '../../../../app/widgets/names.ts';
 import type { MessageStyle } from '../../../../core/kernel/present.ts';
 import type { Reports } from '../../../../core/kernel/shown/reason.ts';
 import { markKey } from '../../../../session/frames/step-focus.ts';

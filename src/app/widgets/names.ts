@@ -1,0 +1,22 @@
+/**
+ * The display names of the run that a component shows. Our own sentences say "R2", "account 1" and "slot 3",
+ * and the component that shows one passes it through {@link useNamed}, exactly once. What a user typed never
+ * goes through it.
+ */
+import { createContext, useContext } from 'react';
+import type { DisplayNames } from '../../core/kernel/ids.ts';
+import { applyNames } from '../../core/text/display-names.ts';
+
+const NamesContext = createContext<DisplayNames | undefined>(undefined);
+
+export const NamesProvider = NamesContext.Provider;
+
+export function useNames(): DisplayNames | undefined {
+  return useContext(NamesContext);
+}
+
+/** Returns a function that turns "R2 pays account 1" into "S3 pays Alice". */
+export function useNamed(): (text: string) => string {
+  const names = useNames();
+  return (text) => applyNames(text, names);
+}
