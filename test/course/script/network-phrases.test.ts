@@ -21,6 +21,12 @@ it.each([
   do: lift the rule for every message from R1, R0 to R3; until: R3 gets STATUS from R0`,
   'do: lose every REPLY; until: 300 ms pass; c0 waits; do: lift all rules; until: c0 is answered',
   'with: delays 10 to 10 ms; do: delay every COMMIT by 70 ms; until: c0 is answered; time = 120',
+  `with: delays 10 to 10 ms; until: R0 sends COMMIT; not there is a rule for every COMMIT;
+  do: hold back every COMMIT by 70 ms; there is a rule for every COMMIT; not there is a rule for every REPLY;
+  until: c0 is answered; time = 120`,
+  `until: 1 delivery; nobody is cut off; do: cut off R3; who is cut off = R3; R0 reaches R1, R2;
+  not R0 reaches R1, R3; until: c0 is answered; not R3 gets PRE-PREPARE`,
+  'until: 1 delivery; do: isolate R3; until: R3 gets PRE-PREPARE; do: cut c0 to R1; not c0 reaches R1',
   `do: make R0 delay {"byMs": 50}; do: make R0 also silent-to {"to": [3]}; until: R1 gets PRE-PREPARE;
   time > 50; not R0 sends PRE-PREPARE to R3`,
 ])('%s', async (lines) => {

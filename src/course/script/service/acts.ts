@@ -1,20 +1,18 @@
 /** The acts that a file can name. Each becomes commands of a session, like those of the sandbox. */
 
-import type { CommandName, MessagePattern } from '../../../core/kernel/commands/types.ts';
-import type { Endpoint } from '../../../core/kernel/ids.ts';
-import { dropsInFlight } from '../../../session/branches/drops-in-flight.ts';
+import type { CommandName } from '../../../core/kernel/commands/types.ts';
+import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
+import { commandsInFlight, dropsInFlight } from '../../../session/branches/drops-in-flight.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import { NotNow } from '../model/mistake.ts';
 import { isAmong } from './events.ts';
 import { inputActs } from './inputs.ts';
 import { labActs } from './labs.ts';
+import { EVERY, toPattern } from './network.ts';
 import { deliverPayment } from './payments.ts';
-import { matchPhrase, type PhraseArguments, parseNumber, unknownPhraseError } from './phrase.ts';
+import { matchPhrase, type PhraseArguments, unknownPhraseError } from './phrase.ts';
 import { type ActPhrase, type EventRange, frameAt, replicaIds } from './reading.ts';
 import { requestActs, timeOut } from './requests.ts';
-
-/** The view is an `id`, because a number that is left out would be 0. */
-const EVERY = 'every (?:message|<type>)[ of (?:view|term|round|epoch|ballot) <id>][ from <from>][ to <to>]';
 
 /** The phrases for each command, in the order of the manual. A command without any is written as JSON. */
 const phrasesByCommand: Readonly<Record<CommandName, readonly ActPhrase[]>> = {
@@ -29,10 +27,18 @@ const phrasesByCommand: Readonly<Record<CommandName, readonly ActPhrase[]>> = {
       form: 'isolate <replicas>',
       example: 'isolate R3',
       means: 'cuts it from all other replicas',
-      commands: ({ replicas }, { run }) => {
-        const others = replicaIds(run).filter((id) => !replicas.includes(id));
-        return [...links('cut', replicas, others), ...links('cut', others, replicas)];
-      },
+      commands: ({ replicas }, at) =>
+        linksAround(replicas, at).flatMap(({ from, to }) => links('cut', from, to)),
+    },
+    {
+      form: 'cut off <replicas>',
+      example: 'cut off R3',
+      means: 'the same, and the messages that are on these links are lost too',
+      commands: ({ replicas }, at) =>
+        linksAround(replicas, at).flatMap(({ from, to }) => [
+          ...links('cut', from, to),
+          ...dropsInFlight({ from, to }, frameAt(at)),
+        ]),
     },
   ],
   mend: linkPhrases('mend'),
@@ -74,6 +80,15 @@ const phrasesByCommand: Readonly<Record<CommandName, readonly ActPhrase[]>> = {
       example: 'delay every COMMIT by 500 ms',
       means: 'a standing rule for the messages that are sent from now on',
       commands: (slots) => [{ do: 'delay-all', ...toPattern(slots), byMs: slots.number }],
+    },
+    {
+      form: `hold back ${EVERY} by <number> ms`,
+      example: 'hold back every COMMIT by 500 ms',
+      means: 'the same, and those on their way are delayed too',
+      commands: (slots, at) => {
+        const rule = { do: 'delay-all', ...toPattern(slots), byMs: slots.number } as const;
+        return [rule, ...commandsInFlight([{ ...rule, atMs: 0 }], frameAt(at))];
+      },
     },
   ],
   lift: [
@@ -223,13 +238,13 @@ function links(
   );
 }
 
-function toPattern({ type, id, from, to }: PhraseArguments): MessagePattern {
-  return {
-    ...(type !== '' && { type }),
-    ...(id !== '' && { view: parseNumber(id) }),
-    ...(from.length > 0 && { from }),
-    ...(to.length > 0 && { to }),
-  };
+/** Both directions between these replicas and all others. */
+function linksAround(replicas: readonly ReplicaId[], { run }: EventRange) {
+  const others = replicaIds(run).filter((id) => !replicas.includes(id));
+  return [
+    { from: replicas, to: others },
+    { from: others, to: replicas },
+  ];
 }
 
 function onTheirWay({ type, from, to }: PhraseArguments, at: EventRange): readonly string[] {

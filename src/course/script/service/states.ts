@@ -9,6 +9,7 @@ import { blockStates, blocksAt } from './blocks.ts';
 import { graphStates } from './graph.ts';
 import { gstStates } from './gst.ts';
 import { inputStates } from './inputs.ts';
+import { networkStates } from './network.ts';
 import { hasPaid } from './payments.ts';
 import { boardAt, cellsAt, frameAt, glyphAt, msAt, type StatePhrase } from './reading.ts';
 
@@ -115,6 +116,7 @@ export const states: readonly StatePhrase[] = [
   ...graphStates,
   ...inputStates,
   ...gstStates,
+  ...networkStates,
   {
     form: '(?:<client>|a client) waits',
     example: 'c0 waits',
