@@ -52,7 +52,7 @@ const current = object({
     /** Finds the challenge in a course, also if its file was renamed. */
     title: v.optional(text(limits.titleCharacters), ''),
     seed: whole,
-    /** Only for an assigned round: the digest of its situations. */
+    /** The `rulesId` of a built-in challenge, or the digest of an assigned round's situations. */
     rules: v.exactOptional(text(64)),
     /** Only for an assigned round: the version of its generator. The default is 1. */
     roundVersion: v.exactOptional(whole),

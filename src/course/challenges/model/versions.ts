@@ -15,6 +15,19 @@ export function haveSameRules(a: Challenge, b: Challenge): boolean {
   return rulesId(a) === rulesId(b);
 }
 
+/**
+ * The texts of a challenge, starting with the one on which a game was most likely played. A game that does
+ * not name its rules comes from an earlier release.
+ */
+export function likeliestFirst(
+  current: Challenge,
+  earlier: readonly Challenge[],
+  rules: string | undefined,
+): readonly Challenge[] {
+  if (rules === undefined) return [...earlier, current];
+  return [current, ...earlier].sort((a, b) => Number(rulesId(b) === rules) - Number(rulesId(a) === rules));
+}
+
 /** Capitals, spaces and punctuation make no difference. */
 export function isSimilarTitle(a: string, b: string): boolean {
   const plain = (title: string): string => exactKey(title).replace(/\p{P}/gu, '');

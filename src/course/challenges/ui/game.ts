@@ -17,7 +17,7 @@ import { type ChallengeState, NEXT_TRY, type PlayerTurn, WAIT } from '../model/c
 import type { HandIn } from '../model/hand-in.ts';
 import type { MenuLie } from '../model/menu-lie.ts';
 import { compareScores, type Score, withHints } from '../model/score.ts';
-import { isSimilarTitle, rulesId } from '../model/versions.ts';
+import { isSimilarTitle, likeliestFirst, rulesId } from '../model/versions.ts';
 import { challengeProgress, noteGame, type SavedGame, savedProgress } from './challenge-progress.ts';
 import { bestSolution, fitsName, ownSeed, player, titleOfSeed } from './student.ts';
 
@@ -71,7 +71,6 @@ async function resumeGame(
   current: Challenge,
   saved: SavedGame,
 ): Promise<GameView | null> {
-  const isPlayedOn = (challenge: Challenge): boolean => saved.rules === rulesId(challenge);
   const resume = async (texts: readonly Challenge[]): Promise<GameView | null> => {
     for (const challenge of texts) {
       const resumed = await shown(page, { ...saved, challenge });
@@ -79,11 +78,11 @@ async function resumeGame(
     }
     return null;
   };
-  const unchanged = (saved.turns.length === 0 || isPlayedOn(current)) && (await resume([current]));
+  const unchanged =
+    (saved.turns.length === 0 || saved.rules === rulesId(current)) && (await resume([current]));
   if (unchanged) return unchanged;
   const { loadEarlierTexts } = await import('./earlier.ts');
-  const texts = [current, ...(await loadEarlierTexts(current))];
-  return resume(texts.sort((a, b) => Number(isPlayedOn(b)) - Number(isPlayedOn(a))));
+  return resume(likeliestFirst(current, await loadEarlierTexts(current), saved.rules));
 }
 
 /** Several turns play as one clip. */
@@ -150,7 +149,8 @@ export function scoreWithHints({ standing, hints }: GameView): Score {
 }
 
 export function createHandIn(game: GameView, name: string): HandIn {
-  return written(game.challenge, game, name, game.standing.outcome === 'solved' ? 'solved' : 'not solved');
+  const verdict = game.standing.outcome === 'solved' ? 'solved' : 'not solved';
+  return written(game.challenge, { ...game, rules: rulesId(game.challenge) }, name, verdict);
 }
 
 /** The best solution of this name, or else the open try. Null if that is the run of another name. */
@@ -169,7 +169,10 @@ function written(
   const { seed, turns, hints, possible } = game;
   const predictions = possible === undefined ? {} : { possible };
   const [id, title] = [challenge.id, titleOfSeed(challenge, seed)];
-  return { version: 2, handIn: { name, challenge: id, title, seed, turns, hints, predictions, verdict } };
+  const handIn = { name, challenge: id, title, seed, turns, hints, predictions, verdict };
+  // The id of a teacher's challenge already identifies its text.
+  const rules = isCustomId(id) ? undefined : game.rules;
+  return { version: 2, handIn: rules === undefined ? handIn : { ...handIn, rules } };
 }
 
 async function shown(

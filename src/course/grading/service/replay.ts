@@ -1,11 +1,12 @@
 /**
- * Grades a submission by the text that it was played on. A submission names its challenge but not the text,
- * so each released text is tried until one reproduces the game. All texts come from the grader.
+ * Grades a submission by the text that it was played on. Older submissions do not name their rules, so
+ * each released text is tried until one reproduces the game. All texts come from the grader.
  */
 import type { Checked } from '../../../core/scenario/problem.ts';
 import type { Challenge } from '../../challenges/model/challenge.ts';
 import type { Grade } from '../../challenges/model/grade.ts';
 import type { HandIn, ReleasedHandIn } from '../../challenges/model/hand-in.ts';
+import { likeliestFirst } from '../../challenges/model/versions.ts';
 import { isRound } from '../../practice/model/assigned.ts';
 import type { Exercise } from '../model/assignment.ts';
 import type { Graded } from '../model/row.ts';
@@ -25,10 +26,10 @@ export async function replaySubmission(
 ): Promise<Replayed> {
   if (file.version === 1 || current === undefined || isRound(current))
     return { challenge: current, grade: await judge(file, current) };
-  const { title, turns, verdict } = file.handIn;
-  const texts = [current, ...(await loadEarlierTexts(current))];
+  const { title, rules, turns, verdict } = file.handIn;
+  const texts = likeliestFirst(current, await loadEarlierTexts(current), rules);
   const tried: Replayed[] = [];
-  for (const challenge of texts.sort((a, b) => Number(b.title === title) - Number(a.title === title))) {
+  for (const challenge of texts.toSorted((a, b) => Number(b.title === title) - Number(a.title === title))) {
     const grade = await judge(file, challenge);
     if (grade.ok && grade.value.played === turns.length && grade.value.solved === (verdict === 'solved'))
       return { challenge, grade };
