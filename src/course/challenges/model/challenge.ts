@@ -42,6 +42,7 @@ export interface Challenge extends CourseFile {
   readonly acts: readonly ChallengeAct[];
   readonly adversary: readonly ChallengeAct[];
   readonly commentary: readonly GoalItem[];
+  readonly explanations: readonly TryExplanation[];
   readonly solution: ScriptLine | undefined;
   readonly misconceptions: readonly ScriptLine[];
 }
@@ -59,14 +60,26 @@ export interface ChallengeAct {
   readonly most: number;
 }
 
-const SECTIONS = ['Goal', 'Acts', 'Adversary', 'Commentary', 'Solution'];
+/** An item of `## Explanations`. Its label names the event that defeats a try. */
+export interface TryExplanation {
+  readonly label: ScriptLine;
+  /** The event happens when this claim first holds. Absent: the item is about the end of the try. */
+  readonly when: ScriptLine | undefined;
+  /** The number of an item of the goal that must not be ticked, counted from 1. */
+  readonly missed: number | undefined;
+  /** True if no move can save the try after the event. */
+  readonly isHopeless: boolean;
+}
+
+const SECTIONS = ['Goal', 'Acts', 'Adversary', 'Commentary', 'Explanations', 'Solution'];
 const SCENE = ['scenario', 'with', 'do', 'until', 'let', 'check', 'show'];
 const CARD = ['says', 'level', 'protocol', 'lesson', 'licence', 'language'];
 const WORDS = ['task', 'how', 'question', 'answer', 'note', 'success'];
 const RULES = ['end', 'wait', 'liars', 'moves', 'tries', 'seed', 'par'];
 const ACT = ['for', 'which', 'types', 'if', 'most', 'say'];
+const EXPLANATION = ['when', 'if', 'missed', 'hopeless', 'explain', 'focus'];
 
-const MAX = { items: 8, acts: 20, ms: 86_400_000, tries: 10, moves: 200, liars: 1_000 };
+const MAX = { items: 8, acts: 20, explanations: 20, ms: 86_400_000, tries: 10, moves: 200, liars: 1_000 };
 
 export function readChallenge(file: CourseFile): Challenge {
   const { head, sections } = readScript(file.text);
@@ -137,11 +150,13 @@ function classifySections(head: ScriptLine, sections: readonly ScriptLine[]) {
   const solution = named.get('Solution');
   for (const { lines, text } of [solution ?? [], misconceptions].flat())
     checkKeys(lines, ['move', 'until'], `in "## ${text.slice(0, 13)}"`);
+  const goal = items('Goal', 1, MAX.items).map(parseGoalItem);
   return {
-    goal: items('Goal', 1, MAX.items).map(parseGoalItem),
+    goal,
     acts: items('Acts', 1, MAX.acts).map((line) => parseAct(line, [...ACT, 'until'], MAX_TURNS)),
     adversary: items('Adversary', 0, MAX.acts).map((line) => parseAct(line, ['if', 'most'], 1)),
     commentary: items('Commentary', 0, MAX.items).map(parseComment),
+    explanations: items('Explanations', 0, MAX.explanations).map((line) => parseExplanation(line, goal)),
     solution,
     misconceptions,
   };
@@ -158,6 +173,20 @@ function parseGoalItem(label: ScriptLine): GoalItem {
 function parseComment(label: ScriptLine): GoalItem {
   checkKeys(label.lines, ['if'], 'below a sentence of the commentary');
   return { label, claim: requireLine(label, 'if') };
+}
+
+function parseExplanation(label: ScriptLine, goal: readonly GoalItem[]): TryExplanation {
+  const { lines } = label;
+  checkKeys(lines, [...EXPLANATION, 'let', 'show', 'point'], 'below an explanation');
+  for (const key of EXPLANATION) singleLine(lines, key);
+  requireLine(label, 'explain');
+  const isHopeless = parseWord(singleLine(lines, 'hopeless'), ['no', 'yes']) === 'yes';
+  return {
+    label,
+    when: isHopeless ? requireLine(label, 'when') : singleLine(lines, 'when'),
+    missed: parseNumber(singleLine(lines, 'missed'), 1, goal.length),
+    isHopeless,
+  };
 }
 
 function parseAct(label: ScriptLine, keys: readonly string[], defaultMax: number): ChallengeAct {

@@ -10,9 +10,10 @@ import { atLine } from '../../script/service/at-line.ts';
 import { costOfStart, createBudget, type Spend } from '../../script/service/budget.ts';
 import { afterCommands } from '../../script/service/moves.ts';
 import { claimHolds, fillBlanks, playLines, type ScriptState } from '../../script/service/script-state.ts';
-import type { Challenge, ChallengeAct } from '../model/challenge.ts';
+import type { Challenge, ChallengeAct, TryExplanation } from '../model/challenge.ts';
 import type { Words } from '../model/challenge-state.ts';
 import { parseEffect } from './effects.ts';
+import { prepareScene, withMoves } from './explain/moments.ts';
 import { judgeGame } from './goal.ts';
 import { listVariants } from './offers.ts';
 import { type GameState, newTry } from './state.ts';
@@ -53,6 +54,7 @@ export async function beginGame(challenge: Challenge, seed?: number): Promise<Ga
     ...newTry(start),
   });
   await checkLines(game, budget.spend);
+  for (const item of challenge.explanations) await nullIfImpossible(checkExplanation(game, item));
   return game;
 }
 
@@ -88,6 +90,14 @@ async function checkLines(game: GameState, spend: Spend): Promise<void> {
     if (line.key === 'do') await atLine(line, () => spend(costOfStart(game.scene.run)));
     await nullIfImpossible(checkLine(game, line));
   }
+}
+
+async function checkExplanation(game: GameState, { label, when }: TryExplanation): Promise<void> {
+  const start = withMoves(game);
+  if (when !== undefined) await nullIfImpossible(claimHolds(start, when));
+  const scene = await prepareScene(start, label);
+  for (const line of [label, ...label.lines.filter(({ key }) => key === 'if' || key === 'explain')])
+    await nullIfImpossible(checkLine({ ...game, scene }, line));
 }
 
 async function checkLine(game: GameState, line: ScriptLine): Promise<unknown> {

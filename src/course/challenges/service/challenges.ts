@@ -9,6 +9,7 @@ import { toProblem } from '../../script/model/mistake.ts';
 import { readChallenge } from '../model/challenge.ts';
 import type { ChallengeState, PlayerTurn } from '../model/challenge-state.ts';
 import type { MenuLie } from '../model/menu-lie.ts';
+import type { Presentation } from '../model/presentation.ts';
 import { beginGame } from './begin.ts';
 import { summariseGame } from './describe-game.ts';
 import { listLies } from './lies/choices.ts';
@@ -50,6 +51,15 @@ export function challengeService(session: OpenSession) {
     if (game.isCaught) session.revealLiar(game.scene.run.session.scenario);
     return game;
   }
+  async function present(
+    text: string,
+    seed: number | undefined,
+    turns: readonly PlayerTurn[],
+  ): Promise<Presentation> {
+    const { presentGame } = await import('./explain/present.ts');
+    const game = await play(text, seed, turns);
+    return presentGame(game, kept?.games.slice(0, turns.length) ?? []);
+  }
   async function listSelectedLies(
     text: string,
     seed: number | undefined,
@@ -71,6 +81,15 @@ export function challengeService(session: OpenSession) {
         seed: number | undefined,
         turns: readonly PlayerTurn[],
       ): Promise<ChallengeState | Problem> => play(text, seed, turns).then(summariseGame).catch(toProblem),
+      local: 'same',
+    }),
+    /** The picture of a game, and the explanation of its try. */
+    presentChallenge: defineCall({
+      full: (
+        text: string,
+        seed: number | undefined,
+        turns: readonly PlayerTurn[],
+      ): Promise<Presentation | Problem> => present(text, seed, turns).catch(toProblem),
       local: 'same',
     }),
     /**

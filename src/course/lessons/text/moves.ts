@@ -101,17 +101,22 @@ const ADDED: Readonly<Record<string, (names: string) => string>> = {
 
 /** "The lesson also crashed R0." Empty if none of the commands is a fault. */
 export function describeAdded(commands: readonly Command[]): string {
-  const byName = groupBy(commands, (command) => command.do);
-  if (byName.size === 1 && byName.has('expire'))
+  if (commands.length > 0 && commands.every((command) => command.do === 'expire'))
     return `Then ${nameEnds(commands.map(({ replica }) => replica))} timed out.`;
-  const parts = [...byName].flatMap(([name, group]) => {
+  const parts = listFaults(commands);
+  return parts.length === 0 ? '' : `The lesson also ${joinClauses(parts)}.`;
+}
+
+/** "crashed R0", for each kind of fault. */
+export function listFaults(commands: readonly Command[]): readonly string[] {
+  const byName = groupBy(commands, (command) => command.do);
+  return [...byName].flatMap(([name, group]) => {
     if (name === 'drop-all' || name === 'delay-all') return group.map(describeRule);
     if (name === 'cut') return describeCuts(group);
     // A rule also takes the messages that are on their way.
     if (byName.has(`${name}-all`)) return [];
     return ADDED[name]?.(nameEnds(group.flatMap(({ replica, from }) => replica ?? from))) ?? [];
   });
-  return parts.length === 0 ? '' : `The lesson also ${joinClauses(parts)}.`;
 }
 
 function describeCuts(cuts: readonly Command[]): string {

@@ -22,11 +22,10 @@ import {
   type ReplicaAction,
   type Shortfall,
 } from '../../text/outcome.ts';
-import type { Task } from '../picture-task.ts';
-import { nameMessage, shownWords } from './words.ts';
+import { nameMessage, type Setting } from './words.ts';
 
 interface Outcome {
-  readonly task: Task;
+  readonly setting: Setting;
   readonly end: ScriptState;
   readonly before: Frame;
   readonly after: Frame;
@@ -35,8 +34,8 @@ interface Outcome {
 }
 
 /** The sentences have no full stops, and some are empty. */
-export async function listFacts(task: Task, end: ScriptState): Promise<readonly string[]> {
-  const { scene, step } = task;
+export async function listFacts(setting: Setting, end: ScriptState): Promise<readonly string[]> {
+  const { scene, words } = setting;
   const after = end.run.frame(end.cursor);
   if (after.replicas.every(({ status }) => status === 'crashed'))
     return ['No replica was left running, so nothing more could be decided'];
@@ -46,29 +45,32 @@ export async function listFacts(task: Task, end: ScriptState): Promise<readonly 
     .slice(scene.cursor, end.cursor)
     .filter((event) => event.kind === 'replica')
     .filter(({ replica }) => after.replicas[replica]?.behaviour === 'honest');
-  const outcome = { task, end, before: scene.run.frame(scene.cursor), after, steps };
+  const outcome = { setting, end, before: scene.run.frame(scene.cursor), after, steps };
   const decisions = listDecisions(outcome);
   const results = describePayments(outcome) ?? describeActions(decisions);
   const deciders = decisions.map(({ replica }) => replica);
   const waits = describeShortfalls(listShortfalls(outcome, deciders));
   return [
     ...describeActions(listRefusals(outcome)),
-    /lead/i.test(shownWords(step)) ? describeLeader(outcome) : '',
+    /lead/i.test(words) ? describeLeader(outcome) : '',
     ...describeActions(listQuorums(outcome, deciders)),
     ...(results.length > 0 ? results : ['Nothing new was decided']),
     ...(waits.length > 0 ? waits : [await describeSurvivors(outcome)]),
-    /client/i.test(shownWords(step)) ? describeRequests(outcome) : '',
-    /\bms\b/.test(shownWords(step)) ? `The run has lasted ${inMs(Math.round(after.at / 1000) * 1000)}` : '',
+    /client/i.test(words) ? describeRequests(outcome) : '',
+    /\bms\b/.test(words) ? `The run has lasted ${inMs(Math.round(after.at / 1000) * 1000)}` : '',
     describeViolation(outcome),
   ];
 }
 
-function listRefusals({ task, after, steps }: Outcome): readonly ReplicaAction[] {
+function listRefusals({ setting, after, steps }: Outcome): readonly ReplicaAction[] {
   return steps.flatMap((event) => {
     const { from, message } = receivedMessage(event) ?? {};
     const isFromLiar = typeof from === 'number' && after.replicas[from]?.behaviour !== 'honest';
     if (!message || !isFromLiar || !event.effects.some(({ kind }) => kind === 'refuse')) return [];
-    return { replica: event.replica, words: `refused the ${nameMessage(message.type, task)} from R${from}` };
+    return {
+      replica: event.replica,
+      words: `refused the ${nameMessage(message.type, setting)} from R${from}`,
+    };
   });
 }
 
@@ -119,7 +121,10 @@ function describePayments({ end, after }: Outcome): readonly string[] | null {
   return [...describeActions(actions), describeUnpaid(unpaid)];
 }
 
-function listShortfalls({ task, end, after }: Outcome, deciders: readonly ReplicaId[]): readonly Shortfall[] {
+function listShortfalls(
+  { setting, end, after }: Outcome,
+  deciders: readonly ReplicaId[],
+): readonly Shortfall[] {
   const telling = createTelling(end.run, after);
   const types = end.run.assembly.manifest.messages.map(({ type }) => type);
   return after.replicas.flatMap(({ id, behaviour, status }) => {
@@ -129,15 +134,15 @@ function listShortfalls({ task, end, after }: Outcome, deciders: readonly Replic
     const { label, value, needed, voters } = wait;
     const count = weightOf(wait, voters);
     const type = types.find((one) => one === label || pluralOf(one) === label);
-    const name = type ? nameMessage(type, task) : label;
+    const name = type ? nameMessage(type, setting) : label;
     const letter = value && end.run.recording.log.values.letterAt(value, end.cursor);
     const what = `${type && needed > 1 ? pluralOf(name) : name}${letter ? ` for ${letter}` : ''}`;
     return { replica: id, what, count, needed, missing: wait.missing.filter(({ from }) => from !== id) };
   });
 }
 
-async function describeSurvivors({ task, end }: Outcome): Promise<string> {
-  const claim = { ...task.step.say, text: 'weight of {who is up} < quorum' };
+async function describeSurvivors({ end }: Outcome): Promise<string> {
+  const claim = { key: 'check', text: 'weight of {who is up} < quorum', line: 0, lines: [] };
   return (await unlessMistake(claimHolds(end, claim))) ? 'Too few replicas are running to form a quorum' : '';
 }
 
@@ -154,7 +159,7 @@ function isAboutToEnd(wait: Wait, { inFlight, replicas }: Frame): boolean {
 
 /** The replicas that have collected a new quorum, but have not decided yet. */
 function listQuorums(
-  { task, end, before, after }: Outcome,
+  { setting, end, before, after }: Outcome,
   deciders: readonly ReplicaId[],
 ): readonly ReplicaAction[] {
   const quorumAt = ({ replicas }: Frame, id: ReplicaId): string | undefined => {
@@ -163,7 +168,7 @@ function listQuorums(
     const value = ring?.value ?? slot?.digest;
     const letter = value && end.run.recording.log.values.letterAt(value, end.cursor);
     if (!ring || !letter) return undefined;
-    return `collected enough ${ring.counted ?? pluralOf(nameMessage(ring.label, task))} for ${letter}`;
+    return `collected enough ${ring.counted ?? pluralOf(nameMessage(ring.label, setting))} for ${letter}`;
   };
   return after.replicas.flatMap(({ id, behaviour }) => {
     const words = behaviour === 'honest' && !deciders.includes(id) && quorumAt(after, id);

@@ -13,6 +13,7 @@ import { findHighlights } from '../highlights.ts';
 import type { Candidate, Explained, Task } from '../picture-task.ts';
 import { listFacts } from './facts.ts';
 import { playAsFarAsPossible } from './rest.ts';
+import { settingOf } from './words.ts';
 
 /** After deliveries or a race, a wait takes this long at most. */
 const WAIT_MS = 1000;
@@ -31,7 +32,7 @@ export async function narrate(
   const isRight = goal !== undefined && (await unlessMistake(claimHolds(end, goal))) === true;
   const sentences = [
     ...opening,
-    ...(await listFacts(task, end)),
+    ...(await listFacts(settingOf(task), end)),
     isRight ? '' : await whyNotReached(goal, end),
   ];
   const caption = sentences.filter(Boolean).map(withFullStop).join(' ');

@@ -22,7 +22,7 @@ import { REFUSALS } from '../../text/attempt.ts';
 import { describeGestures } from '../../text/moves.ts';
 import { findAnswerAfter, startingAt } from '../answer-after.ts';
 import { narrate } from '../narrator/narrate.ts';
-import { nameMessage } from '../narrator/words.ts';
+import { nameMessage, settingOf } from '../narrator/words.ts';
 import { describeAddedFaults } from './added.ts';
 import { listCandidates } from './candidates.ts';
 import { faultCommands, lieCommands, targetOf } from './commands.ts';
@@ -79,7 +79,7 @@ async function playAttempt(
   gestures: readonly Gesture[],
 ): Promise<PlayedStep> {
   const { scene, frame } = task;
-  const words = describeGestures(gestures, frame, (type) => nameMessage(type, task));
+  const words = describeGestures(gestures, frame, (type) => nameMessage(type, settingOf(task)));
   const isMessage = ({ target }: Gesture): boolean => frame.inFlight.some(({ id }) => id === target);
   const hasMessage = gestures.some(isMessage);
   const fitting = task.answers

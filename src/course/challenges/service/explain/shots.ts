@@ -1,0 +1,74 @@
+/** Gives a game the pictures of a lesson, which leave out the details that its words do not mention. */
+import { PICTURES } from '../../../../session/frames/step-focus.ts';
+import { sessionFile } from '../../../../session/run/session-data.ts';
+import type { Shot } from '../../../lessons/model/played.ts';
+import { computeFocus } from '../../../lessons/service/focus/focus.ts';
+import { type ScriptLine, singleLine } from '../../../script/model/lines.ts';
+import { unlessMistake } from '../../../script/model/mistake.ts';
+import type { ScriptState } from '../../../script/service/script-state.ts';
+import type { GameState } from '../state.ts';
+
+/** All that the player can read about the task. */
+export function shownWords({ words, challenge, scene }: GameState): string {
+  const { task, how, note, hints } = words;
+  const labels = [...challenge.goal, ...challenge.acts].map(({ label }) => label.text);
+  const choices = challenge.acts.flatMap(({ label }) => singleLine(label.lines, 'types')?.text ?? []);
+  // The captions of the run call proposals and votes by their types.
+  const types = scene.run.assembly.manifest.messages.flatMap(({ type, hue }) =>
+    hue === 'proposal' || hue === 'vote1' ? type : [],
+  );
+  return [task, how, note, ...hints, ...labels, ...choices, ...types].join(' ');
+}
+
+/** The picture in which the player acts. A file without accounts and explanations keeps every detail. */
+export async function playingShot(game: GameState): Promise<Shot> {
+  const { scene, challenge } = game;
+  const shot = stillOf(scene);
+  const isPlain = scene.owners !== undefined || challenge.explanations.length > 0;
+  if (!isPlain || !PICTURES.includes(scene.show)) return shot;
+  const context = shownWords(game);
+  const source = { caption: '', context, claims: [], line: undefined, slot: null, from: scene.cursor };
+  const focus = await computeFocus(scene, source);
+  if (focus === null) return shot;
+  // The player may act on any slot and any replica.
+  const { slots: _slots, ...forAllSlots } = focus;
+  return { ...shot, focus: { ...forAllSlots, marks: {}, words: '', part: null } };
+}
+
+/** The moment of an explanation. A point or a focus that this run does not bear out is left out. */
+export async function explainedShot(
+  scene: ScriptState,
+  from: number,
+  caption: string,
+  { lines }: ScriptLine,
+): Promise<Shot> {
+  const { readPoint } = await import('../../../lessons/service/point/point.ts');
+  const points = lines.filter(({ key }) => key === 'point');
+  const point = (points.length > 0 && (await unlessMistake(readPoint(points, scene)))) || undefined;
+  const source = { caption, context: '', claims: [], line: undefined, slot: null, from, point };
+  const focus =
+    (await unlessMistake(computeFocus(scene, { ...source, line: singleLine(lines, 'focus') }))) ??
+    (await computeFocus(scene, source));
+  return { ...stillOf(scene), from, caption, point, focus };
+}
+
+function stillOf({ run, cursor, show, shownSince, owners, hasAccounts }: ScriptState): Shot {
+  return {
+    session: sessionFile(run.session),
+    from: cursor,
+    to: cursor,
+    show,
+    shownSince,
+    owners: hasAccounts ? owners : undefined,
+    caption: '',
+    focus: null,
+    highlights: [],
+    startsRun: false,
+    keepsLetters: false,
+    viewer: null,
+    beside: null,
+    card: null,
+    slot: null,
+    note: null,
+  };
+}
