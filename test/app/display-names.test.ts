@@ -68,8 +68,8 @@ it('renames a run where it stands, and keeps the names in its file', async () =>
   expect(page.now().frame).toMatchObject({ cursor, names });
   const after = await reopen();
   expect(after.info.traceHash).toBe(before.info.traceHash);
-  expect(after.frame.names).toEqual(names);
-  expect((await page.engine.setLocalView(1, cursor)).names).toEqual(names);
+  expect(after.frame.names).toMatchObject(names);
+  expect((await page.engine.setLocalView(1, cursor)).names).toMatchObject(names);
 });
 
 it('keeps all branches, with their undo and redo, and renames them too', async () => {
@@ -83,7 +83,7 @@ it('keeps all branches, with their undo and redo, and renames them too', async (
   for (const [index, call] of ['undo', 'redo'].entries()) {
     await page.press(page.engine[call]());
     expect(page.now().info.branches[index].current).toBe(true);
-    expect(page.now().frame.names).toEqual(names);
+    expect(page.now().frame.names).toMatchObject(names);
   }
 });
 
@@ -109,7 +109,7 @@ it.each(['علی\u200cرضا', 'ශ්\u200dරියානි', 'लक्ष�
   async (name) => {
     const { engine } = await sandbox('first-light');
     const given = { accounts: { 1: name } };
-    expect((await engine.restart({ names: given })).frame.names).toEqual(given);
+    expect((await engine.restart({ names: given })).frame.names).toMatchObject(given);
     expect(nameRun({ names: [name] }).names.replicas).toEqual({ 0: name });
   },
 );

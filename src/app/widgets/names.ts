@@ -4,14 +4,13 @@
  * goes through it.
  */
 import { createContext, useContext } from 'react';
-import type { DisplayNames } from '../../core/kernel/ids.ts';
-import { applyNames } from '../../core/text/display-names.ts';
+import { applyNames, type FrameNames } from '../../core/text/display-names.ts';
 
-const NamesContext = createContext<DisplayNames | undefined>(undefined);
+const NamesContext = createContext<FrameNames | undefined>(undefined);
 
 export const NamesProvider = NamesContext.Provider;
 
-export function useNames(): DisplayNames | undefined {
+export function useNames(): FrameNames | undefined {
   return useContext(NamesContext);
 }
 

@@ -5,6 +5,15 @@
  */
 import type { DisplayNames, Numbering, ReplicaId } from '../kernel/ids.ts';
 
+/** A scenario's names at one moment of its run. */
+export interface FrameNames extends DisplayNames {
+  /** By id. No scenario gives these names, because they follow from what each client has asked for. */
+  readonly clients?: Readonly<Record<string, string>>;
+}
+
+/** The name of a single client that acts for several people. */
+export const ONLY_CLIENT = 'the client';
+
 /** "S3", or "R2". */
 export function replicaName(replica: ReplicaId, names: DisplayNames | undefined): string {
   return names?.replicas?.[replica] ?? `R${replica}`;
@@ -30,8 +39,10 @@ const VIEW = '[Vv]iew|[Tt]erm|[Rr]ound|[Bb]allot';
  * Only a plural takes a list, because the 2 in "slot 1, 2 votes" is a count. So is the one in "2 columns".
  */
 const NUMBERS = String.raw`\s\d+|s\s\d+(?:–\d+|\s(?:and|or|to)\s\d+|,\s\d+\b(?!\s\w+s\b))*`;
+/** The ids of requests and messages, such as "c0/1" and "r0-c0-3", stay as they are. */
+const CLIENT = String.raw`(?:(?:[Tt]he\s)?[Cc]lients?\s)?(c\d+)(?![/-]\d)`;
 const NUMBERED = new RegExp(
-  String.raw`\b(?:R(\d+)|[Aa]ccount\s(\d+)|(?:(${SLOT})|${VIEW})(?:${NUMBERS}))\b`,
+  String.raw`\b(?:${CLIENT}|R(\d+)|[Aa]ccount\s(\d+)|(?:(${SLOT})|${VIEW})(?:${NUMBERS}))\b`,
   'g',
 );
 const NOUN_AT_END = new RegExp(String.raw`\b(?:[Aa]ccount|${SLOT}|${VIEW})$`);
@@ -53,9 +64,13 @@ export function splitWords(text: string): string[] {
 }
 
 /** "R2 pays account 1" becomes "S3 pays Alice". Apply it only once, because R0 may be called "R1". */
-export function applyNames(text: string, names: DisplayNames | undefined): string {
+export function applyNames(text: string, names: FrameNames | undefined): string {
   if (names === undefined) return text;
-  return text.replace(NUMBERED, (found, replica?: string, account?: string, slotWord?: string) => {
+  return text.replace(NUMBERED, (found, client, replica, account, slotWord, at: number) => {
+    if (client !== undefined) {
+      const name = names.clients?.[client] ?? found;
+      return name === ONLY_CLIENT && /(^|\. )$/.test(text.slice(0, at)) ? 'The client' : name;
+    }
     if (replica !== undefined) return names.replicas?.[replica] ?? found;
     if (account !== undefined) return names.accounts?.[account] ?? found;
     return found.replace(/\d+/g, (number) => (slotWord ? slotNumber : viewNumber)(Number(number), names));

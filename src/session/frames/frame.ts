@@ -10,7 +10,6 @@ import type { DelayUs } from '../../core/kernel/commands/types.ts';
 import type {
   ClientId,
   Digest,
-  DisplayNames,
   Endpoint,
   Hex,
   ReplicaId,
@@ -24,6 +23,7 @@ import type { Waiting } from '../../core/kernel/shown/waiting.ts';
 import type { Envelope, Relay } from '../../core/kernel/trace.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
+import type { FrameNames } from '../../core/text/display-names.ts';
 import type { Board } from './board.ts';
 import type { CorruptionFrame } from './corruption.ts';
 import type { LiarChoice, ReplyChoice } from './liar-choice.ts';
@@ -92,8 +92,8 @@ export interface Frame {
   readonly smallLetters?: Readonly<Record<Digest, string>>;
   /** The names that the scenario gives to values, in place of letters. */
   readonly valueNames?: readonly string[];
-  /** The names that the scenario gives to accounts and replicas. */
-  readonly names?: DisplayNames;
+  /** The names that the scenario gives to accounts and replicas, and those of their clients. */
+  readonly names?: FrameNames;
   /** What the narrator tells about the delivery that led here. Absent if only the ring is shown. */
   readonly narration?: Narration;
   /** What the headline is about. The ring, the board and Inside follow it. */

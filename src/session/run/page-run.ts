@@ -21,6 +21,7 @@ import type { Frame } from '../frames/frame.ts';
 import { buildFrame, type FrameSource } from '../frames/frame-of.ts';
 import { valueLetters } from '../frames/letters.ts';
 import type { Ended } from '../frames/stop.ts';
+import { addClientNames } from '../frames/text/client-names.ts';
 import type { Wording } from '../frames/text/explain.ts';
 import type { Checkpoint } from '../history/recorded-range.ts';
 import type { Recording } from '../history/recording.ts';
@@ -175,7 +176,11 @@ export class PageRun {
   frame(cursor: number): Frame {
     const frame = buildFrame(this.recording.pictureAt(cursor), this.frameSource(cursor));
     const { names, workload } = this.session.scenario;
-    return { ...frame, ...(names && { names }), ...(workload.names && { valueNames: workload.names }) };
+    return {
+      ...frame,
+      ...(names && { names: addClientNames(names, frame.clients) }),
+      ...(workload.names && { valueNames: workload.names }),
+    };
   }
 
   /** The trace hash of the events before the cursor. The engine knows only the hash of all events. */

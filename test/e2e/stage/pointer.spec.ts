@@ -109,7 +109,7 @@ test(
       for (let step = 0; step < 3; step += 1) await page.keyboard.press('ArrowDown');
       await expect(replica(page, 3)).toBeFocused();
       await page.keyboard.press('ArrowDown');
-      await expect(page.getByRole('button', { name: /^Client c0/ })).toBeFocused();
+      await expect(page.getByRole('button', { name: /^Alice/ })).toBeFocused();
       await page.keyboard.press('ArrowDown');
       const message = page.getByRole('button', { name: /^PRE-PREPARE .* from R0 to R1/ });
       await expect(message).toBeFocused();
@@ -214,7 +214,7 @@ test(
       await round(page);
       await button(page, 'Pay').click();
       await page.getByRole('button', { name: 'Send the transfer' }).click();
-      const said = page.locator('.ctl-notice').filter({ hasText: /^c0 has taken it and sends it later/ });
+      const said = page.locator('.ctl-notice').filter({ hasText: /^Alice has taken it and sends it later/ });
       await expect(said).toBeVisible();
       await expectNoAxeViolations(said);
       await round(page);
@@ -276,7 +276,7 @@ async function setSpeed(page: Page, notch: string): Promise<void> {
 
 /** Moves the pointer around the edge of the client's column, as an eye would, until its REQUEST answers. */
 async function findRequest(page: Page): Promise<Point> {
-  const client = await stillBox(page.getByRole('button', { name: /^Client c0/ }).locator('.ground'));
+  const client = await stillBox(page.getByRole('button', { name: /^Alice/ }).locator('.ground'));
   const radius = client.width / 2;
   const tip = page.locator('.ring-stage .stage-tip', { hasText: 'REQUEST' });
   // A tooltip that is already open would stay open under the pointer.

@@ -19,11 +19,11 @@ interface NamesFormProps {
 
 export function NamesForm({ info, onRenamed }: NamesFormProps): ReactElement {
   const { restart } = useActions();
-  const names = useNames();
-  const [replicas, setReplicas] = useState(names?.replicas ?? {});
-  const [accounts, setAccounts] = useState(names?.accounts ?? {});
+  const { clients: _derived, ...names } = useNames() ?? {};
+  const [replicas, setReplicas] = useState(names.replicas ?? {});
+  const [accounts, setAccounts] = useState(names.accounts ?? {});
   const replicaNumbers = [...Array(info.replicas).keys()];
-  const accountNumbers = names?.accounts?.[0] ? [...info.accounts, 0] : info.accounts;
+  const accountNumbers = names.accounts?.[0] ? [...info.accounts, 0] : info.accounts;
   const onSubmit = useSubmit(async () => {
     // A name without a replica has no field in which it could be deleted.
     const existing = Object.fromEntries(replicaNumbers.map((id) => [id, replicas[id] ?? '']));

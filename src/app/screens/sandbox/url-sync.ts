@@ -123,7 +123,7 @@ async function write(store: UiStore, state: UiState, entry: Entry, isNew: boolea
 /** Changes with an act, a note or another branch. They are written at once, so that a reload has them. */
 function editsKey({ info, frame }: UiState): string {
   const { id, acts } = info?.branches.find(({ current }) => current) ?? {};
-  const names = JSON.stringify(frame?.names);
+  const names = JSON.stringify({ ...frame?.names, clients: undefined });
   return [id, acts?.length, info?.undoes, info?.branches.length, info?.notes.length, names].join();
 }
 

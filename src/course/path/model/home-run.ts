@@ -10,6 +10,7 @@ export const HOME_SCENARIO: Scenario = {
   id: 'home',
   title: 'Four replicas keep one ledger',
   story: [],
+  names: { accounts: { 1: 'Alice', 2: 'Tom', 3: 'Susan' } },
   seed: 42,
   protocol: {
     id: 'pbft',

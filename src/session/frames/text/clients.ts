@@ -9,14 +9,15 @@ export function referToOwner(account: number | undefined, { names }: Frame): str
   return clientName(account, names) === null ? null : `account ${account}`;
 }
 
-/** Shown as "Alice", or "Alice (c1)" if several clients act for her. Null for a single nameless client. */
+/** Shown as "Alice", with an addition if several clients act for her. Null for a single nameless client. */
 export function nameClient(client: ClientFrame, frame: Frame): string | null {
   const { clients } = frame;
   const account = client.request?.account;
   const name = referToOwner(account, frame);
   if (name === null) return clients.length > 1 ? `Client ${client.id}` : null;
   const isShared = clients.some(({ id, request }) => id !== client.id && request?.account === account);
-  return sentenceCase(isShared ? `${name} (${client.id})` : name);
+  if (!isShared) return sentenceCase(name);
+  return frame.names?.clients?.[client.id] ? `Client ${client.id}` : sentenceCase(`${name} (${client.id})`);
 }
 
 export function isFooled({ isAccepted, replies }: ReplyTally): boolean {

@@ -239,7 +239,7 @@ function clientLine(event: ClientEvent, wording: Wording): Line {
       if (refused !== null) {
         const sentence =
           refused === 'not-waiting'
-            ? `${client} has its result already: ${from}’s reply comes late.`
+            ? `${client} already has the result: ${from}’s reply comes late.`
             : `${client} refused ${from}’s reply: ${clientRefusals[refused]}.`;
         return { ...none, weight: 'quiet', sentence, message };
       }

@@ -122,7 +122,10 @@ function generalWords(fact: Fact, telling: Telling): string {
   const { run, frame } = telling;
   const { message, others = [], code = '' } = fact;
   const [type, value] = [message?.type ?? '', forValue(message, telling)];
-  const client = frame.clients.length === 1 ? 'the client' : '{client|clients} {who}';
+  const hasOneClient = frame.clients.length === 1;
+  const client = hasOneClient ? 'the client' : '{client|clients} {who}';
+  // The page may show "client c0" as Alice, who is no "it".
+  const isPerson = !hasOneClient && frame.names?.clients !== undefined;
   const to =
     others.length < frame.replicas.length - 1 || others.some(isClient) ? ` to ${groupName(others)}` : '';
   const asked = others.length === 1 ? `${groupName(others)} ` : '';
@@ -160,7 +163,10 @@ function generalWords(fact: Fact, telling: Telling): string {
       return 'GST has passed, so the network is stable from now on.';
     case 'replies':
     case 'answer':
-      return replyWords(fact, frame)[0] ?? `${client} has its answer from ${groupName(others)}.`;
+      return (
+        replyWords(fact, frame)[0] ??
+        `${client} has ${isPerson ? 'an' : 'its'} answer from ${groupName(others)}.`
+      );
     case 'step':
     case 'sent':
       return type === 'REQUEST'
@@ -179,6 +185,7 @@ function generalWords(fact: Fact, telling: Telling): string {
     case 'repair':
       return repairWords(fact);
     case 'retry':
+      if (isPerson) return `${client} still {has|have} no answer, and {asks|ask} ${asked}again.`;
       return `${client} still {has|have} no answer, so {it asks|they ask} ${asked}again.`;
   }
 }

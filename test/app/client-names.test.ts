@@ -1,0 +1,42 @@
+/** A client is called after the person for whom it acts, and no two clients get the same name. */
+import { expect, it } from 'vitest';
+import { people } from '../../src/core/scenario/builders.ts';
+import { applyNames } from '../../src/core/text/display-names.ts';
+import { addClientNames } from '../../src/session/frames/text/client-names.ts';
+import { sandbox } from '../support/app/sandbox.ts';
+
+function paying(account: number, to: number, more = {}) {
+  return { submitted: 1, onlyAccount: account, request: { account, operation: { row: { to } } }, ...more };
+}
+
+function namesOf(clients: readonly object[], names = people(3)) {
+  const numbered = clients.map((client, number) => ({ ...client, id: `c${number}` }));
+  return addClientNames(names, numbered);
+}
+
+it.each([
+  ['two payers', [paying(1, 3), paying(2, 3)], ['Alice', 'Tom']],
+  ['two payees', [paying(1, 2), paying(1, 3)], ['Alice (paying Tom)', 'Alice (paying Susan)']],
+  ['one payee', [paying(1, 2), paying(1, 2)], ['Alice (c0)', 'Alice (c1)']],
+  ['a later payee', [paying(1, 2, { submitted: 2 }), paying(1, 3)], ['Alice (c0)', 'Alice (paying Susan)']],
+  ['a payer without a name', [paying(1, 2), paying(9, 2)], ['Alice', 'c1']],
+  ['changing payers', [paying(2, 3, { onlyAccount: undefined })], ['The client']],
+])('names the clients of %s', (_, clients, expected) => {
+  expect(clients.map((_, number) => applyNames(`c${number}`, namesOf(clients)))).toEqual(expected);
+});
+
+it('replaces the noun with the id, and leaves other ids and hashes alone', () => {
+  const text = 'Client c0, the client c0, c0/1, r0-c0-3, c0a1, c012';
+  expect(applyNames(text, namesOf([paying(1, 2)]))).toBe('Alice, Alice, c0/1, r0-c0-3, c0a1, c012');
+  expect(applyNames(text, namesOf([paying(1, 2)], { replicas: { 0: 'S1' } }))).toBe(text);
+});
+
+it('names Alice when her request is lost', async () => {
+  const page = await sandbox('first-light');
+  await page.use('crash', 0);
+  await page.play(1);
+  const { narration, names } = page.now().frame;
+  const caption = applyNames(narration.sentences.join(' '), names);
+  expect(caption).toContain('Alice');
+  expect(caption).not.toContain('c0');
+});
