@@ -107,7 +107,7 @@ function findThresholds({ definition, scenarios }: Pack): Thresholds {
   return definition.thresholds?.({ replicas, faults, options }) ?? {};
 }
 
-function writePlantedBugs({ definition, plantedBugs }: Pack): string {
+function writePlantedBugs({ definition, scenarios, plantedBugs }: Pack): string {
   const record = fromRoot(`src/protocols/${definition.id}/test/fixtures/planted-bugs.json`);
   const violations: Violations = existsSync(record) ? JSON.parse(readFileSync(record, 'utf8')) : {};
   const rows = Object.entries(definition.bugs).map(([name, bug]) => {
@@ -115,7 +115,9 @@ function writePlantedBugs({ definition, plantedBugs }: Pack): string {
     const [id = ''] = bug.title.split(':');
     const effect = `${bug.instead} ${bug.why}`;
     const violated = run ? writeViolations(violations[run.id]) : 'no prepared run';
-    return [id, code(name), effect, violated] as const;
+    const other = scenarios.find(({ protocol }) => protocol.bugs?.includes(name));
+    const also = other?.until?.violated ? `; in ${code(other.id)}, ${other.until.violated}` : '';
+    return [id, code(name), effect, violated + also] as const;
   });
   rows.sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
   return table(['id', 'bug', 'what happens with it', 'violated'], rows);

@@ -17,6 +17,11 @@ export interface Pack<S = unknown> {
   readonly featured?: readonly string[];
   /** At most one scenario for each planted bug. For a bug without one, the search looks for a run. */
   readonly plantedBugs: readonly ScenarioSource[];
+  /**
+   * The scenarios that go in circles because of a planted bug, by id. Each text completes "This run needs".
+   * Striking out the rule leads to such a run, even if the bug has another scenario.
+   */
+  readonly endlessRuns?: Readonly<Record<string, string>>;
   /** Its replicas lock on values. Otherwise a lesson that asks for a lock is refused. */
   readonly hasLocks?: true;
   /** No replica ever leads. A lesson that asks for the leader is then refused. */

@@ -2,18 +2,22 @@
 import { definePack } from '../pack.ts';
 import { hotstuff as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
+import { endlessRun } from './scenarios/endless.ts';
 import { runs } from './scenarios/runs.ts';
 
 export const hotstuff = definePack({
   order: 7,
   definition,
   hasLocks: true,
-  scenarios: runs,
+  scenarios: [...runs, endlessRun],
   featured: ['hotstuff-first'],
   exam: () => import('./practice/exam.ts'),
   practice: () => import('./practice/practice.ts'),
   shownBy: { finality: 'hotstuff-lock-holds', liars: 'hotstuff-fork' },
   plantedBugs: bugs,
+  endlessRuns: {
+    [endlessRun.id]: 'seven replicas, two liars and one view for each leader',
+  },
   formulas: {
     messages: '2(n − 1)',
     messagesAt: (n) => 2 * (n - 1),

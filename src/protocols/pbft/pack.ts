@@ -18,6 +18,9 @@ export const pbft = definePack({
   proof: () => import('./proof/proof.ts'),
   shownBy: { finality: 'lie-hidden-certificate', liars: 'fork-two-colluders' },
   plantedBugs,
+  endlessRuns: {
+    'bug-timeout-fixed': 'a first timeout that is too short for the network',
+  },
   isUnbatched: true,
   formulas: {
     messages: '2n(n − 1)',

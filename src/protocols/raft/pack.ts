@@ -31,6 +31,9 @@ export const raft = definePack({
   situations: () => import('./situation/solver.ts'),
   shownBy: { finality: 'raft-figure-8', liars: 'raft-two-values' },
   plantedBugs: [...raftBugs, changeTooEarly, tailDropped, newMembersOnly, readUnconfirmed],
+  endlessRuns: {
+    'bug-equal-timeouts': 'replicas that start their timers at the same moment',
+  },
   timing: ({ timeoutMs }) => ({
     own: { electionMs: timeoutMs, heartbeatMs: timeoutMs / 2, random: false },
     readyAfterMs: 2.25 * timeoutMs,

@@ -2,6 +2,7 @@
 import { definePack } from '../pack.ts';
 import { tendermint as definition } from './index.ts';
 import { tendermintBugs } from './scenarios/bugs.ts';
+import { endlessRun } from './scenarios/endless.ts';
 import { tendermintMembers } from './scenarios/members.ts';
 import { tendermintFirst, tendermintLies } from './scenarios/runs.ts';
 
@@ -9,7 +10,7 @@ export const tendermint = definePack({
   order: 4,
   definition,
   hasLocks: true,
-  scenarios: [tendermintFirst, ...tendermintLies, ...tendermintMembers],
+  scenarios: [tendermintFirst, ...tendermintLies, ...tendermintMembers, endlessRun],
   featured: ['tendermint-first', 'tendermint-hidden-lock'],
   exam: () => import('./practice/exam.ts'),
   practice: () => import('./practice/practice.ts'),
@@ -18,6 +19,10 @@ export const tendermint = definePack({
   proof: () => import('./proof/proof.ts'),
   shownBy: { finality: 'tendermint-hidden-lock', liars: 'tendermint-fork' },
   plantedBugs: [...tendermintBugs],
+  endlessRuns: {
+    [endlessRun.id]: 'two payments, and a liar that times its votes exactly',
+    'bug-new-value-always': 'one crashed replica, and another that is locked alone',
+  },
   timing: ({ timeoutMs, timerMs = timeoutMs / 2 }) => ({
     own: { timeoutProposeMs: timeoutMs, timeoutVotesMs: timerMs },
     shortTimer: { name: 'timer for votes', ms: timerMs },

@@ -44,7 +44,9 @@ export async function loadProof(protocol: string): Promise<Proof | undefined> {
 }
 
 export function findPreparedRun(protocol: string, bug: string): ScenarioSource | undefined {
-  return findPack(protocol)?.plantedBugs.find((planted) => planted.protocol.bugs?.includes(bug));
+  const { scenarios = [], plantedBugs = [], endlessRuns = {} } = findPack(protocol) ?? {};
+  const endless = scenarios.filter(({ id }) => id in endlessRuns);
+  return [...endless, ...plantedBugs].find((run) => run.protocol.bugs?.includes(bug));
 }
 
 /** A user's protocol may have the name of a built-in one, whose pack does not apply to it. */

@@ -3,7 +3,7 @@ import type { Edition } from './concerns.ts';
 
 export const edition8: Edition = {
   before: {},
-  added: () => false,
+  added: ({ id }) => ['hotstuff-endless', 'tendermint-endless', 'paxos-endless'].includes(id),
   changed: [],
   corrected: [],
 };

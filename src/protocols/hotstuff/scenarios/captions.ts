@@ -183,6 +183,32 @@ export const captions: Commentaries = {
       'The two branches took turns growing. ' +
       'The views must be consecutive so that no competing block can be certified in between.',
   },
+  'hotstuff-endless': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'This run has a planted bug, so one certificate locks a block. ' +
+          'The liars R1 and R2 will collect the first votes and hide the certificates.',
+      },
+      {
+        on: 'hotstuff/lock',
+        replica: 0,
+        say:
+          'R1 shows a hidden certificate to R0 alone, and R0 locks. ' +
+          'The new leader R3 has not heard of it.',
+      },
+      {
+        on: 'refused',
+        replica: 0,
+        say: 'R0 refuses the honest leader’s block because of its lock, so the block is one vote short.',
+      },
+    ],
+    conclusion:
+      'Hidden locks have spoiled the honest leaders’ views again and again. ' +
+      'With a third phase, a quorum knows a certificate before anybody locks on it. ' +
+      'The liars’ script ends here.',
+  },
   'bug-lock-on-one': {
     captions: [
       {

@@ -123,6 +123,16 @@ export const captions: Commentaries = {
       'R1 finished once it had no competitor. Paxos is safe with any number of proposers, but ' +
       'it is only sure to make progress with a single one.',
   },
+  'paxos-endless': {
+    captions: [
+      { on: 'start', say: 'R0 and R1 will both try to lead, and neither will give way.' },
+      {
+        on: 'paxos/outbid',
+        say: 'R1’s PREPARE has arrived before R0’s ACCEPT, so R0 must try again with a higher ballot.',
+      },
+    ],
+    conclusion: 'Nothing is chosen, although nobody has crashed. Each proposer keeps outbidding the other.',
+  },
   'paxos-gap': {
     captions: [
       { on: 'start', say: 'R0 will have two slots open at once. Some of its ACCEPTs will be lost.' },

@@ -50,6 +50,20 @@ export const scenarios: readonly ScenarioSource[] = withDefaults(clean, [
     ...rivals(timeOut(25, 1), ...crash(107, 0)),
   },
   {
+    id: 'paxos-endless',
+    title: 'Endless: a duel in Paxos',
+    names: people(4),
+    story: [
+      'R0 and R1 both want to lead, and each tries again 5 ms after it was outbid.',
+      'Each PREPARE reaches R2 just before the rival’s ACCEPT, so R2 accepts nothing.',
+      'No rule is changed. Paxos promises progress only if one proposer is left alone.',
+    ],
+    protocol: paxosSettings(3, { backoffMs: 5 }),
+    ...rivals(timeOut(25, 1)),
+    until: { quiet: true, ms: 240 },
+    expect: { verdicts: { ...verdicts, progress: 'pending' } },
+  },
+  {
     id: 'paxos-gap',
     title: 'Paxos: a new leader fills a gap',
     story: [

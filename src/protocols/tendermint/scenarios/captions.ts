@@ -339,6 +339,30 @@ export const captions: Commentaries = {
       'Locks keep decisions safe, but can block all progress. ' +
       'Leaders must propose the value of the last polka again.',
   },
+  'tendermint-endless': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'This run has a planted bug, so replicas ignore a polka that completes after their PRECOMMIT. ' +
+          'The liar R0 will give its vote to one replica at a time.',
+      },
+      {
+        on: 'tendermint/lock',
+        replica: 2,
+        say: 'Only R2 has the liar’s PREVOTE, so only R2 sees a polka and locks.',
+      },
+      {
+        on: 'tendermint/lock',
+        replica: 1,
+        say: 'At the last moment, the liar completes a polka for R1. Now two replicas have different locks.',
+      },
+    ],
+    conclusion:
+      'R1 and R2 have refused each other’s values again and again. ' +
+      'With the real rule, a late polka tells the next proposer which value can open every lock. ' +
+      'The liar’s script ends here.',
+  },
   'bug-late-polka-ignored': {
     captions: [
       {

@@ -13,6 +13,8 @@ export const tendermintSafeAndLive: Expectation['verdicts'] = {
   'tendermint/valid-value': 'holds',
 };
 
+export const shortTimeouts = { timeoutProposeMs: 60, timeoutVotesMs: 30, timeoutDeltaMs: 10 } as const;
+
 /**
  * A planted bug. R0 proposes in round 0 and knows only request A at first, R1 proposes in round 1
  * and knows only B. A message takes 10 ms. Replicas wait 60 ms for the first proposal, and 30 ms for more
@@ -24,7 +26,7 @@ export function plantedInTendermint(part: PlantedBugScenario) {
     ...part,
     protocol: {
       id: 'tendermint',
-      options: { own: { timeoutProposeMs: 60, timeoutVotesMs: 30, timeoutDeltaMs: 10 } },
+      options: { own: shortTimeouts },
     },
   });
 }
