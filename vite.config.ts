@@ -20,7 +20,6 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
-    ownJsxRuntime(),
     plainWhileDeveloping(),
     workersInOneBuild(),
     separateSha512(),
@@ -57,21 +56,6 @@ export default defineConfig({
   },
   server: { host: '127.0.0.1' },
 });
-
-/**
- * The page's JSX runtime adds display names. With the option `jsxImportSource`, the development server would
- * bundle a second copy of it, which would have a context of its own.
- */
-function ownJsxRuntime(): Plugin {
-  const replacement = `${import.meta.dirname}/src/app/widgets/jsx-runtime.ts`;
-  return {
-    name: 'own-jsx-runtime',
-    config: () => ({
-      oxc: { jsx: { importSource: 'page' } },
-      resolve: { alias: [{ find: /^page\/jsx(-dev)?-runtime$/, replacement }] },
-    }),
-  };
-}
 
 /**
  * The development server sends inline scripts and styles of its own, which the policy forbids, and style

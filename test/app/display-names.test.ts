@@ -1,9 +1,6 @@
-/** Display names reach all text, stay text, change no hash, and are kept by a session. */
-import { renderToStaticMarkup } from 'react-dom/server';
+/** Display names go in once, change no hash, and are kept by a session. */
 import { expect, it } from 'vitest';
 import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
-import { jsx, jsxs } from '../../src/app/widgets/jsx-runtime.ts';
-import { NamesProvider } from '../../src/app/widgets/names.ts';
 import { nameRun } from '../../src/assembly/situation/run-names.ts';
 import { applyNames, renumberAfter, splitWords } from '../../src/core/text/display-names.ts';
 import { replicaInitial } from '../../src/core/text/initials.ts';
@@ -11,14 +8,9 @@ import { nameClient } from '../../src/session/frames/text/clients.ts';
 import { sandbox } from '../support/app/sandbox.ts';
 
 const names = { accounts: { 1: '<b>$&' }, replicas: { 0: 'R1', 1: 'Paris' } };
-const render = (children) => renderToStaticMarkup(jsx(NamesProvider, { value: names, children }));
 
 it('puts each name in once, as text', () => {
-  const inner = jsx('i', { children: 'R1 R10 account 12' });
-  expect(render(jsxs('p', { title: 'R0', children: ['R', 0, ' Account ', 1, inner] }))).toBe(
-    '<p title="R1">R1 &lt;b&gt;$&amp;<i>Paris R10 account 12</i></p>',
-  );
-  expect(render(jsx('code', { children: 'R0' }))).toBe('<code>R0</code>');
+  expect(applyNames('R0 Account 1 R1 R10 account 12', names)).toBe('R1 <b>$& Paris R10 account 12');
   expect([0, 1, 2].map((id) => replicaInitial(id, names))).toEqual(['1', 'P', '2']);
   expect(splitWords('pay 5 to account 1')).toEqual(['pay', '5', 'to', 'account 1']);
 });
@@ -90,8 +82,7 @@ it('keeps all branches, with their undo and redo, and renames them too', async (
 it('does not take a client for the replica whose number is its name', () => {
   const value = { accounts: { 1: 'R2' }, replicas: { 2: 'Paris' } };
   const client = { id: 'c0', request: { account: 1 } };
-  const children = jsx('p', { children: nameClient(client, { clients: [client], names: value }) });
-  expect(renderToStaticMarkup(jsx(NamesProvider, { value, children }))).toBe('<p>R2</p>');
+  expect(applyNames(nameClient(client, { clients: [client], names: value }), value)).toBe('R2');
 });
 
 it.each(['', '{who}', 'a\nb', 'x'.repeat(26), '\u200c', 'a\u202eb', `a${'\u0301'.repeat(100)}`])(

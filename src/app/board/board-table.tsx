@@ -5,13 +5,14 @@ import { endpointNames, shortDigest, wholeSentence } from '../../core/text/names
 import type { Board } from '../../session/frames/board.ts';
 import { CsvButton, type DataTable } from '../parts/export/csv-button.tsx';
 import { withKeys } from '../widgets/keyed.ts';
-import { useNames } from '../widgets/names.ts';
+import { useNamed, useNames } from '../widgets/names.ts';
 import { TableHead } from '../widgets/table-head.tsx';
 import { graphWords, logWords } from './graph/words.ts';
 import { describeCell, describeRowEnd, describeValue, rowRole } from './parts/words.ts';
 import { treeWords } from './tree/notes.ts';
 
 export function BoardTable({ board }: { readonly board: Board }) {
+  const named = useNamed();
   const { columns, rows } = boardTable(board);
   const names = useNames();
   const said = [
@@ -23,20 +24,22 @@ export function BoardTable({ board }: { readonly board: Board }) {
     ...(board.kind === 'tree' ? treeWords(board) : board.kind === 'graph' ? graphWords(board) : []),
   ];
   return (
-    <table aria-label={board.title}>
+    <table aria-label={named(board.title)}>
       <caption>
-        {board.title} <CsvButton name="Board" data={() => boardTable(board)} />
+        {named(board.title)} <CsvButton name="Board" data={() => boardTable(board)} />
       </caption>
-      <TableHead names={columns} />
+      <TableHead names={columns.map(named)} />
       <tbody>
         {rows.map(([replicas, ...cells]) => (
           <tr key={String(replicas)}>
-            <th scope="row">{String(replicas)}</th>
+            <th scope="row">{named(String(replicas))}</th>
             {cells.map((cell, index) => (
               <td key={columns[index + 1]}>
-                {isDigest(cell)
-                  ? shortDigest(cell)
-                  : renumberAfter(columns[index + 1] ?? '', String(cell), names)}
+                {named(
+                  isDigest(cell)
+                    ? shortDigest(cell)
+                    : renumberAfter(columns[index + 1] ?? '', String(cell), names),
+                )}
               </td>
             ))}
           </tr>
@@ -46,7 +49,7 @@ export function BoardTable({ board }: { readonly board: Board }) {
         <tfoot>
           {withKeys(lines, (line) => line).map(({ key, item: line }) => (
             <tr key={key}>
-              <td colSpan={columns.length}>{line}</td>
+              <td colSpan={columns.length}>{named(line)}</td>
             </tr>
           ))}
         </tfoot>

@@ -11,6 +11,7 @@ import { selectIsNarrated, selectToldSlot } from '../store/state/subject.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { minimalText } from '../widgets/least-text.ts';
 import { useMeasuredNames } from '../widgets/measured-names.ts';
+import { useNamed } from '../widgets/names.ts';
 import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import {
@@ -219,6 +220,7 @@ interface SheetProps {
 }
 
 function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...props }: SheetProps) {
+  const named = useNamed();
   const { font, width, height: room } = props.room;
   const small = smallFont(size.isInLesson ? 0.8 * font : font);
   const bottom = TITLE * font + height;
@@ -238,12 +240,12 @@ function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...
       height={whole * size.zoom}
       viewBox={`0 0 ${size.width} ${whole}`}
       role="group"
-      aria-label={title}
+      aria-label={named(title)}
     >
       <g transform={`translate(${MARGIN} 0)`} style={{ '--spare': `${Math.max(0, room - height)}px` }}>
         {hasTitle && (
           <text y={inset + 0.75 * font} fontSize={font} className="board-strong">
-            {title}
+            {named(title)}
           </text>
         )}
         {aside !== '' && (
@@ -253,7 +255,7 @@ function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...
             fontSize={small}
             className="board-muted"
           >
-            {aside}
+            {named(aside)}
           </text>
         )}
         <g transform={`translate(0 ${TITLE * font})`}>{children}</g>

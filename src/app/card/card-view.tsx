@@ -19,7 +19,7 @@ import { type AskState, useAsk, useRunKey } from '../store/hooks/use-ask.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useCursor, useUi } from '../store/hooks/use-store.ts';
 import { withKeys } from '../widgets/keyed.ts';
-import { useNames } from '../widgets/names.ts';
+import { useNamed, useNames } from '../widgets/names.ts';
 import { markDifferences } from './differences.ts';
 import './card.css';
 
@@ -33,26 +33,31 @@ interface CardViewProps {
 }
 
 export function CardView({ card, children }: CardViewProps) {
+  const named = useNamed();
   const { type, from, to, view, signer, lines, compared, lie, verdict, omitted } = card;
   const [sender, receiver] = [endpointName(from), endpointName(to)];
   const facts = [`from ${sender} to ${receiver}`, view, signatureWords(signer)];
   return (
-    <article className="message-card" aria-label={`${type} from ${sender} to ${receiver}`} data-lie={lie}>
+    <article
+      className="message-card"
+      aria-label={named(`${type} from ${sender} to ${receiver}`)}
+      data-lie={lie}
+    >
       <header>
         <MessageMark type={type} />
         <h2>{type}</h2>
-        <p>{facts.filter(Boolean).join(' · ')}</p>
+        <p>{named(facts.filter(Boolean).join(' · '))}</p>
         {children}
       </header>
       {lie === 'invented' && (
-        <p className="card-lie">This is a lie. An honest {sender} would not have sent it.</p>
+        <p className="card-lie">This is a lie. An honest {named(sender)} would not have sent it.</p>
       )}
       {lie === 'altered' && !lines.some(({ honest }) => honest) && (
-        <p className="card-lie">This is a lie. An honest {sender} would have sent something else.</p>
+        <p className="card-lie">This is a lie. An honest {named(sender)} would have sent something else.</p>
       )}
       <Lines lines={card.hidesVerdict ? lines : markDifferences(lines)} sender={sender} />
       {compared.length > 0 && <Lines lines={compared} sender={sender} />}
-      {omitted.length > 0 && <p className="card-omitted">{omitted.join(' ')}</p>}
+      {omitted.length > 0 && <p className="card-omitted">{named(omitted.join(' '))}</p>}
       {verdict && <Verdict verdict={verdict} receiver={receiver} />}
     </article>
   );
@@ -88,11 +93,12 @@ interface LineProps {
 }
 
 function Line({ label, rows, more, isFalse, isHonest }: LineProps) {
+  const named = useNamed();
   const isList = rows.some(({ signers }) => signers.length > 0);
   return (
     <div className={`card-line${isList ? ' is-list' : ''}${isHonest ? ' is-honest' : ''}`}>
       <dt>
-        {label} {isFalse && <strong className="card-tag">incomplete</strong>}
+        {named(label)} {isFalse && <strong className="card-tag">incomplete</strong>}
       </dt>
       <dd>
         <ul>
@@ -138,8 +144,9 @@ interface PartProps {
 }
 
 function Part({ part, label, isBrief }: PartProps) {
+  const named = useNamed();
   const names = useNames();
-  if (part.kind === 'text') return <>{renumberAfter(label, part.text, names)}</>;
+  if (part.kind === 'text') return <>{named(renumberAfter(label, part.text, names))}</>;
   if (part.kind === 'break') return <br />;
   if (part.kind === 'replicas')
     return part.replicas.length > 0 ? <Replicas replicas={part.replicas} /> : 'nobody';
@@ -148,20 +155,21 @@ function Part({ part, label, isBrief }: PartProps) {
     <>
       {letter !== null && <ValueChip name={letter} />}
       {letter === null || isBlock
-        ? ` ${words}`
-        : !isBrief && words && <span className="card-muted"> ({words})</span>}
+        ? named(` ${words}`)
+        : !isBrief && words && <span className="card-muted"> ({named(words)})</span>}
       {isForged && <strong className="card-tag">forged</strong>}
     </>
   );
 }
 
 function Replicas({ replicas }: { readonly replicas: readonly CardSigner[] }) {
+  const named = useNamed();
   const shown = withKeys(replicas.slice(0, MAX_REPLICAS), ({ id }) => String(id));
   return (
     <span className="card-replicas">
       {shown.map(({ key, item: { id, isForged } }) => (
         <Fragment key={key}>
-          <b className={isForged && 'is-forged'}>{endpointName(id)}</b>{' '}
+          <b className={isForged && 'is-forged'}>{named(endpointName(id))}</b>{' '}
           {isForged && <strong className="card-tag">forged</strong>}
         </Fragment>
       ))}
@@ -171,6 +179,7 @@ function Replicas({ replicas }: { readonly replicas: readonly CardSigner[] }) {
 }
 
 function Verdict({ verdict, receiver }: { readonly verdict: CardVerdict; readonly receiver: string }) {
+  const named = useNamed();
   const { kind, isForecast, reason, source } = verdict;
   const Icon = kind === 'refused' ? X : Check;
   const verb = isForecast ? `would ${kind === 'refused' ? 'refuse' : 'accept'} it now` : `${kind} it`;
@@ -178,10 +187,10 @@ function Verdict({ verdict, receiver }: { readonly verdict: CardVerdict; readonl
     <footer data-verdict={kind}>
       {kind !== 'other' && (
         <strong>
-          <Icon size="1.1em" /> {receiver} {verb}.{' '}
+          <Icon size="1.1em" /> {named(receiver)} {named(verb)}.{' '}
         </strong>
       )}
-      {reason} {source && <cite className="card-muted">{source}</cite>}
+      {named(reason)} {source && <cite className="card-muted">{source}</cite>}
     </footer>
   );
 }

@@ -1,10 +1,12 @@
 /** One line of the feed: time, importance, sentence, and the rule with its paper. */
+
 import { Mail } from 'lucide-react';
 import type { FeedLine } from '../../session/frames/frame.ts';
 import { inMs } from '../format/names.ts';
 import { useActions } from '../store/hooks/use-store.ts';
 import { LinkButton } from '../widgets/button.tsx';
 import { WeightMark } from '../widgets/marks.tsx';
+import { useNamed } from '../widgets/names.ts';
 
 interface FeedRowProps {
   /** Undefined while the list gets shorter. */
@@ -22,6 +24,7 @@ interface FeedRowProps {
 }
 
 export function FeedRow(props: FeedRowProps) {
+  const named = useNamed();
   const { line, index, current, sameTime, stop } = props;
   const { move, select } = useActions();
   if (line === undefined) return null;
@@ -49,7 +52,7 @@ export function FeedRow(props: FeedRowProps) {
           {weightWord[line.weight] !== '' && (
             <span className="visually-hidden">{weightWord[line.weight]}: </span>
           )}
-          {line.sentence}
+          {named(line.sentence)}
           {line.rule !== null && <RuleText rule={line.rule} />}
         </span>
       </button>

@@ -12,6 +12,7 @@ import { useRunKey } from '../store/hooks/use-ask.ts';
 import { useActions, useCursor, useEngine, useUi } from '../store/hooks/use-store.ts';
 import { LinkButton } from '../widgets/button.tsx';
 import { Checkbox } from '../widgets/fields/checkbox.tsx';
+import { useNamed } from '../widgets/names.ts';
 import { FeedList } from './feed-list.tsx';
 import { emptyWindow, feedStretch, linesToFetch, shownLines, withLines } from './feed-window.ts';
 import './feed.css';
@@ -86,6 +87,7 @@ function linkify(text: string) {
 
 /** The scenario's title and story. The story starts folded, so that the events have room. */
 export function StoryCard({ scenario }: { readonly scenario: RunInfo['scenario'] }) {
+  const named = useNamed();
   const [open, setOpen] = useState(false);
   const changed = useUi(({ info, catalogue }) => isVariant(info?.session, catalogue));
   const body = useId();
@@ -99,14 +101,14 @@ export function StoryCard({ scenario }: { readonly scenario: RunInfo['scenario']
           aria-controls={body}
           onClick={() => setOpen(!open)}
         >
-          <span>{scenario.title}</span>
+          <span>{named(scenario.title)}</span>
           <span className="hint">{open ? 'Hide the story' : 'Read the story'}</span>
           <ChevronDown size={16} className={open ? 'is-open' : ''} />
         </button>
       </h2>
       <div id={body} hidden={!open}>
         {scenario.story.map((sentence) => (
-          <p key={sentence}>{sentence.split(address).map(linkify)}</p>
+          <p key={sentence}>{named(sentence).split(address).map(linkify)}</p>
         ))}
         {changed && <p className="hint">Settings were changed, so the text above may no longer fit.</p>}
       </div>

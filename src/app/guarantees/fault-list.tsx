@@ -1,4 +1,5 @@
 /** The buttons that show the run without a fault beside the open run: one for each fault, or for the last. */
+
 import { Columns2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ListedFault } from '../../session/frames/way.ts';
@@ -6,6 +7,7 @@ import { inMs, sentenceCase } from '../format/names.ts';
 import { useAsk, useRunKey } from '../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
+import { useNamed } from '../widgets/names.ts';
 import './fault-list.css';
 
 function useFaults(): readonly ListedFault[] {
@@ -17,6 +19,7 @@ function useFaults(): readonly ListedFault[] {
 
 /** @param onLeave closes the popover that holds the list */
 export function FaultList({ onLeave }: { readonly onLeave?: (() => void) | undefined }): ReactNode {
+  const named = useNamed();
   const faults = useFaults();
   if (faults.length === 0) return null;
   return (
@@ -24,7 +27,7 @@ export function FaultList({ onLeave }: { readonly onLeave?: (() => void) | undef
       {faults.map((fault) => (
         <li key={fault.id} className="flex-line">
           <span className="flex-fill">
-            {sentenceCase(fault.name)}{' '}
+            {named(sentenceCase(fault.name))}{' '}
             {fault.at !== null && <span className="hint">at {inMs(fault.at)}</span>}
           </span>
           <CompareButton fault={fault} onPress={onLeave} />
@@ -49,6 +52,7 @@ interface CompareButtonProps {
 }
 
 function CompareButton({ fault, onPress }: CompareButtonProps): ReactNode {
+  const named = useNamed();
   const { compareWithout } = useActions();
   const compare = (): void => {
     onPress?.();
@@ -57,8 +61,8 @@ function CompareButton({ fault, onPress }: CompareButtonProps): ReactNode {
   return (
     <Button
       look="without-fault"
-      aria-label={`Without this fault: ${fault.name}`}
-      title={`Compare this run with the run without ${fault.name}`}
+      aria-label={named(`Without this fault: ${fault.name}`)}
+      title={named(`Compare this run with the run without ${fault.name}`)}
       onClick={compare}
     >
       <Columns2 size={14} /> Without this fault

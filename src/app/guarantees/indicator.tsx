@@ -1,4 +1,5 @@
 /** The icon and the words of one indicator, and the moment that the indicators judge. */
+
 import {
   Check,
   CircleHelp,
@@ -13,6 +14,7 @@ import {
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useUi } from '../store/hooks/use-store.ts';
+import { useNamed } from '../widgets/names.ts';
 import { type GuaranteeStatus, type GuaranteeTopic, type JudgedMoment, STATUS_OF } from './status.ts';
 import './guarantees.css';
 
@@ -44,6 +46,7 @@ export function IndicatorFace({
   moment,
   isWhole,
 }: TopicProps & { readonly isWhole?: boolean }): ReactNode {
+  const named = useNamed();
   const status = STATUS_OF[topic](moment);
   const { state, prefix, text } = status;
   const word = isWhole ? undefined : status.word;
@@ -56,7 +59,7 @@ export function IndicatorFace({
       <Icon size={16} />
       <span className="indicator-text">
         {prefix && !word && <span className="indicator-prefix">{prefix}</span>}
-        {word ?? text}
+        {named(word ?? text)}
       </span>
     </>
   );

@@ -1,6 +1,7 @@
 /**
  * A list of verdicts with their reasons. What holds is folded, and after a fork so are the other violations.
  */
+
 import type { ComponentType, ReactNode } from 'react';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import { formatCount, plural } from '../../core/text/names.ts';
@@ -10,6 +11,7 @@ import type { PageVerdict } from '../../session/verdicts/obstacle.ts';
 import { STAGE_ID } from '../parts/skip-to-stage.tsx';
 import { useActions } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
+import { useNamed } from '../widgets/names.ts';
 import { isViolated, type JudgedMoment, OBSTACLES } from './status.ts';
 
 export interface VerdictListProps {
@@ -74,6 +76,7 @@ export function VerdictList({ verdicts, ...rest }: VerdictListProps): ReactNode 
 }
 
 function VerdictRow(props: RowProps): ReactNode {
+  const named = useNamed();
   const { verdict, moment, Tool } = props;
   const { frame, info } = moment;
   const { title, meaning, scope } = nameOfProperty(verdict.property, info.protocol.solves);
@@ -83,10 +86,10 @@ function VerdictRow(props: RowProps): ReactNode {
     <li>
       <p>
         <strong title={meaning ?? undefined}>{title}</strong>
-        {scope !== null && <span className="hint"> ({scope})</span>}{' '}
+        {scope !== null && <span className="hint"> ({named(scope)})</span>}{' '}
         <span className={`tag verdict-word status-${state}`}>{state}</span>
       </p>
-      <p>{factsWords(verdict, frame.contested, verdict.slot ?? null, frame.board) || meaning}</p>
+      <p>{named(factsWords(verdict, frame.contested, verdict.slot ?? null, frame.board) || meaning)}</p>
       {verdict.event !== null && <EventButtons {...props} event={verdict.event} />}
       {Tool && isViolated(verdict) && <Tool verdict={verdict} />}
     </li>

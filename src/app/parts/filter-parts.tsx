@@ -6,12 +6,13 @@ import { X } from 'lucide-react';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { NO_FILTER } from '../store/state/filter.ts';
 import { Button } from '../widgets/button.tsx';
+import { useNames } from '../widgets/names.ts';
 import { filterParts } from './filter-words.ts';
 
 export function FilterParts() {
   const filter = useUi((state) => state.filter);
   const { setFilter, clearFilter } = useActions();
-  const parts = filterParts(filter);
+  const parts = filterParts(filter, useNames());
   if (parts.length === 0) return null;
   return (
     <span className="ctl-row">

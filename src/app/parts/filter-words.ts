@@ -1,21 +1,22 @@
 /** The choices of the filter that search and diagram share, and the words for what is chosen. */
-import { parseEndpoint } from '../../core/kernel/ids.ts';
+import { type DisplayNames, parseEndpoint } from '../../core/kernel/ids.ts';
+import { applyNames, replicaName } from '../../core/text/display-names.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { visibleMessageStyles } from '../format/messages.ts';
 import { endpointName } from '../format/names.ts';
 import { type Filter, type FilterPart, parseSlot } from '../store/state/filter.ts';
 
 /** The parts of a filter, such as "PREPARE", "from R2", "slot 3". Each can be removed by itself. */
-export function filterParts(filter: Filter): readonly FilterPart[] {
+export function filterParts(filter: Filter, names?: DisplayNames): readonly FilterPart[] {
   const { type, sender, receiver, end, code, words } = filter;
   const slot = parseSlot(filter);
-  const formatEndpoint = (text: string) => endpointName(parseEndpoint(text));
+  const formatEndpoint = (text: string) => applyNames(endpointName(parseEndpoint(text)), names);
   const parts: readonly (FilterPart | false)[] = [
     type !== '' && { field: 'type', text: type === 'routine' ? 'routine messages, too' : type },
     sender !== '' && { field: 'sender', text: `from ${formatEndpoint(sender)}` },
     receiver !== '' && { field: 'receiver', text: `to ${formatEndpoint(receiver)}` },
     end !== '' && { field: 'end', text: `from or to ${formatEndpoint(end)}` },
-    slot !== null && { field: 'slot', text: `slot ${slot}` },
+    slot !== null && { field: 'slot', text: applyNames(`slot ${slot}`, names) },
     code !== '' && { field: 'code', text: code === '*' ? 'refused' : `refused: ${code}` },
     words.trim() !== '' && { field: 'words', text: `“${words.trim()}”` },
   ];
@@ -31,9 +32,9 @@ export function typeChoices(info: RunInfo): readonly Choice[] {
   return [['', 'all but routine'], ['routine', 'all messages'], ...types];
 }
 
-export function endChoices({ replicas, clients }: RunInfo): readonly Choice[] {
+export function endChoices({ replicas, clients }: RunInfo, names?: DisplayNames): readonly Choice[] {
   return [
-    ...Array.from({ length: replicas }, (_, id): Choice => [String(id), `R${id}`]),
+    ...Array.from({ length: replicas }, (_, id): Choice => [String(id), replicaName(id, names)]),
     ...Array.from({ length: Math.min(clients, MAX_CLIENTS) }, (_, id): Choice => [`c${id}`, `c${id}`]),
   ];
 }

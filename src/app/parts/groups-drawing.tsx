@@ -1,7 +1,9 @@
 /** Draws a row of replicas with an outline around one or two groups, and points at those that matter. */
+
 import { type ReactNode, useRef } from 'react';
 import type { Group, Groups, Seat } from '../../core/proof/groups.ts';
 import { starOutline } from '../widgets/geometry/outlines.ts';
+import { useNamed } from '../widgets/names.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import './groups-drawing.css';
 
@@ -17,6 +19,7 @@ const MIN_RADIUS = { letter: 7, word: 18 } as const;
 
 /** It fills the box that it is given, and is at least 140 px high. */
 export function GroupsDrawing({ groups }: { readonly groups: Groups }): ReactNode {
+  const named = useNamed();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { seats, first, second, focus } = groups;
@@ -26,7 +29,7 @@ export function GroupsDrawing({ groups }: { readonly groups: Groups }): ReactNod
       className="groups-drawing"
       ref={box}
       role="img"
-      aria-label={`${labels}, among ${seats.length} replicas: ${focus.label}`}
+      aria-label={named(`${labels}, among ${seats.length} replicas: ${focus.label}`)}
     >
       {size !== null && size.width > 0 && <Row groups={groups} size={size} />}
     </div>
@@ -34,6 +37,7 @@ export function GroupsDrawing({ groups }: { readonly groups: Groups }): ReactNod
 }
 
 function Row({ groups, size }: { readonly groups: Groups; readonly size: Size }): ReactNode {
+  const named = useNamed();
   const { seats, first, second, focus } = groups;
   const count = seats.length;
   const cell = Math.min((size.width - 4) / count, MAX_CELL);
@@ -60,7 +64,7 @@ function Row({ groups, size }: { readonly groups: Groups; readonly size: Size })
         <rect x={x(0)} y={second ? top : top + SHIFT} {...outline(first)} />
         {second && <path d={`M${x(0)} ${firstLabelY - 8}V${middle}`} />}
         <text x={x(0) + 8} y={firstLabelY}>
-          {first.label}
+          {named(first.label)}
         </text>
       </g>
       {second && (
@@ -68,7 +72,7 @@ function Row({ groups, size }: { readonly groups: Groups; readonly size: Size })
           <rect x={x(Math.max(0, count - second.size))} y={top + 2 * SHIFT} {...outline(second)} />
           <path d={`M${x(count)} ${top - LINE / 2 - 8}V${middle}`} />
           <text x={x(count) - 8} y={top - LINE / 2} textAnchor="end">
-            {second.label}
+            {named(second.label)}
           </text>
         </g>
       )}
@@ -80,7 +84,7 @@ function Row({ groups, size }: { readonly groups: Groups; readonly size: Size })
           transform={`translate(${x(place + 0.5)} ${middle})`}
         >
           {seat === 'liar' ? <path d={starOutline(radius)} /> : <circle r={radius} />}
-          <text>{labelSeat(seat, radius)}</text>
+          <text>{named(labelSeat(seat, radius))}</text>
         </g>
       ))}
       <g className="groups-focus">
@@ -88,7 +92,7 @@ function Row({ groups, size }: { readonly groups: Groups; readonly size: Size })
           d={`M${x(focus.from)} ${bottom + 2}v5H${x(focus.from + focus.count)}v-5M${focusX} ${bottom + 7}v4`}
         />
         <text x={Math.max(margin, Math.min(focusX, size.width - margin))} y={bottom + 20}>
-          {focus.label}
+          {named(focus.label)}
         </text>
       </g>
     </svg>

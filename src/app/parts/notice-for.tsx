@@ -1,12 +1,26 @@
 /** The notice of one control, shown beside it. */
+
 import { X } from 'lucide-react';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import type { ControlId } from '../store/state/state.ts';
 import { Button } from '../widgets/button.tsx';
-import { Verbatim } from '../widgets/jsx-runtime.ts';
+import { useNamed } from '../widgets/names.ts';
 import '../widgets/controls.css';
 
+/** Their notices quote an address, a file or a name, and so take no display names. */
+const QUOTING: readonly ControlId[] = [
+  'address',
+  'names',
+  'scenario',
+  'parameters',
+  'members',
+  'files',
+  'unopened',
+  'own',
+];
+
 export function NoticeFor({ control }: { readonly control: ControlId }) {
+  const named = useNamed();
   const notice = useUi((state) => state.notices[control]);
   const { notify } = useActions();
   if (notice === undefined) return null;
@@ -15,7 +29,7 @@ export function NoticeFor({ control }: { readonly control: ControlId }) {
   return (
     <div className={notice.tone === 'problem' ? 'problem ctl-notice' : 'hint ctl-notice'}>
       <p role={notice.tone === 'problem' ? 'alert' : role}>
-        {control === 'names' ? <Verbatim text={notice.text} /> : notice.text}
+        {QUOTING.includes(control) ? notice.text : named(notice.text)}
         {notice.offer !== undefined && (
           <>
             {' '}

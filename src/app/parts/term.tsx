@@ -2,7 +2,7 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { renumberAfter } from '../../core/text/display-names.ts';
 import { cutAtTerms, type Used } from '../format/terms.ts';
-import { useNames } from '../widgets/names.ts';
+import { useNamed, useNames } from '../widgets/names.ts';
 import './term.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
 import { useDismiss } from '../widgets/use-dismiss.ts';
@@ -11,12 +11,14 @@ interface ToldProps {
   readonly text: string;
   /** Only this many terms can be opened. */
   readonly most?: number;
-  /** Draws the text between the terms. `at` is where it begins. */
+  /** Draws the text between the terms, with its display names. `at` is where it begins. */
   readonly plain?: (text: string, at: number) => ReactNode;
 }
 
 /** A text in which each explained term can be opened at its first use. */
-export function Told({ text, most = Number.POSITIVE_INFINITY, plain = (words) => words }: ToldProps) {
+export function Told({ text, most = Number.POSITIVE_INFINITY, plain }: ToldProps) {
+  const named = useNamed();
+  const draw = plain ?? named;
   const parts = cutAtTerms(text, useCluster());
   const names = useNames();
   const opened = parts.filter((part) => typeof part !== 'string').slice(0, most);
@@ -34,7 +36,7 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain = (words) =>
     if (typeof part === 'string') {
       // A button separates a term such as "view" from its number.
       const noun = opened.find((term) => term === parts[at - 1])?.word ?? '';
-      return plain(renumberAfter(noun, part, names).slice(length), start + length);
+      return draw(renumberAfter(noun, part, names).slice(length), start + length);
     }
     return opened.includes(part) ? (
       <span key={part.word} className="term-and-stop">
@@ -42,7 +44,7 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain = (words) =>
         {stopAfter(at)}
       </span>
     ) : (
-      plain(part.word, start)
+      draw(part.word, start)
     );
   });
   return <>{pieces}</>;

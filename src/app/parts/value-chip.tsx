@@ -1,9 +1,11 @@
 /** A value's letter on its colour, for text and cards, and the colours of the frame on display. */
+
 import { Fragment, type ReactNode } from 'react';
 import { splitAtValues } from '../../session/narration/text/values.ts';
 import { valueColour } from '../format/value-colours.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { ValueColour } from '../theme/tokens.ts';
+import { Named } from '../widgets/names.ts';
 import './value-chip.css';
 
 /** @param name a letter, or the name of an input: "B", "retreat" */
@@ -17,9 +19,12 @@ export function ValueChip({ name }: { readonly name: string }) {
 
 /**
  * Draws the marked values of a sentence as chips.
- * @param plain draws the text between them
+ * @param plain draws the text between them, with its display names
  */
-export function withChips(sentence: string, plain: (text: string) => ReactNode = String): ReactNode {
+export function withChips(
+  sentence: string,
+  plain = (text: string): ReactNode => <Named text={text} />,
+): ReactNode {
   return splitAtValues(sentence).map((part, at) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never change places.
     <Fragment key={at}>{at % 2 === 0 ? plain(part) : <ValueChip name={part} />}</Fragment>

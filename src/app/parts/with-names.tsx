@@ -1,4 +1,4 @@
-/** Gives the display names of the open run to all text inside it. */
+/** Gives the display names of the open run to the components inside it. */
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { useUi } from '../store/hooks/use-store.ts';
 import { NamesProvider } from '../widgets/names.ts';

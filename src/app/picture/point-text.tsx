@@ -2,15 +2,18 @@
  * Describes the point of a beat to screen readers. A translated lesson mixes the teacher's labels with our
  * English words, so the text cannot be an `aria-label`, which has only one language.
  */
+
 import type { ReactNode } from 'react';
 import type { Operand } from '../../core/kernel/shown/reason.ts';
 import type { Explanation, ShownPart } from '../../session/frames/reason.ts';
 import { describeExplanation } from '../../session/narration/text/reason.ts';
+import { useNamed } from '../widgets/names.ts';
 
 /** Stands before and after each text of the file. A line of a file cannot contain it. */
 const BOUNDARY = '\n';
 
 export function PointText({ point }: { readonly point: readonly Explanation[] }): ReactNode {
+  const named = useNamed();
   const language = point.find((explanation) => explanation.language)?.language;
   const pieces = point.map(markExplanation).map(describeExplanation).join(' ').split(BOUNDARY);
   return (
@@ -18,7 +21,7 @@ export function PointText({ point }: { readonly point: readonly Explanation[] })
       {pieces.map((piece, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text never change places.
         <span key={index} lang={index % 2 === 1 ? language : undefined}>
-          {piece}
+          {named(piece)}
         </span>
       ))}
     </p>

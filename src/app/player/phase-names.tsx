@@ -1,7 +1,9 @@
 /** The phases below the slider. Each has a tick. A narrow bar names the current one, and others that fit. */
+
 import { Fragment, type ReactNode, useRef } from 'react';
 import type { Phase } from '../../session/outline/phases.ts';
 import { MIN_FONT, textWidth } from '../board/parts/measure.ts';
+import { useNamed } from '../widgets/names.ts';
 import { useSize } from '../widgets/use-size.ts';
 import { TRACK, type TrackScale } from './track-scale.ts';
 
@@ -22,6 +24,7 @@ const MIN_WIDTH = 24;
 const GAP = 4;
 
 export function PhaseNames({ phases, current, scale, onSeek }: PhaseNamesProps): ReactNode {
+  const named = useNamed();
   const row = useRef<HTMLDivElement>(null);
   const size = useSize(row);
   const room = size?.width ?? 0;
@@ -51,7 +54,7 @@ export function PhaseNames({ phases, current, scale, onSeek }: PhaseNamesProps):
               aria-current={label.phase === current ? 'step' : undefined}
               onClick={() => onSeek(label.phase.goal ?? label.phase.from)}
             >
-              {label.phase.name}
+              {named(label.phase.name)}
             </button>
           )}
         </Fragment>

@@ -1,6 +1,8 @@
 /** The bar of every prepared run: its buttons, one slider over the whole run, and the names of its phases. */
+
 import { ChevronLeft, ChevronRight, Pause, Play, RotateCcw } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
+import { useNamed } from '../widgets/names.ts';
 import { type BarPhase, PhaseNames } from './phase-names.tsx';
 import { createScale, type Knot, spreadPhases, TRACK } from './track-scale.ts';
 import './player.css';
@@ -80,6 +82,7 @@ export function PlaybackBar(props: PlaybackBarProps): ReactNode {
 }
 
 function Track(props: PlaybackBarProps & { readonly end: number; readonly onToggle: () => void }): ReactNode {
+  const named = useNamed();
   const { actions, position, end, phases = [], knots, valueText, disabled, onToggle } = props;
   const scale = createScale(knots ?? spreadPhases(phases, end));
   const current = phases.findLast(({ from }) => from <= position);
@@ -98,7 +101,7 @@ function Track(props: PlaybackBarProps & { readonly end: number; readonly onTogg
       <input
         type="range"
         aria-label="Playhead"
-        aria-valuetext={valueText ?? current?.name}
+        aria-valuetext={named(valueText ?? current?.name)}
         style={{ '--played': value / TRACK }}
         max={TRACK}
         value={Math.floor(value)}

@@ -6,6 +6,7 @@ import type { SessionSource } from '../../session/run/sources.ts';
 import { WithNames } from '../parts/with-names.tsx';
 import { PageContext, usePage } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
+import { useNamed } from '../widgets/names.ts';
 import { Player } from './player.tsx';
 import './run-dialog.css';
 
@@ -37,13 +38,14 @@ interface DialogFrameProps extends Pick<RunDialogProps, 'title' | 'back' | 'onCl
 
 /** The dialog without its player. Everything in it reads the store of the dialog's run. */
 export function DialogFrame({ title, back, onClose, controls, children }: DialogFrameProps): ReactNode {
+  const named = useNamed();
   const page = usePage();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
     <dialog
       className="run-dialog surface"
-      aria-label={title}
+      aria-label={named(title)}
       ref={dialog}
       onClose={onClose}
       // A popover around the dialog would try to move the focus to its own controls.
@@ -54,7 +56,7 @@ export function DialogFrame({ title, back, onClose, controls, children }: Dialog
           <Button onClick={() => dialog.current?.close()}>
             <ArrowLeft size={16} /> {back}
           </Button>
-          <h2>{title}</h2>
+          <h2>{named(title)}</h2>
           {controls}
         </header>
         <WithNames>{children}</WithNames>

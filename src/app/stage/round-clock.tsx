@@ -1,10 +1,12 @@
 /** The common clock of a protocol in lock-step: which round it is, and a box for each round that fills up. */
+
 import { useEffect, useRef } from 'react';
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { Rounds } from '../../session/open/run-info.ts';
 import { usePage } from '../store/hooks/use-store.ts';
 import { LEADING } from '../widgets/geometry/boxes.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
+import { useNamed } from '../widgets/names.ts';
 import { Label } from './glyphs/label.tsx';
 import './round-clock.css';
 
@@ -32,6 +34,7 @@ export function shareOver({ length, count }: Rounds, at: TimeUs): number {
 }
 
 export function RoundClock({ rounds, at, layout }: RoundClockProps) {
+  const named = useNamed();
   const { clock } = usePage();
   const filled = useRef<SVGRectElement>(null);
   const { left, top, right } = layout.clientLabel;
@@ -50,7 +53,7 @@ export function RoundClock({ rounds, at, layout }: RoundClockProps) {
       className="stage-svg stage-figures round-clock"
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       role="img"
-      aria-label={`Clock: ${forms[0]}`}
+      aria-label={named(`Clock: ${forms[0]}`)}
     >
       <Label
         lines={[{ forms, tone: 'strong' }]}

@@ -11,6 +11,7 @@ import { selectSubjectReplica } from '../store/state/subject.ts';
 import { Button, LinkButton } from '../widgets/button.tsx';
 import { DropDown } from '../widgets/drop-down.tsx';
 import { lazyPart } from '../widgets/lazy-part.tsx';
+import { useNamed } from '../widgets/names.ts';
 import { GstStatus } from './gst-status.tsx';
 import './stage-foot.css';
 
@@ -43,21 +44,25 @@ export function StageFoot() {
 }
 
 function PinnedSlot() {
+  const named = useNamed();
   const pinned = useUi((state) => state.pinnedSlot);
   const { pinSlot } = useActions();
   if (pinned === null) return null;
-  return <LinkButton onClick={() => pinSlot(null)}>Slot {pinned} stays: follow the run</LinkButton>;
+  return (
+    <LinkButton onClick={() => pinSlot(null)}>{named(`Slot ${pinned} stays: follow the run`)}</LinkButton>
+  );
 }
 
 /** Why the run stopped. The caption describes a violation and the end, and a choice has its own buttons. */
 function Remark({ frame }: { readonly frame: Frame }) {
+  const named = useNamed();
   const stopped = useUi((state) => state.stopped);
   if (stopped?.kind === 'done' && ['round', 'quiet'].includes(stopped.sought.kind)) return <WaitButton />;
   return (
     stopped !== null &&
     stopped.kind !== 'choice' &&
     (frame.broken === undefined || stopped.kind === 'endless') && (
-      <p className="stage-remark">{wholeSentence(stopWords(stopped))}</p>
+      <p className="stage-remark">{named(wholeSentence(stopWords(stopped)))}</p>
     )
   );
 }
@@ -108,6 +113,7 @@ const CHOICE_NOTE =
   'You choose only when the protocol lets the liar speak. A real liar could send anything at any time.';
 
 function Simplified({ info }: { readonly info: RunInfo }) {
+  const named = useNamed();
   const hasChoices = useUi(({ frame }) => frame?.replicas.some(({ isControlled }) => isControlled) === true);
   const notes = [
     'the clock is simulated',
@@ -127,7 +133,7 @@ function Simplified({ info }: { readonly info: RunInfo }) {
       <h2 className="pop-title">{label}</h2>
       <ul>
         {[...new Set(notes)].map((note) => (
-          <li key={note}>{note}</li>
+          <li key={note}>{named(note)}</li>
         ))}
       </ul>
       <ViewLink view="table">Show the stage as tables</ViewLink>
@@ -163,6 +169,7 @@ function BranchChip() {
  * also names the replica.
  */
 function LocalViewSwitch({ frame }: { readonly frame: Frame }) {
+  const named = useNamed();
   const selection = useUi((state) => state.selection);
   const subject = useUi(selectSubjectReplica);
   const isPair = useUi((state) => state.beside !== null);
@@ -176,25 +183,25 @@ function LocalViewSwitch({ frame }: { readonly frame: Frame }) {
       <Button
         look="quiet"
         title="(k)"
-        aria-label={`What R${chosen} knows`}
+        aria-label={named(`What R${chosen} knows`)}
         onClick={() => void setLocalView(chosen)}
       >
-        <Eye size={14} /> <span className="stage-foot-word">What R{chosen} knows</span>
+        <Eye size={14} /> <span className="stage-foot-word">{named(`What R${chosen} knows`)}</span>
       </Button>
     );
   }
   return (
     <span className="chip is-seat">
-      <strong>From R{viewer}’s seat</strong>
+      <strong>{named(`From R${viewer}’s seat`)}</strong>
       {chosen !== viewer && (
-        <LinkButton onClick={() => void setLocalView(chosen)}>R{chosen}’s seat</LinkButton>
+        <LinkButton onClick={() => void setLocalView(chosen)}>{named(`R${chosen}’s seat`)}</LinkButton>
       )}
       <LinkButton title="(k)" onClick={() => void setLocalView(null)}>
         What is true
       </LinkButton>
 
       <LinkButton
-        aria-label={`What is true and what R${viewer} knows, side by side`}
+        aria-label={named(`What is true and what R${viewer} knows, side by side`)}
         title="(Shift k)"
         onClick={() => void setLocalViewBeside(viewer)}
       >

@@ -23,6 +23,7 @@ import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { selectSubjectSlot } from '../store/state/subject.ts';
 import { Button } from '../widgets/button.tsx';
 import { Select } from '../widgets/fields/select.tsx';
+import { useNamed } from '../widgets/names.ts';
 import { TableHead } from '../widgets/table-head.tsx';
 import {
   type AnnouncementLevel,
@@ -52,13 +53,14 @@ export function TableTwin() {
 }
 
 function ReplicaTable({ frame }: { readonly frame: Frame }) {
+  const named = useNamed();
   const slot = useUi(selectSubjectSlot);
   const marks = rootMarks(frame);
   const caption = `Replicas, slot ${slot}`;
   return (
-    <table aria-label={caption}>
+    <table aria-label={named(caption)}>
       <caption>
-        {caption} <CsvButton name="Replicas" data={() => replicasTable(frame)} />
+        {named(caption)} <CsvButton name="Replicas" data={() => replicasTable(frame)} />
       </caption>
       <TableHead
         names={['replica', 'role', viewWordOf(frame), 'phase', 'votes', 'executed', 'state', 'waits for']}
@@ -80,6 +82,7 @@ interface ReplicaRowProps {
 }
 
 function ReplicaRow({ frame, replica, slot, mark }: ReplicaRowProps) {
+  const named = useNamed();
   const { select } = useActions();
   const { glyph, heard } = replica;
   // From another replica's seat, only the replica's last message is known.
@@ -89,31 +92,36 @@ function ReplicaRow({ frame, replica, slot, mark }: ReplicaRowProps) {
     <tr>
       <th scope="row">
         <Button look="quiet" onClick={() => select({ kind: 'replica', replica: replica.id })}>
-          R{replica.id}
+          {named(`R${replica.id}`)}
         </Button>
       </th>
-      <td>{[...status, ...listTroubles(replica, frame)].filter(Boolean).join(', ')}</td>
+      <td>{named([...status, ...listTroubles(replica, frame)].filter(Boolean).join(', '))}</td>
       <td>{renumberAfter('view', glyph?.view ?? heard?.view ?? none, frame.names)}</td>
-      <td>{glyph === null ? none : phaseWord(glyph, slot)}</td>
+      <td>{named(glyph === null ? none : phaseWord(glyph, slot))}</td>
       <td>
-        {visibleRings(glyph, slot)
-          .map((ring) => `${ring.label} ${countText(ring)}`)
-          .join(', ')}
+        {named(
+          visibleRings(glyph, slot)
+            .map((ring) => `${ring.label} ${countText(ring)}`)
+            .join(', '),
+        )}
       </td>
       <td>{renumberAfter('slot', glyph?.executedSlot ?? none, frame.names)}</td>
       <td>
         {shortDigest(replica.root)}
-        {mark?.kind === 'differs' && `, differs at slot ${mark.slot}`}
+        {mark?.kind === 'differs' && named(`, differs at slot ${mark.slot}`)}
         {mark?.kind === 'behind' && `, ${mark.slots} behind`}
       </td>
       <td>
-        {heard !== undefined ? none : replica.waiting !== null && describeWaiting(replica.waiting, frame)}
+        {heard !== undefined
+          ? none
+          : replica.waiting !== null && named(describeWaiting(replica.waiting, frame))}
       </td>
     </tr>
   );
 }
 
 function ClientTable({ frame }: { readonly frame: Frame }) {
+  const named = useNamed();
   return (
     <table aria-label="Clients">
       <caption>Clients</caption>
@@ -122,10 +130,10 @@ function ClientTable({ frame }: { readonly frame: Frame }) {
         {frame.clients.flatMap((client) =>
           client.tallies?.map((tally, age) => (
             <tr key={`${client.id} ${tally.timestamp}`}>
-              <th scope="row">{nameClient(client, frame) ?? client.id}</th>
-              <td>{age === 0 ? client.request?.text : 'the previous request'}</td>
-              <td>{describeTally(tally)}</td>
-              <td>{countReplies(client, tally)[0]}</td>
+              <th scope="row">{named(nameClient(client, frame) ?? client.id)}</th>
+              <td>{age === 0 ? named(client.request?.text) : 'the previous request'}</td>
+              <td>{named(describeTally(tally))}</td>
+              <td>{named(countReplies(client, tally)[0])}</td>
             </tr>
           )),
         )}
@@ -135,13 +143,14 @@ function ClientTable({ frame }: { readonly frame: Frame }) {
 }
 
 function MessageTable({ frame }: { readonly frame: Frame }) {
+  const named = useNamed();
   const shown = frame.inFlight.slice(0, MESSAGES_SHOWN);
   const isCut = frame.inFlight.length > shown.length;
   const caption = `${captionText(frame)}${isCut ? `, the first ${MESSAGES_SHOWN} by due time` : ''}`;
   return (
-    <table aria-label={caption}>
+    <table aria-label={named(caption)}>
       <caption>
-        {caption} <CsvButton name="Messages" data={() => messagesTable(frame)} />
+        {named(caption)} <CsvButton name="Messages" data={() => messagesTable(frame)} />
       </caption>
       <TableHead
         names={[
@@ -195,21 +204,22 @@ interface MessageRowProps {
 }
 
 function MessageRow({ flight, frame, fate }: MessageRowProps) {
+  const named = useNamed();
   const { select } = useActions();
   const { summary } = flight;
   return (
     <tr>
-      <td>{endpointName(flight.from)}</td>
-      <td>{endpointName(flight.to)}</td>
+      <td>{named(endpointName(flight.from))}</td>
+      <td>{named(endpointName(flight.to))}</td>
       <th scope="row">
         <Button look="quiet" onClick={() => select({ kind: 'message', id: flight.id })}>
           {summary.type}
         </Button>
       </th>
       {frame.task === undefined && <td>{renumberAfter('slot', summary.slot ?? 'none', frame.names)}</td>}
-      <td>{flight.says ?? valueText(summary, frame)}</td>
+      <td>{named(flight.says ?? valueText(summary, frame))}</td>
       <td>{flight.unsure === true ? 'not known' : inMs(flight.dueAt)}</td>
-      <td>{fate}</td>
+      <td>{named(fate)}</td>
     </tr>
   );
 }

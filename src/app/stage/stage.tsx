@@ -21,6 +21,7 @@ import { lazyPart } from '../widgets/lazy-part.tsx';
 import { minimalText } from '../widgets/least-text.ts';
 import { Loading } from '../widgets/loading.tsx';
 import { asDisplayed, useMeasuredNames } from '../widgets/measured-names.ts';
+import { useNamed } from '../widgets/names.ts';
 import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
@@ -244,6 +245,7 @@ interface RingStageProps extends DrawnScene {
 }
 
 function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingStageProps) {
+  const named = useNamed();
   const { editable } = useGestures();
   const hasTool = useUi((state) => state.activeTool !== null);
   const root = useRef<HTMLDivElement>(null);
@@ -280,7 +282,7 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
         <OperatorBands operators={telling.operators} layout={layout} />
         {drawUnderlay?.({ telling, layout })}
       </svg>
-      <canvas ref={canvas} className="stage-canvas" role="img" aria-label={inFlightWords(frame)} />
+      <canvas ref={canvas} className="stage-canvas" role="img" aria-label={named(inFlightWords(frame))} />
       {info.rounds && info.clients === 0 && <RoundClock rounds={info.rounds} at={frame.at} layout={layout} />}
       <Figures telling={telling} layout={layout} walking={walk.message !== null} />
       {layout.showsReplies && <ClientReplies frame={frame} layout={layout} hasBubble={!!telling.bubble} />}
@@ -297,7 +299,7 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
       {pointer.stroke !== null && <StrokeView stroke={pointer.stroke} layout={layout} />}
       {pointer.link !== null && pointer.stroke === null && (
         <p className="link-tip" aria-hidden="true">
-          {linkWords(frame, pointer.link, info.delayMs)}
+          {named(linkWords(frame, pointer.link, info.delayMs))}
         </p>
       )}
       <output className="stage-tip small-text" ref={tip} hidden aria-hidden="true" />
@@ -354,6 +356,7 @@ function findFigures(box: HTMLElement | null): Element[] {
 
 /** The stroke under the pointer, and the effect that it would have. */
 function StrokeView({ stroke, layout }: { readonly stroke: ShownStroke; readonly layout: Layout }) {
+  const named = useNamed();
   const { points, label, closed, acts } = stroke;
   const last = points.at(-1);
   if (last === undefined) return null;
@@ -372,7 +375,7 @@ function StrokeView({ stroke, layout }: { readonly stroke: ShownStroke; readonly
         y={Math.max(16, last.y - 10)}
         textAnchor={right ? 'start' : 'end'}
       >
-        {label}
+        {named(label)}
       </text>
     </svg>
   );

@@ -1,6 +1,8 @@
 /** The key below a sequence diagram. */
+
 import type { ReactNode } from 'react';
 import { ValueChip } from '../parts/value-chip.tsx';
+import { useNamed } from '../widgets/names.ts';
 import type { KeyEntry } from './drawing/key-marks.ts';
 import './diagram-key.css';
 
@@ -10,6 +12,7 @@ interface DiagramKeyProps {
 }
 
 export function DiagramKey({ entries, children }: DiagramKeyProps): ReactNode {
+  const named = useNamed();
   return (
     <p className="diagram-key hint flex-wrap">
       {children}
@@ -23,7 +26,7 @@ export function DiagramKey({ entries, children }: DiagramKeyProps): ReactNode {
               ))}
             </svg>
           )}{' '}
-          {words}
+          {named(words)}
         </span>
       ))}
     </p>

@@ -2,6 +2,7 @@
  * The space-time diagram as the papers print it, for a lesson, a handout or an embed. It has no tools, grows
  * with its box, and shows nothing after the playhead. A click on an arrow opens that message.
  */
+
 import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { Frame } from '../../session/frames/frame.ts';
@@ -10,6 +11,7 @@ import type { RunInfo } from '../../session/open/run-info.ts';
 import { useMarks } from '../store/hooks/use-focus.ts';
 import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
 import { sessionKey } from '../store/state/teaching.ts';
+import { useNamed } from '../widgets/names.ts';
 import { useSize } from '../widgets/use-size.ts';
 import { DiagramKey } from './diagram-key.tsx';
 import { type Content, simplificationNote } from './drawing/content.ts';
@@ -48,6 +50,7 @@ interface FigureProps extends DiagramFigureProps {
 }
 
 function Figure({ info, frame, from = 0, hasKey }: FigureProps) {
+  const named = useNamed();
   const { loop, clock, store } = usePage();
   const { select } = useActions();
   const box = useRef<HTMLDivElement>(null);
@@ -96,7 +99,7 @@ function Figure({ info, frame, from = 0, hasKey }: FigureProps) {
   const chip = simplificationNote(drawn.level);
   return (
     <div className="timeline is-figure" aria-busy={input.current?.isLoading ?? true}>
-      <Walker layer={layer} words={drawn.words} onEnter={({ arrows }, row) => open(arrows, row)}>
+      <Walker layer={layer} words={named(drawn.words)} onEnter={({ arrows }, row) => open(arrows, row)}>
         <div className="timeline-strip" data-figure="Timeline" ref={box}>
           <canvas
             ref={canvas}
@@ -113,7 +116,7 @@ function Figure({ info, frame, from = 0, hasKey }: FigureProps) {
           <span>time {turned ? '↓' : '→'}</span>
         </DiagramKey>
       )}
-      {chip !== null && <span className="timeline-chip small-text">{chip}</span>}
+      {chip !== null && <span className="timeline-chip small-text">{named(chip)}</span>}
     </div>
   );
 }

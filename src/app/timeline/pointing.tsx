@@ -2,10 +2,12 @@
  * Points at a message of the diagram, with the arrow keys or with the pointer. Left and right move through
  * the messages in the order of their ends. Up and down change the lane.
  */
+
 import { type KeyboardEvent, useState } from 'react';
 import { applyNames } from '../../core/text/display-names.ts';
 import { laneMarkWords } from '../../session/history/text/lane-marks.ts';
 import { onArrows } from '../widgets/arrows.ts';
+import { useNamed } from '../widgets/names.ts';
 import type { DiagramLayer } from './drawing/diagram-layer.ts';
 import { type Hit, rowWords } from './drawing/hit.ts';
 import { scrollToLane } from './scene/lanes.ts';
@@ -25,6 +27,7 @@ const LOOKED = 50_000;
 
 /** The tab stop. The message reached with the keys is highlighted and announced. */
 export function Walker({ layer, words, onEnter, onScroll, children }: WalkerProps) {
+  const named = useNamed();
   const [walk, setWalk] = useState<RowRef | null>(null);
   const [said, setSaid] = useState('');
   const walkTo = (find: typeof adjacentMessage) => (by: 1 | -1) => {
@@ -71,7 +74,7 @@ export function Walker({ layer, words, onEnter, onScroll, children }: WalkerProp
     >
       {children}
       <output className="visually-hidden" aria-live="polite" aria-label="Message in the diagram">
-        {said}
+        {named(said)}
       </output>
     </div>
   );

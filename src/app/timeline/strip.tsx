@@ -2,11 +2,13 @@
  * The diagram with its canvas, minimap, tooltip and tools. It is one tab stop, and the arrow keys move
  * through the messages.
  */
+
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { useLectureZoom } from '../store/hooks/use-lecture.ts';
 import { useActions, usePage, usePlaying, useUi } from '../store/hooks/use-store.ts';
+import { useNamed, useNames } from '../widgets/names.ts';
 import { useSize } from '../widgets/use-size.ts';
 import { DiagramKey } from './diagram-key.tsx';
 import { simplificationNote } from './drawing/content.ts';
@@ -31,6 +33,7 @@ export interface StripProps {
 }
 
 export function Strip(props: StripProps) {
+  const named = useNamed();
   const { loop, clock } = usePage();
   const box = useRef<HTMLDivElement>(null);
   const main = useRef<HTMLCanvasElement>(null);
@@ -73,10 +76,14 @@ export function Strip(props: StripProps) {
       layer.current = null;
     };
   }, [loop, clock, input]);
+  const names = useNames();
   const words = useMemo(() => {
     const { replicas, clients, length } = props.info;
-    return diagramWords({ lanes: replicas + clients, events: length, level, axis: props.axis, filter });
-  }, [props.info, level, props.axis, filter]);
+    return diagramWords(
+      { lanes: replicas + clients, events: length, level, axis: props.axis, filter },
+      names,
+    );
+  }, [props.info, level, props.axis, filter, names]);
   const { move, select } = useActions();
   const enter = ({ arrows }: Scene, row: number) =>
     void move({ kind: 'event', target: arrows.columns.cursor.at(row) ?? 0 }).then(() =>
@@ -94,7 +101,7 @@ export function Strip(props: StripProps) {
         <div className="timeline-strip" data-figure="Timeline" ref={box}>
           <canvas ref={main} data-zoom={zoom} />
           <output className="stage-tip small-text timeline-tip" ref={tip} hidden aria-hidden="true" />
-          {note !== null && <span className="timeline-chip small-text">{note}</span>}
+          {note !== null && <span className="timeline-chip small-text">{named(note)}</span>}
         </div>
       </Walker>
       {props.turned ? (

@@ -9,6 +9,7 @@ import { SlotEntry } from '../parts/slot-entry.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { IconButton } from '../widgets/button.tsx';
 import { Select } from '../widgets/fields/select.tsx';
+import { useNames } from '../widgets/names.ts';
 import type { DiagramLayer } from './drawing/diagram-layer.ts';
 import type { AxisKind } from './scene/axis.ts';
 
@@ -21,6 +22,7 @@ interface ToolsProps {
 
 export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
   const { type, end } = useUi((state) => state.filter);
+  const names = useNames();
   const { setFilter } = useActions();
   return (
     <div className="timeline-tools flex-row" role="toolbar" aria-label="Diagram">
@@ -42,7 +44,7 @@ export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
       <Select
         aria-label="Sender or receiver"
         value={end}
-        options={[['', 'all replicas'], ...endChoices(info)]}
+        options={[['', 'all replicas'], ...endChoices(info, names)]}
         onChange={(chosen) => setFilter({ end: chosen })}
       />
       {info.task === undefined && <SlotFilter />}

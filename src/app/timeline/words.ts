@@ -1,5 +1,6 @@
 /** Describes the diagram for screen readers. */
 
+import type { DisplayNames } from '../../core/kernel/ids.ts';
 import { formatCount } from '../format/names.ts';
 import { filterParts } from '../parts/filter-words.ts';
 import type { Filter } from '../store/state/filter.ts';
@@ -21,9 +22,12 @@ interface DrawnCounts {
   readonly filter: Filter;
 }
 
-export function diagramWords({ lanes, events, level, axis, filter }: DrawnCounts): string {
+export function diagramWords(
+  { lanes, events, level, axis, filter }: DrawnCounts,
+  names?: DisplayNames,
+): string {
   const by = axis === 'time' ? 'over time' : 'by communication steps';
-  const parts = filterParts(filter).map(({ text }) => text);
+  const parts = filterParts(filter, names).map(({ text }) => text);
   const only = parts.length === 0 ? '' : `, only ${parts.join(', ')}`;
   const size = `${formatCount(lanes, 'lane')}, ${formatCount(events, 'event')}`;
   return (

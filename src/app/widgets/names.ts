@@ -14,8 +14,13 @@ export function useNames(): FrameNames | undefined {
   return useContext(NamesContext);
 }
 
-/** Returns a function that turns "R2 pays account 1" into "S3 pays Alice". */
-export function useNamed(): (text: string) => string {
+/** Returns a function that turns "R2 pays account 1" into "S3 pays Alice". An absent text stays absent. */
+export function useNamed(): <Text extends string | null | undefined>(text: Text) => string | Text {
   const names = useNames();
-  return (text) => applyNames(text, names);
+  return (text) => text && applyNames(text, names);
+}
+
+/** Does the same for a function that returns elements, and so cannot call a hook. */
+export function Named({ text }: { readonly text: string }): string {
+  return applyNames(text, useNames());
 }

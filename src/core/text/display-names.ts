@@ -1,7 +1,6 @@
 /**
  * The names that a scenario gives to accounts and replicas, and its numbers for slots and views. Code keeps
- * writing "R2", "account 1" and "slot 3", and the page replaces them in all text that React renders. Only
- * text that is measured, or drawn on a canvas, needs {@link applyNames}.
+ * writing "R2", "account 1" and "slot 3", and the page calls {@link applyNames} where it shows such a text.
  */
 import type { DisplayNames, Numbering, ReplicaId } from '../kernel/ids.ts';
 
@@ -46,10 +45,6 @@ const NUMBERED = new RegExp(
   'g',
 );
 const NOUN_AT_END = new RegExp(String.raw`\b(?:[Aa]ccount|${SLOT}|${VIEW})$`);
-
-export function canTakeNames(text: string): boolean {
-  return text.search(NUMBERED) >= 0;
-}
 
 /**
  * Whether a line may break at this space. "account 1" and "slot 3" stay whole, so that they get their names.

@@ -1,4 +1,5 @@
 /** What follows from the rules and thresholds of the open run: the reason at once, and then a real run. */
+
 import { Play } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { RuleRun, SearchNews } from '../../../explore/page-search/types.ts';
@@ -17,6 +18,7 @@ import { useRuleSearch } from '../../tools/rules/use-rule-search.ts';
 import { Button, LinkButton } from '../../widgets/button.tsx';
 import { NotLoaded } from '../../widgets/lazy-part.tsx';
 import { Loading } from '../../widgets/loading.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { ConditionList } from './condition-list.tsx';
 import { createQuestion, findFirstTopic, listChanges, type Topic } from './topic.ts';
 import { describeBasis, explainSafety, WATCH, writeHeadline } from './words.ts';
@@ -55,6 +57,7 @@ interface CardProps extends AnswerProps {
 }
 
 function Card({ answer, topic, onShowStage }: CardProps): ReactNode {
+  const named = useNamed();
   const { open, play, pickTool } = useActions();
   const isStill = useReducedMotion();
   const question = createQuestion(answer, topic);
@@ -75,15 +78,15 @@ function Card({ answer, topic, onShowStage }: CardProps): ReactNode {
   };
   return (
     <section className="rule-answer-card surface flex-column" aria-label="Answer" data-outcome={run?.outcome}>
-      <h2 aria-live="polite">{writeHeadline(answer, topic, run)}</h2>
-      {topic && <p>{topic.reason}</p>}
+      <h2 aria-live="polite">{named(writeHeadline(answer, topic, run))}</h2>
+      {topic && <p>{named(topic.reason)}</p>}
       {topic ? (
         <GroupsDrawing groups={topic.groups} />
       ) : (
         <DroppedRules answer={answer} run={run} onWatch={watch} />
       )}
       <p className="small-text muted">
-        {topic?.holds === false ? explainSafety(answer, topic) : describeBasis(answer)}{' '}
+        {named(topic?.holds === false ? explainSafety(answer, topic) : describeBasis(answer))}{' '}
         <span role="status">{question && !run && describeWait(answer, topic, search.news)}</span>{' '}
         {lacksFork && 'The replicas still agreed this time, and the search has found no fork so far.'}
         {!search.news.isOver &&
@@ -144,6 +147,7 @@ interface DroppedRulesProps {
 }
 
 function DroppedRules({ answer, run, onWatch }: DroppedRulesProps): ReactNode {
+  const named = useNamed();
   const isAnswered = answer.prepared?.isHarmless === false;
   return (
     <div className="rule-answer-dropped flex-column">
@@ -152,7 +156,7 @@ function DroppedRules({ answer, run, onWatch }: DroppedRulesProps): ReactNode {
       )}
       {answer.dropped.map(({ id, instead, why, scenario }) => (
         <p key={id}>
-          {answer.dropped.length > 1 && <b>{instead}</b>} {why}{' '}
+          {answer.dropped.length > 1 && <b>{instead}</b>} {named(why)}{' '}
           {scenario && !isAnswered && (
             <LinkButton onClick={() => onWatch({ kind: 'catalogue', id: scenario.id })}>
               Watch the prepared run with only this change
@@ -160,7 +164,7 @@ function DroppedRules({ answer, run, onWatch }: DroppedRulesProps): ReactNode {
           )}
         </p>
       ))}
-      {run && !run.told.table && <p>{run.told.facts}</p>}
+      {run && !run.told.table && <p>{named(run.told.facts)}</p>}
       {run?.told.table && (
         <AttackTableView
           table={run.told.table}

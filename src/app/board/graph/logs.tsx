@@ -4,6 +4,7 @@ import { formatCount, sentenceCase } from '../../../core/text/names.ts';
 import type { GraphRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useFocus, useMarks } from '../../store/hooks/use-focus.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { textWidth } from '../parts/measure.ts';
 import { endWidth, hasHashes, RowEndView } from '../parts/row-parts.tsx';
 import { standingWords } from '../tree/notes.ts';
@@ -18,6 +19,7 @@ interface LogsProps extends GraphProps {
 const AFTER_FORK = 5;
 
 export function Logs({ board, layout: { rows, logs, font, small, logsTop }, width }: LogsProps) {
+  const named = useNamed();
   const mark = useMarks();
   const marks = useFocus()?.marks;
   const size = 1.4 * font;
@@ -41,8 +43,8 @@ export function Logs({ board, layout: { rows, logs, font, small, logsTop }, widt
     return (
       <g key={row.replicas[0]} className={`board-row is-${row.status}`}>
         <text y={y} fontSize={small}>
-          <tspan className="board-strong">{name}</tspan>
-          {note}
+          <tspan className="board-strong">{named(name)}</tspan>
+          {named(note)}
         </text>
         {hasHead && hasHashes(rows) && row.end !== null && (
           <text x={end - 0.8 * small} y={y} fontSize={small} textAnchor="end" className="board-muted">

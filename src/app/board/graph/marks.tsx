@@ -7,6 +7,7 @@ import { fateWord } from '../../../session/frames/text/graph.ts';
 import { useValueColour, useValueColours } from '../../parts/value-chip.tsx';
 import { type MarkAttributes, useMarks } from '../../store/hooks/use-focus.ts';
 import { CROWN } from '../../widgets/geometry/outlines.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { type CellRect, padBox } from '../parts/cell-box.tsx';
 import { textWidth } from '../parts/measure.ts';
 import { blockLabel, fitFontSize, type GraphLayout, TAGS } from './layout.ts';
@@ -26,6 +27,7 @@ interface BlockProps {
 }
 
 export function BlockMark({ block, box, role, backs }: BlockProps) {
+  const named = useNamed();
   const { letter, place, leads, isPartial, isBroken } = block;
   const { x, y, width, height } = box;
   const rx = letter ? height / 4 : height / 2;
@@ -55,7 +57,7 @@ export function BlockMark({ block, box, role, backs }: BlockProps) {
           textAnchor="middle"
           className="board-strong"
         >
-          {fitting}
+          {named(fitting)}
         </text>
       )}
     </g>
@@ -149,6 +151,7 @@ export function References({ board: { blocks, needed }, layout }: GraphProps) {
 
 /** The names of the authors, as many as fit. */
 export function Authors({ board: { authors }, layout: { font, small, pitch, yOf } }: GraphProps) {
+  const named = useNamed();
   const mark = useMarks();
   const every = Math.ceil((1.2 * small) / pitch);
   return authors.map((role, author) => {
@@ -161,11 +164,9 @@ export function Authors({ board: { authors }, layout: { font, small, pitch, yOf 
           className={role === 'down' ? 'board-muted' : undefined}
           {...mark(markKey.endpoint(author))}
         >
-          <text
-            y={y}
-            fontSize={pitch >= 2.3 * font ? font : small}
-            className="board-strong"
-          >{`R${author}`}</text>
+          <text y={y} fontSize={pitch >= 2.3 * font ? font : small} className="board-strong">
+            {named(`R${author}`)}
+          </text>
           {hasRole && (
             <text y={y + 1.15 * small} fontSize={small}>
               {role}
@@ -211,12 +212,13 @@ export function Rounds({ board, layout }: GraphProps) {
 
 /** Above the graph: the marked leader's fate, and the blocks that are the reason, each with its line. */
 export function Tags({ board, layout }: GraphProps) {
+  const named = useNamed();
   const { tags, small, focus } = layout;
   const marked = useLeaderMarks(board.blocks, layout);
   return tags.map(({ x, width, text, look }) => (
     <g key={look} className="graph-tag" {...marked}>
       <text x={x + width / 2} y={0.55 * small} fontSize={small} textAnchor="middle" className="board-strong">
-        {text}
+        {named(text)}
       </text>
       <path
         d={`M${x} ${(TAGS - 0.5) * small}h${width}`}

@@ -1,5 +1,7 @@
 /** The words in a cell: as many as fit. */
+
 import type { BoardCell } from '../../../session/frames/board.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { type CellRect, chipWidth, LetterChip, Padlock } from '../parts/cell-box.tsx';
 import { MIN_FONT, smallFont, textWidth } from '../parts/measure.ts';
 import { HALF_LINE } from '../parts/row-parts.tsx';
@@ -41,6 +43,7 @@ export function cellFit({ cell, box, font, isTall }: CellTextProps) {
 
 /** The spaces between its texts keep the words apart for programs. */
 export function CellText(props: CellTextProps) {
+  const named = useNamed();
   const { cell, box, font } = props;
   const { form, letter, isLock, short } = cell;
   const y = box.y + box.height / 2;
@@ -52,7 +55,7 @@ export function CellText(props: CellTextProps) {
         fontSize={font}
         textAnchor={short ? 'middle' : 'start'}
       >
-        {short ?? cell.text}
+        {named(short ?? cell.text)}
       </text>
     );
   const { words, size, head } = cellFit(props);
@@ -69,12 +72,12 @@ export function CellText(props: CellTextProps) {
       {isLock && <Padlock x={left + head - 0.7 * font} y={chipY} size={0.9 * font} />}
       {beside && (
         <text x={left + head} y={y - shift} fontSize={size}>
-          {beside}
+          {named(beside)}
         </text>
       )}{' '}
       {below && (
         <text x={isIndented ? left + head : left} y={y + 1.1 * shift} fontSize={size}>
-          {below}
+          {named(below)}
         </text>
       )}
     </>

@@ -10,6 +10,7 @@ import { useValueColours } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { asCellText } from '../../widgets/measured-names.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { CellBox, type CellRect, CellTarget } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
 import { RowOverlayContext } from '../parts/row-overlay.ts';
@@ -30,6 +31,7 @@ interface GridViewProps {
 }
 
 export function GridView({ board, fit, room, indent = 0, before }: GridViewProps) {
+  const named = useNamed();
   const id = useId();
   const drawOnRows = useContext(RowOverlayContext);
   const focus = useCellFocus(
@@ -47,7 +49,7 @@ export function GridView({ board, fit, room, indent = 0, before }: GridViewProps
       <g
         role="grid"
         tabIndex={0}
-        aria-label={`${board.title}. Arrow keys walk the cells; Enter says why`}
+        aria-label={named(`${board.title}. Arrow keys walk the cells; Enter says why`)}
         aria-activedescendant={column && active}
         onKeyDown={focus.onKeyDown}
       >
@@ -80,6 +82,7 @@ export function GridView({ board, fit, room, indent = 0, before }: GridViewProps
 }
 
 function Heads({ board, fit, y }: Pick<GridViewProps, 'board' | 'fit'> & { readonly y: number }) {
+  const named = useNamed();
   const head = { y, fontSize: smallFont(fit.font), className: 'board-muted' };
   return (
     <g>
@@ -90,13 +93,13 @@ function Heads({ board, fit, y }: Pick<GridViewProps, 'board' | 'fit'> & { reado
           </text>
         ) : (
           <text key={name} {...head} x={x + 2}>
-            {columnHeading(name)}
+            {named(columnHeading(name))}
           </text>
         ),
       )}
       {endHeads(board, fit.font, fit).map(([text, x]) => (
         <text key={text} {...head} x={fit.endX + x}>
-          {text}
+          {named(text)}
         </text>
       ))}
     </g>
@@ -118,6 +121,7 @@ interface RowProps {
 }
 
 function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }: RowProps) {
+  const named = useNamed();
   const { font, isTall, isTight } = fit;
   const ends = { row, font, isTall, isTight, y: y + height / 2 };
   const mark = useMarks();
@@ -125,7 +129,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
   const gap = Math.max(1.5, Math.min(height / 12, isTall ? (height - 2.75 * font) / 2 : font));
   return (
     <g role="row" className={`board-row is-${row.status}`}>
-      <g role="rowheader" aria-label={describeRow(row, hasEnd)}>
+      <g role="rowheader" aria-label={named(describeRow(row, hasEnd))}>
         {row.status === 'down' && (
           <rect className="board-band" x={-3} y={y + 1} width={width + 6} height={height - 2} rx={4} />
         )}
@@ -145,7 +149,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
             key={name}
             id={`${id}-${place}`}
             role="gridcell"
-            aria-label={`${name}: ${description || 'empty'}`}
+            aria-label={named(`${name}: ${description || 'empty'}`)}
             className={`board-cell is-${cell.form}${place === active ? ' is-active' : ''}`}
             data-colour={colourOf(cell.isUnbacked ? undefined : cell.letter)}
             onClick={() => onClick(place)}
@@ -213,6 +217,7 @@ interface BracketsProps {
 
 /** A bar beside the cells that hold the same, and a sentence below the rows that counts them. */
 function Brackets({ board: { brackets, rows }, fit, top, rowHeight, left, width }: BracketsProps) {
+  const named = useNamed();
   const mark = useMarks();
   const column = fit.columns.find(({ name }) => name === brackets[0]?.column);
   if (column === undefined) return null;
@@ -254,7 +259,7 @@ function Brackets({ board: { brackets, rows }, fit, top, rowHeight, left, width 
         fontSize={font}
         className="board-strong"
       >
-        {label}
+        {named(label)}
       </text>
     </g>
   );

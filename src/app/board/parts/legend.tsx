@@ -3,6 +3,7 @@
 import { splitWords } from '../../../core/text/display-names.ts';
 import type { GridBoard } from '../../../session/frames/board.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { chipWidth, LetterChip } from './cell-box.tsx';
 import { textWidth } from './measure.ts';
 import { describeValue } from './words.ts';
@@ -82,6 +83,7 @@ function pieceWidth({ letter, text, isOutlook }: Piece, font: number): number {
 }
 
 export function Legend({ placed, y, font }: { placed: readonly PlacedPiece[]; y: number; font: number }) {
+  const named = useNamed();
   const colourOf = useValueColours();
   return placed.map(({ letter, text, isNote, isOutlook, x, line }) => {
     const middle = y + (line + 0.5) * LEGEND_LINE_HEIGHT * font;
@@ -98,7 +100,7 @@ export function Legend({ placed, y, font }: { placed: readonly PlacedPiece[]; y:
           fontSize={font}
           className={isOutlook ? 'board-strong' : 'board-muted'}
         >
-          {text}
+          {named(text)}
         </text>
       </g>
     );

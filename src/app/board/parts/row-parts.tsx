@@ -4,6 +4,7 @@ import { sentenceCase, shortDigest } from '../../../core/text/names.ts';
 import type { BoardBase, BoardRow, RowEnd } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useMarks } from '../../store/hooks/use-focus.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { smallFont, textWidth, widestText } from './measure.ts';
 import { rowName, rowRole } from './words.ts';
 
@@ -35,17 +36,18 @@ export function nameWidth(rows: readonly BoardRow[], font: number, { isTall }: R
 }
 
 export function RowName({ row, x, y, font, isTall }: RowProps) {
+  const named = useNamed();
   const [name, role] = [rowName(row), rowRole(row) || (isTall && row.replicas.length > 2 ? 'hold this' : '')];
   const shift = isTall && role !== '' ? HALF_LINE * font : 0;
   const left = isTall ? x : x + textWidth(name, font, true) + font / 3;
   return (
     <>
       <text x={x} y={y - shift} fontSize={font} className="board-strong">
-        {name}
+        {named(name)}
       </text>
       {role !== '' && (
         <text x={left} y={y + shift} fontSize={smallFont(font)} className="board-muted">
-          {role}
+          {named(role)}
         </text>
       )}
     </>
@@ -112,6 +114,7 @@ function comparisonWord({ differs, behind }: RowEnd): string {
 }
 
 export function RowEndView({ row, x, y, font, ...shape }: RowProps) {
+  const named = useNamed();
   const { end, replicas } = row;
   const mark = useMarks();
   const small = smallFont(font);
@@ -153,7 +156,7 @@ export function RowEndView({ row, x, y, font, ...shape }: RowProps) {
       ))}
       {end.balance !== null && !end.balances && (
         <text x={x + offset} y={y - shift} fontSize={font}>
-          {end.balance}
+          {named(end.balance)}
         </text>
       )}
     </g>

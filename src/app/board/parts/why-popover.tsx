@@ -1,9 +1,11 @@
 /** Says why a part of the board is as it is, in a small box beside it. */
+
 import type { BoardVotes } from '../../../core/kernel/board.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { endpointNames, groupDigits, pluralOf, wholeSentence } from '../../../core/text/names.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { BoardWhy } from '../../../session/frames/board.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
 import './why-popover.css';
 
@@ -20,6 +22,7 @@ const MAX_NAMED = 8;
 
 /** The focus stays on the board, so that the arrow keys go on to the next cell. */
 export function WhyPopover({ anchor, why, side, onClose }: WhyPopoverProps) {
+  const named = useNamed();
   const { title, meaning, event, rule, votes, waiting } = why;
   const stay = (focusing: Event) => focusing.preventDefault();
   return (
@@ -27,19 +30,19 @@ export function WhyPopover({ anchor, why, side, onClose }: WhyPopoverProps) {
       anchor={anchor}
       onClose={onClose}
       className="pop board-why"
-      aria-label={title}
+      aria-label={named(title)}
       side={side ?? 'bottom'}
       sideOffset={6}
       onOpenAutoFocus={stay}
       onCloseAutoFocus={stay}
       onInteractOutside={(act) => anchor.closest('svg')?.contains(act.target as Node) && stay(act)}
     >
-      <strong>{title}</strong>
-      {meaning !== '' && <p className="board-why-aside">{meaning}</p>}
-      <p>{event ? `At ${event.at}: ${event.words}` : 'It has been so since the start.'}</p>
-      {votes !== null && <p>{votesWords(votes)}</p>}
+      <strong>{named(title)}</strong>
+      {meaning !== '' && <p className="board-why-aside">{named(meaning)}</p>}
+      <p>{named(event ? `At ${event.at}: ${event.words}` : 'It has been so since the start.')}</p>
+      {votes !== null && <p>{named(votesWords(votes))}</p>}
       {waiting !== null && !('needs' in waiting && waiting.type === votes?.type) && (
-        <p>It waits: {wholeSentence(waitingWords(waiting))}</p>
+        <p>It waits: {named(wholeSentence(waitingWords(waiting)))}</p>
       )}
       {rule !== null && (
         <p className="board-why-aside">

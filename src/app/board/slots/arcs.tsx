@@ -1,8 +1,10 @@
 /** The epochs of a board, and above them the arcs that votes draw from one checkpoint to another. */
+
 import type { EpochSpan } from '../../../core/kernel/shown/epochs.ts';
 import type { BoardEpochs, Offence } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useMarks, useUnused } from '../../store/hooks/use-focus.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { textWidth } from '../parts/measure.ts';
 import { formatReplicas } from '../tree/notes.ts';
 import { slotRange } from './columns.ts';
@@ -59,6 +61,7 @@ interface ArcsProps extends EpochsProps {
 
 /** An offence takes the place of the links while it is in view. */
 export function Arcs({ epochs, layout, isSplit }: ArcsProps) {
+  const named = useNamed();
   const { offence, links, slotsEach, slashed } = epochs;
   const { columns, base, small } = layout;
   const isInLesson = useUnused().length > 0;
@@ -85,14 +88,14 @@ export function Arcs({ epochs, layout, isSplit }: ArcsProps) {
           <g key={to} className={isEnough ? 'arc is-enough' : 'arc'}>
             <Arc left={xOf(from)} right={xOf(to)} rise={rise} layout={layout} />
             <text x={xOf(to) - gap / 2} y={base - 0.65 * small}>
-              {text}
+              {named(text)}
             </text>
           </g>
         );
       })}
       {slashed.length > 0 && (
         <text y={0.5 * small} textAnchor="start" className="board-strong">
-          slashed: {formatReplicas(slashed)}
+          slashed: {named(formatReplicas(slashed))}
         </text>
       )}
     </g>
@@ -118,6 +121,7 @@ function offenceTexts({ signers, outer, inner }: Offence, slashed: BoardEpochs['
 }
 
 function OffenceArcs({ offence, slashed, isSplit, xOf, layout }: OffenceProps) {
+  const named = useNamed();
   const { outer, inner } = offence;
   // An offence never pales.
   const signers = useMarks()(...offence.signers.map(markKey.endpoint));
@@ -139,7 +143,7 @@ function OffenceArcs({ offence, slashed, isSplit, xOf, layout }: OffenceProps) {
       <Arc left={xOf(inner.from)} right={xOf(inner.to)} rise={rise / 2} layout={layout} />
       <g {...(signers['data-focus'] !== 'out' && signers)}>
         <text x={Math.max(half, middle)} y={0.5 * small} fontSize={small} textAnchor="middle">
-          {text}
+          {named(text)}
         </text>
       </g>
     </g>

@@ -5,6 +5,7 @@ import type { BoardEpochs, TreeBoard } from '../../../session/frames/board.ts';
 import { useValueColour } from '../../parts/value-chip.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { selectToldSubject } from '../../store/state/subject.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { CellBox, CellTarget, LetterChip } from '../parts/cell-box.tsx';
 import { type Room, smallFont } from '../parts/measure.ts';
 import { BlockCells } from '../tree/block-cells.tsx';
@@ -79,6 +80,7 @@ function blockTexts({
 }
 
 function BlockMark({ mark, font }: { readonly mark: PlacedBlock; readonly font: number }) {
+  const named = useNamed();
   const { x, y, width, height, block, isBeside } = mark;
   const { form, isSecret, isBroken } = block;
   const [letter, weight] = blockTexts(mark);
@@ -101,7 +103,7 @@ function BlockMark({ mark, font }: { readonly mark: PlacedBlock; readonly font: 
         y={y + height / 2}
         fontSize={weight.length > 1 ? smallFont(font) : font}
       >
-        {weight}
+        {named(weight)}
       </text>
     </g>
   );

@@ -6,6 +6,7 @@
 import { type ReactNode, useId } from 'react';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useMarks } from '../../store/hooks/use-focus.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
 import { Why } from '../parts/why.tsx';
 
@@ -36,6 +37,7 @@ export function BlockCells({ cells }: Pick<BlockGridProps, 'cells'>) {
 }
 
 export function BlockGrid({ cells, focus, enter, beside }: BlockGridProps) {
+  const named = useNamed();
   const id = useId();
   const mark = useMarks();
   const active = cells[focus.column];
@@ -58,7 +60,7 @@ export function BlockGrid({ cells, focus, enter, beside }: BlockGridProps) {
               key={cell.id}
               id={`${id}${cell.id}`}
               role="gridcell"
-              aria-label={cell.words}
+              aria-label={named(cell.words)}
               {...mark(...(cell.folded ?? [cell.id]).map(markKey.block))}
               className={cell === active ? 'board-cell is-active' : 'board-cell'}
               onClick={() => {

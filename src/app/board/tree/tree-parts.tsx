@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { useValueColour } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { CellBox, CellTarget, chipWidth, LetterChip, Padlock, padBox } from '../parts/cell-box.tsx';
 import { textWidth } from '../parts/measure.ts';
 import { missedWidth, type TreeItem, tabWidth } from './items.ts';
@@ -19,6 +20,7 @@ function centreY({ lane }: TreeItem, { tops, font }: TreeLayout): number {
 }
 
 export function ItemView({ item, tree }: ItemProps) {
+  const named = useNamed();
   const { left, right, label, letter, isFold, blocks } = item;
   const { font, small } = tree;
   const [x, y] = [(left + right) / 2, centreY(item, tree)];
@@ -36,7 +38,7 @@ export function ItemView({ item, tree }: ItemProps) {
         <g className="board-muted" fontSize={small} textAnchor="middle">
           <rect {...box} rx={box.height / 2} fill="var(--band)" />
           <text x={x} y={y}>
-            {`+${label}`}
+            {named(`+${label}`)}
           </text>
         </g>
       ) : (
@@ -52,13 +54,13 @@ export function ItemView({ item, tree }: ItemProps) {
                 textAnchor="middle"
                 className="board-strong"
               >
-                {carries}
+                {named(carries)}
               </text>
             </g>
           )}{' '}
           {letter && <LetterChip letter={letter} x={start} y={y} font={font} />}{' '}
           <text x={start + chip} y={y} fontSize={font}>
-            {label}
+            {named(label)}
           </text>
         </g>
       )}
@@ -99,6 +101,7 @@ function Missed({ item, tree }: ItemProps): ReactNode {
 }
 
 export function Bracket({ bracket, tree }: { readonly bracket: PlacedBracket; readonly tree: TreeLayout }) {
+  const named = useNamed();
   const { left, right, x, text, lane } = bracket;
   const { small, tops } = tree;
   const y = (tops[lane] ?? 0) - 0.2 * small;
@@ -106,13 +109,14 @@ export function Bracket({ bracket, tree }: { readonly bracket: PlacedBracket; re
     <g className={bracket.isSecret ? 'block-bracket is-secret' : 'block-bracket'}>
       <path d={`M${left} ${y}v${-0.4 * small}H${right}V${y}`} />
       <text x={x} y={y - 1.2 * small} fontSize={small} textAnchor="middle" className="board-strong">
-        {text}
+        {named(text)}
       </text>
     </g>
   );
 }
 
 export function NoteLine({ line, font }: { readonly line: NoteRow; readonly font: number }) {
+  const named = useNamed();
   const { x, y, width, text, look, hasSign, marks = [] } = line;
   const mark = useMarks();
   const left = x - width / 2;
@@ -130,7 +134,7 @@ export function NoteLine({ line, font }: { readonly line: NoteRow; readonly font
         textAnchor="middle"
         className={isBold(line) ? 'board-strong' : undefined}
       >
-        {text}
+        {named(text)}
       </text>
       {isStruck && <path className="block-strike" d={`M${left} ${y + 0.05 * font}h${width}`} />}
     </g>

@@ -4,6 +4,7 @@ import { sentenceCase } from '../../../core/text/names.ts';
 import type { TreeBoard, TreeRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useMarks } from '../../store/hooks/use-focus.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { smallFont } from '../parts/measure.ts';
 import { hasHashes, RowEndView } from '../parts/row-parts.tsx';
 import { groupWords, type RowsLayout } from './rows-layout.ts';
@@ -14,12 +15,13 @@ interface TreeRowsProps {
 }
 
 export function TreeRows({ accounts, layout }: TreeRowsProps) {
+  const named = useNamed();
   const { font, pitch, rows, others, balances, end, lefts } = layout;
   const mark = useMarks();
   const name = (row: TreeRow, x: number, y: number) => (
     <g {...mark(...row.replicas.map(markKey.endpoint))}>
       <text x={x} y={y} className="board-strong">
-        {groupWords(row)}
+        {named(groupWords(row))}
       </text>
     </g>
   );
@@ -32,7 +34,7 @@ export function TreeRows({ accounts, layout }: TreeRowsProps) {
   const cells = (texts: readonly string[], y: number) =>
     texts.map((text, index) => (
       <text key={balances[index]} x={balances[index]} y={y} textAnchor="end">
-        {text}
+        {named(text)}
       </text>
     ));
   return (

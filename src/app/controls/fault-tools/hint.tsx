@@ -1,4 +1,5 @@
 /** Says what the active tool needs and what it will do. It takes the caption's place, so nothing moves. */
+
 import { type ReactNode, useEffect } from 'react';
 import { endpointNames, formatCount } from '../../../core/text/names.ts';
 import {
@@ -14,6 +15,7 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import type { ActiveTool } from '../../store/state/tools.ts';
 import { Button } from '../../widgets/button.tsx';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 type Hint = readonly [title: string, detail: string];
 
@@ -49,6 +51,7 @@ function hintFor({ tool, refusal, isBusy }: ActiveTool, frame: Frame, info: RunI
 }
 
 export function ToolHint(): ReactNode {
+  const named = useNamed();
   const active = useUi((state) => state.activeTool);
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
@@ -65,11 +68,12 @@ export function ToolHint(): ReactNode {
   return (
     <section className="tool-hint" aria-label="What the tool needs">
       <p>
-        <strong>{title}</strong> <span className={active.refusal && 'is-refusal'}>{detail}</span>
+        <strong>{named(title)}</strong>{' '}
+        <span className={active.refusal && 'is-refusal'}>{named(detail)}</span>
       </p>
       {active.tool === 'partition' && half.length > 0 && (
         <Button onClick={() => void applyFault({ commands })}>
-          {side.length > 0 ? `Cut off ${chosen}` : 'Split in half'}
+          {named(side.length > 0 ? `Cut off ${chosen}` : 'Split in half')}
         </Button>
       )}
     </section>

@@ -1,7 +1,9 @@
 /** The fault tools beside the stage. The user picks a tool here, and then its target on the stage. */
+
 import { type ReactNode, useEffect } from 'react';
 import { FAULT_TOOLS, type FaultTool, whyUnavailable } from '../../../session/frames/fault-tools.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import { ToolHint } from './hint.tsx';
 import { ToolButton, ToolRow } from './tool-buttons.tsx';
@@ -37,6 +39,7 @@ interface SandboxToolProps {
 
 /** A tool that does not apply can still be picked, so that its hint can say why. */
 function SandboxTool({ tool, isActive }: SandboxToolProps): ReactNode {
+  const named = useNamed();
   const reason = useUi(({ frame }) => tool && frame && whyUnavailable(tool, frame));
   const putsAway = useUi(({ activeTool }) => isActive && !activeTool?.isBusy);
   const { pickTool } = useActions();
@@ -44,7 +47,7 @@ function SandboxTool({ tool, isActive }: SandboxToolProps): ReactNode {
     <ToolButton
       {...{ tool, isActive }}
       look={`${isActive ? 'primary' : 'quiet'}${reason === null ? '' : ' is-unavailable'}`}
-      title={reason ?? undefined}
+      title={named(reason ?? undefined)}
       leadsToTargets={tool !== null && !putsAway && reason === null}
       onPick={() => pickTool(putsAway ? null : tool)}
     />

@@ -1,9 +1,11 @@
 /** The form for a damaged state: which value, and by how much. The application declares the fields. */
+
 import { useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName } from '../../format/names.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { OperationControls } from '../operations/operation-controls.tsx';
 import { type FormValues, firstValues, parseAmount } from '../operations/operation-fields.ts';
@@ -17,6 +19,7 @@ interface CorruptFormProps {
 }
 
 export function CorruptForm({ replica, info, disk, onDone }: CorruptFormProps) {
+  const named = useNamed();
   const { intervene } = useActions();
   const { damage } = info.application;
   const [values, setValues] = useState<FormValues>({ ...firstValues(damage, info), delta: '1000.00' });
@@ -37,7 +40,7 @@ export function CorruptForm({ replica, info, disk, onDone }: CorruptFormProps) {
         Corrupt it
       </button>
       {disk === true && (
-        <p className="hint">The change shows when {endpointName(replica)} crashes and recovers.</p>
+        <p className="hint">The change shows when {named(endpointName(replica))} crashes and recovers.</p>
       )}
     </form>
   );

@@ -14,6 +14,7 @@ import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { CorruptForm } from './corrupt-form.tsx';
 import { commonFaults, type FaultItem, replicaFaults } from './fault-list.ts';
 import { LinkMatrix, type ReplicaLink } from './link-matrix.tsx';
@@ -97,6 +98,7 @@ const isPossible = ({ refused }: FaultItem): boolean => refused === null;
 
 /** The number of faults left before f. It takes the focus when More opens. */
 function Budget({ text }: { readonly text: string }) {
+  const named = useNamed();
   const line = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     line.current?.nextElementSibling?.querySelector('button')?.focus();
@@ -104,21 +106,22 @@ function Budget({ text }: { readonly text: string }) {
   }, []);
   return (
     <p ref={line} className="hint ctl-condition">
-      {text}
+      {named(text)}
     </p>
   );
 }
 
 /** The replica's name, and with More its condition. */
 function FaultHead({ frame, replica, more }: Readonly<{ frame: Frame; replica: ReplicaId; more: boolean }>) {
+  const named = useNamed();
   const info = useUi((state) => state.info);
   const seat = frame.replicas[replica];
   if (seat === undefined) return null;
   return (
     <>
       <div className="ctl-head">
-        <h2>{endpointName(replica)}</h2>
-        <span className="hint">{describeRole(seat)}</span>
+        <h2>{named(endpointName(replica))}</h2>
+        <span className="hint">{named(describeRole(seat))}</span>
         <Popover.Close className="button quiet icon" aria-label="Close">
           <X size={16} />
         </Popover.Close>
@@ -126,7 +129,7 @@ function FaultHead({ frame, replica, more }: Readonly<{ frame: Frame; replica: R
       {more &&
         listConditions(frame, seat, info).map(({ kind, text }) => (
           <p key={kind} className="ctl-condition">
-            {text}
+            {named(text)}
           </p>
         ))}
     </>
@@ -163,6 +166,7 @@ interface FaultButtonProps {
 }
 
 function FaultButton({ item, expanded, onPress }: FaultButtonProps) {
+  const named = useNamed();
   const refused = item.refused !== null;
   return (
     <button
@@ -172,8 +176,8 @@ function FaultButton({ item, expanded, onPress }: FaultButtonProps) {
       aria-expanded={item.form === null || item.form === 'lie' ? undefined : expanded}
       onClick={() => !refused && onPress()}
     >
-      <span>{item.label}</span>
-      {refused && <span className="hint">{item.refused}</span>}
+      <span>{named(item.label)}</span>
+      {refused && <span className="hint">{named(item.refused)}</span>}
     </button>
   );
 }

@@ -1,7 +1,9 @@
 /** The fault menu, beside its replica. It is not modal, so the picture stays visible and usable. */
+
 import { endpointName } from '../../format/names.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
 import type { OpenFaultMenu } from '../../store/state/state.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
 import { useMedia } from '../../widgets/use-media.ts';
 import { FaultBody } from './fault-body.tsx';
@@ -9,6 +11,7 @@ import '../../widgets/controls.css';
 import './faults.css';
 
 export function FaultMenu({ replica, anchor }: OpenFaultMenu) {
+  const named = useNamed();
   const { closeFaultMenu } = useActions();
   const narrow = useMedia('(max-width: 760px)');
   return (
@@ -16,7 +19,7 @@ export function FaultMenu({ replica, anchor }: OpenFaultMenu) {
       anchor={anchor}
       onClose={closeFaultMenu}
       className="pop ctl-faults flex-column"
-      aria-label={`Faults of ${endpointName(replica)}`}
+      aria-label={named(`Faults of ${endpointName(replica)}`)}
       side={narrow ? 'bottom' : 'right'}
       align="start"
       sideOffset={8}

@@ -2,6 +2,7 @@
  * The settings of one link: delay, loss, duplication and cut, in one direction or both. Unequal delays
  * reorder the messages on the link.
  */
+
 import { useId, useState } from 'react';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -12,6 +13,7 @@ import { Button } from '../../widgets/button.tsx';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { NumberField } from '../../widgets/fields/number-field.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { type LinkProblems, type LinkTexts, linkTexts, readLink } from './link-fields.ts';
 import type { ReplicaLink } from './link-matrix.tsx';
@@ -54,6 +56,7 @@ interface FieldsProps {
 }
 
 function Fields({ frame, link, texts: given, both }: FieldsProps) {
+  const named = useNamed();
   const { interveneAll } = useActions();
   const [from, to] = link;
   const [texts, setTexts] = useState(given);
@@ -83,7 +86,7 @@ function Fields({ frame, link, texts: given, both }: FieldsProps) {
   return (
     <form
       className="ctl-row"
-      aria-label={`The link ${endpointName(from)} to ${endpointName(to)}`}
+      aria-label={named(`The link ${endpointName(from)} to ${endpointName(to)}`)}
       onSubmit={onSubmit}
     >
       <span className="ctl-field flex-inline">
@@ -114,8 +117,9 @@ interface SeatSelectProps {
 }
 
 function SeatSelect({ label, value, replicas, onChange }: SeatSelectProps) {
+  const named = useNamed();
   const id = useId();
-  const options = Array.from({ length: replicas }, (_, seat) => [seat, endpointName(seat)] as const);
+  const options = Array.from({ length: replicas }, (_, seat) => [seat, named(endpointName(seat))] as const);
   return (
     <span className="ctl-field flex-inline">
       <label className="field" htmlFor={id}>

@@ -12,6 +12,7 @@ import { useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { legAt } from '../../widgets/geometry/legs.ts';
 import { linkExists } from '../../widgets/geometry/link-words.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import './link-matrix.css';
 
@@ -36,6 +37,7 @@ interface Row {
 }
 
 export function LinkMatrix({ frame, of, open, onPress }: LinkMatrixProps) {
+  const named = useNamed();
   const ids = frame.replicas.map(({ id }) => id);
   const columns = of === undefined ? ids : othersThan(of, ids.length);
   const rows = of === undefined ? ids.map((from) => rowFrom(from, ids)) : matrixRows(of, columns);
@@ -53,11 +55,11 @@ export function LinkMatrix({ frame, of, open, onPress }: LinkMatrixProps) {
         onKeyDown={walk}
       >
         <caption className="visually-hidden">Links: senders in rows, receivers in columns</caption>
-        <TableHead names={[of === undefined ? 'from \\ to' : '', ...columns.map(endpointName)]} />
+        <TableHead names={[of === undefined ? 'from \\ to' : '', ...columns.map(endpointName)].map(named)} />
         <tbody>
           {rows.map((row) => (
             <tr key={row.name}>
-              <th scope="row">{row.name}</th>
+              <th scope="row">{named(row.name)}</th>
               {row.links.map((link) => {
                 const key = link.join('>');
                 if (!linkExists({ neighbours }, link)) return <td key={key}>–</td>;
@@ -66,7 +68,7 @@ export function LinkMatrix({ frame, of, open, onPress }: LinkMatrixProps) {
                   <td key={key}>
                     <button
                       type="button"
-                      aria-label={linkLabel(link, state)}
+                      aria-label={named(linkLabel(link, state))}
                       tabIndex={key === stop ? 0 : -1}
                       aria-pressed={open === undefined ? state.cut : key === open.join('>')}
                       onFocus={() => setFocused(key)}

@@ -1,4 +1,5 @@
 /** The buttons that act on one message. An unavailable action is disabled, and the reason is shown. */
+
 import { useId, useState } from 'react';
 import { type Endpoint, parseEndpoint } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
@@ -7,6 +8,7 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { NumberField } from '../../widgets/fields/number-field.tsx';
 import { readDelay } from '../../widgets/fields/typed.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { type FaultForm, type FaultItem, messageFaults } from './fault-list.ts';
 import '../../widgets/controls.css';
@@ -18,6 +20,7 @@ interface MessageActionsProps {
 }
 
 export function MessageActions({ message, onLeave }: MessageActionsProps) {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const { editLie, interveneAll, openMailbox } = useActions();
   const [form, setForm] = useState<FaultForm | null>(null);
@@ -48,7 +51,7 @@ export function MessageActions({ message, onLeave }: MessageActionsProps) {
             aria-describedby={item.refused === null ? undefined : reasonsId}
             onClick={() => item.refused === null && onItem(item)}
           >
-            {item.label}
+            {named(item.label)}
           </Button>
         ))}
       </fieldset>
@@ -61,6 +64,7 @@ export function MessageActions({ message, onLeave }: MessageActionsProps) {
 
 /** Lists why actions are unavailable. Each reason appears once, with the actions that it applies to. */
 function Reasons({ id, items }: { readonly id: string; readonly items: readonly FaultItem[] }) {
+  const named = useNamed();
   const refused = items.filter((item) => item.refused !== null);
   const byReason = groupBy(refused, (item) => item.refused);
   const nameOf = ({ label }: FaultItem) => label.replace('…', '');
@@ -68,7 +72,7 @@ function Reasons({ id, items }: { readonly id: string; readonly items: readonly 
     <div id={id}>
       {[...byReason].map(([reason, acts]) => (
         <p key={reason} className="hint">
-          {refused.length < items.length && <s>{acts.map(nameOf).join(', ')}</s>} {reason}
+          {refused.length < items.length && <s>{acts.map(nameOf).join(', ')}</s>} {named(reason)}
         </p>
       ))}
     </div>

@@ -6,6 +6,7 @@ import type { Frame } from '../../../session/frames/frame.ts';
 import { describeMessage } from '../../format/value-names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
 import { MessageActions } from './message-actions.tsx';
 import '../../widgets/controls.css';
@@ -19,6 +20,7 @@ interface MessageMenuProps {
 }
 
 export function MessageMenu({ id, anchor, opener, onClose }: MessageMenuProps) {
+  const named = useNamed();
   const { select } = useActions();
   const text = useUi(({ frame }) => messageName(frame, id));
   const inspect = () => {
@@ -30,7 +32,7 @@ export function MessageMenu({ id, anchor, opener, onClose }: MessageMenuProps) {
       anchor={anchor}
       onClose={onClose}
       className="pop message-menu stack"
-      aria-label={`Message: ${text}`}
+      aria-label={named(`Message: ${text}`)}
       side="right"
       align="start"
       sideOffset={8}
@@ -41,7 +43,7 @@ export function MessageMenu({ id, anchor, opener, onClose }: MessageMenuProps) {
       }}
     >
       <header className="ctl-head">
-        <h2>{text}</h2>
+        <h2>{named(text)}</h2>
         <Popover.Close className="button quiet icon" aria-label="Close">
           <X size={16} />
         </Popover.Close>

@@ -2,6 +2,7 @@
  * Sorts replicas into groups by letter; replicas in one group can communicate. The Partition button applies
  * the groups.
  */
+
 import { useState } from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { endpointName } from '../../format/names.ts';
@@ -9,6 +10,7 @@ import { useActions } from '../../store/hooks/use-store.ts';
 import type { ControlId } from '../../store/state/state.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { currentGroups, groupNumbers, partitionCommand } from './links.ts';
 import '../../widgets/controls.css';
 
@@ -20,6 +22,7 @@ interface PartitionEditorProps {
 const letters = ['A', 'B', 'C', 'D'] as const;
 
 export function PartitionEditor({ frame, control }: PartitionEditorProps) {
+  const named = useNamed();
   const { applyFault } = useActions();
   const [numbers, setNumbers] = useState(() => startingGroups(frame));
   const command = partitionCommand(numbers);
@@ -35,7 +38,7 @@ export function PartitionEditor({ frame, control }: PartitionEditorProps) {
         sideOf={(id) => letters[numbers[id] ?? 0] ?? 'A'}
         onPut={(id, side) => setNumbers(numbers.with(id, letters.indexOf(side)))}
       />
-      <p className="hint">{groupSentence(numbers)}</p>
+      <p className="hint">{named(groupSentence(numbers))}</p>
       <div className="ctl-row">
         <Button
           look="primary"

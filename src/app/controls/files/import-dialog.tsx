@@ -1,4 +1,5 @@
 /** Asks for the few fields that a file's shape needs, and shows what its first rows will mean. */
+
 import { Fragment, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { findUnusedColumns, matchColumns } from '../../../core/scenario/rows/columns.ts';
@@ -16,6 +17,7 @@ import { formatCount, sentenceCase } from '../../format/names.ts';
 import { Alert } from '../../widgets/alert.tsx';
 import { Button } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import type { ColumnQuestion } from './custom-columns.ts';
 import { RowsPreview } from './rows-preview.tsx';
@@ -47,6 +49,7 @@ interface ImportDialogProps {
 const TAKEN = 'taken';
 
 function ImportDialog({ question, onClose }: ImportDialogProps): ReactNode {
+  const named = useNamed();
   const { application, file, table, first, check } = question;
   const [choice, setChoice] = useState<ShapeChoice>(first);
   const [refusal, setRefusal] = useState<string | null>(null);
@@ -90,7 +93,9 @@ function ImportDialog({ question, onClose }: ImportDialogProps): ReactNode {
           {preview === null && <p>Fill in every field to see what these rows will mean.</p>}
           {preview?.ok && <Meaning sentences={preview.value} unused={unused} />}
           {columns?.in !== undefined && (
-            <p className="hint">The statement’s owner becomes account 1, and every payee account 2.</p>
+            <p className="hint">
+              {named(`The statement’s owner becomes account 1, and every payee account 2.`)}
+            </p>
           )}
         </div>
         <Alert text={problem && `${sentenceCase(problem)}.`} />

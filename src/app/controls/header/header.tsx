@@ -13,6 +13,7 @@ import { Button } from '../../widgets/button.tsx';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { ReplicaCount } from '../settings/replica-count.tsx';
 import { shortTitle } from './sections.ts';
@@ -82,6 +83,7 @@ function Settings() {
 
 /** Each shows a lab's panel over the stage, or the stage again. A ledger with payments only has none. */
 function CoverButtons() {
+  const named = useNamed();
   const info = useUi((state) => state.info);
   const cover = useUi((state) => state.cover);
   const { coverStage } = useActions();
@@ -89,11 +91,11 @@ function CoverButtons() {
     <Button
       key={id}
       look="quiet"
-      aria-label={title}
+      aria-label={named(title)}
       aria-pressed={cover === id}
       onClick={() => coverStage(cover === id ? null : id)}
     >
-      <Icon size={16} /> <span className="hdr-word">{title}</span>
+      <Icon size={16} /> <span className="hdr-word">{named(title)}</span>
     </Button>
   ));
 }
@@ -158,6 +160,7 @@ function InputsButton({ task }: { readonly task: Task }) {
 }
 
 function InputsForm({ task, onRestarted }: { readonly task: Task; readonly onRestarted: () => void }) {
+  const named = useNamed();
   const { restart } = useActions();
   const { values, sender } = task;
   const [inputs, setInputs] = useState(task.inputs);
@@ -167,7 +170,7 @@ function InputsForm({ task, onRestarted }: { readonly task: Task; readonly onRes
   return (
     <form className="stack" onSubmit={onSubmit}>
       <h2 className="pop-title">
-        {sender === null ? 'Who begins with which value?' : `What does R${sender} broadcast?`}
+        {named(sender === null ? 'Who begins with which value?' : `What does R${sender} broadcast?`)}
       </h2>
       <Sides
         replicas={sender === null ? [...inputs.keys()] : [sender]}
@@ -222,6 +225,7 @@ function ProtocolButton(props: ComponentProps<'button'>) {
 
 /** The title of the open scenario, and the catalogue below it. */
 function ScenarioPicker() {
+  const named = useNamed();
   const [open, setOpen] = useState(false);
   const entries = useCatalogue(open);
   const info = useUi((state) => state.info);
@@ -230,7 +234,7 @@ function ScenarioPicker() {
   const face = (
     <>
       <span>
-        <strong>{shortTitle(title, info?.protocol.title)}</strong>
+        <strong>{named(shortTitle(title, info?.protocol.title))}</strong>
         {info !== null && changed && <span className="hdr-changed hdr-word hint"> changed</span>}
       </span>
       <ChevronDown size={16} />

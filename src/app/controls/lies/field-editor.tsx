@@ -1,6 +1,8 @@
 /** The fields of a message. A field that the liar cannot change says why. */
+
 import type { LieChoice, LieEdits, LieField, LieValue } from '../../../core/kernel/lie.ts';
 import { NumberChoice, OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 interface FieldEditorProps {
   readonly fields: readonly LieField[];
@@ -9,6 +11,7 @@ interface FieldEditorProps {
 }
 
 export function FieldEditor({ fields, edits, onEdit }: FieldEditorProps) {
+  const named = useNamed();
   const set = (field: LieField, value: LieValue) => {
     const { [field.field]: _before, ...others } = edits;
     onEdit(same(value, field.value) ? others : { ...others, [field.field]: value });
@@ -21,7 +24,7 @@ export function FieldEditor({ fields, edits, onEdit }: FieldEditorProps) {
           <dd>
             {field.edit === null ? (
               <>
-                {field.text} <p className="hint">{field.cannot}</p>
+                {named(field.text)} <p className="hint">{named(field.cannot)}</p>
               </>
             ) : (
               <Editor

@@ -1,4 +1,5 @@
 /** The editor of lies. It edits one message of a liar, and it offers the liar's named lies. */
+
 import type { ReactNode } from 'react';
 import { isSameStatement } from '../../../core/kernel/choice.ts';
 import type { LieTarget } from '../../../session/choices/editor/lie-sheet.ts';
@@ -7,12 +8,14 @@ import { endpointName } from '../../format/names.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { ChoiceForm, FlightForm } from './message-forms.tsx';
 import { NamedLieForm } from './named-lie-form.tsx';
 import '../../widgets/controls.css';
 import './lies.css';
 
 export function LieEditor(): ReactNode {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
   const target = useUi((state) => state.lieTarget);
@@ -27,7 +30,7 @@ export function LieEditor(): ReactNode {
         <>
           <MessageForm key={JSON.stringify(target)} target={target} frame={frame} />
           <details>
-            <summary>Other lies of {endpointName(liar)}</summary>
+            <summary>Other lies of {named(endpointName(liar))}</summary>
             {namedLies}
           </details>
         </>
@@ -41,13 +44,14 @@ export function LieEditor(): ReactNode {
 
 /** An address can open the editor without a liar. */
 function ChooseLiar({ frame }: { readonly frame: Frame }): ReactNode {
+  const named = useNamed();
   const { editLie } = useActions();
   return (
     <fieldset className="toggles">
       <legend>Which replica lies?</legend>
       {frame.replicas.map(({ id }) => (
         <Button key={id} onClick={() => editLie({ liar: id })}>
-          {endpointName(id)}
+          {named(endpointName(id))}
         </Button>
       ))}
     </fieldset>

@@ -1,4 +1,5 @@
 /** Edits a liar's message: one that is in flight, or one that it is about to send at an open choice. */
+
 import { type ReactNode, useId, useState } from 'react';
 import type { LieEdits } from '../../../core/kernel/lie.ts';
 import type {
@@ -14,6 +15,7 @@ import { ValueChip } from '../../parts/value-chip.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useCursor } from '../../store/hooks/use-store.ts';
 import { SomeOf } from '../../widgets/fields/choices.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { FieldEditor } from './field-editor.tsx';
 
@@ -79,6 +81,7 @@ interface EditFormProps {
 }
 
 function EditForm({ title, target, missing = null, onApply, children }: EditFormProps): ReactNode {
+  const named = useNamed();
   const { showSide } = useActions();
   const cursor = useCursor();
   const runKey = useRunKey();
@@ -94,12 +97,12 @@ function EditForm({ title, target, missing = null, onApply, children }: EditForm
   const onSubmit = useSubmit(async () => {
     if (hint === null && (await onApply(edits, chosen?.option))) showSide(null);
   });
-  if (problem !== null) return <p className="problem">{problem}</p>;
+  if (problem !== null) return <p className="problem">{named(problem)}</p>;
   if (sheet === null) return <p className="hint">Loading …</p>;
   const hasValues = sheet.values.length > 0;
   return (
-    <form className="stack" aria-label={title} onSubmit={onSubmit}>
-      <h3>{title}</h3>
+    <form className="stack" aria-label={named(title)} onSubmit={onSubmit}>
+      <h3>{named(title)}</h3>
       {hasValues && (
         <ValueList
           values={sheet.values}
@@ -121,7 +124,7 @@ function EditForm({ title, target, missing = null, onApply, children }: EditForm
           Change the message
         </button>
         <span className="hint" role="status">
-          {hint}
+          {named(hint)}
         </span>
       </div>
     </form>
@@ -135,6 +138,7 @@ interface ValueListProps {
 }
 
 function ValueList({ values, chosen, onChoose }: ValueListProps): ReactNode {
+  const named = useNamed();
   const name = useId();
   return (
     <fieldset className="flex-column">
@@ -142,7 +146,7 @@ function ValueList({ values, chosen, onChoose }: ValueListProps): ReactNode {
       {values.map((value) => (
         <label key={value.digest} className="check">
           <input type="radio" name={name} checked={value === chosen} onChange={() => onChoose(value)} />
-          {value.letter !== null && <ValueChip name={value.letter} />} {value.words}
+          {value.letter !== null && <ValueChip name={value.letter} />} {named(value.words)}
         </label>
       ))}
     </fieldset>

@@ -12,6 +12,7 @@ import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { NumberChoice, OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { listConditions } from '../faults/status.ts';
 import { listNamedLies, type NamedLie, planNamedLie } from './named-lies.ts';
@@ -34,6 +35,7 @@ interface NamedLieFormProps {
 }
 
 export function NamedLieForm({ liar, frame, info }: NamedLieFormProps): ReactNode {
+  const named = useNamed();
   const { showSide } = useActions();
   const [chosen, setChosen] = useState<string | null>(null);
   const lies = listNamedLies(frame, info, liar);
@@ -41,15 +43,15 @@ export function NamedLieForm({ liar, frame, info }: NamedLieFormProps): ReactNod
   const replica = frame.replicas[liar];
   const name = endpointName(liar);
   if (lie === undefined || replica === undefined) return null;
-  if (replica.status === 'crashed') return <p className="hint">{name} is down, so it cannot lie.</p>;
+  if (replica.status === 'crashed') return <p className="hint">{named(name)} is down, so it cannot lie.</p>;
   const told = listConditions(frame, replica, info).find(({ kind }) => kind === 'liar');
   const close = (): void => showSide(null);
   return (
     <div className="stack">
       <label className="field lie-list">
-        {name}
+        {named(name)}
         <Select
-          aria-label={`The lie of ${name}`}
+          aria-label={named(`The lie of ${name}`)}
           value={lie.id}
           options={lies.map(({ id, title }) => [id, title])}
           onChange={setChosen}
@@ -60,7 +62,7 @@ export function NamedLieForm({ liar, frame, info }: NamedLieFormProps): ReactNod
       ) : (
         <ParameterForm key={lie.id} liar={replica} lie={lie} info={info} isLiar={!!told} onDone={close} />
       )}
-      {told && <p className="hint">{told.text}</p>}
+      {told && <p className="hint">{named(told.text)}</p>}
     </div>
   );
 }
@@ -74,6 +76,7 @@ interface ParameterFormProps {
 }
 
 function ParameterForm({ liar, lie, info, isLiar, onDone }: ParameterFormProps): ReactNode {
+  const named = useNamed();
   const { applyFault } = useActions();
   const { parameters } = lie;
   const replica = liar.id;
@@ -113,7 +116,7 @@ function ParameterForm({ liar, lie, info, isLiar, onDone }: ParameterFormProps):
       {isLiar && <Checkbox label="Keep its other lies" checked={also} onChange={setAlso} />}
       <div className="ctl-row">
         <button type="submit" className="button primary" aria-disabled={oneSided}>
-          Let {endpointName(replica)} do so
+          Let {named(endpointName(replica))} do so
         </button>
       </div>
     </form>
@@ -133,6 +136,7 @@ const NEITHER = 'neither';
 
 /** All sides in one control, because a replica cannot be on two of them. */
 function SideQuestion({ replica, parameters, info, values, sides, onChange }: SideQuestionProps) {
+  const named = useNamed();
   const leaders = useUi((state) => state.frame?.replicas[replica]?.glyph?.leaders) ?? [];
   return (
     <>
@@ -149,8 +153,8 @@ function SideQuestion({ replica, parameters, info, values, sides, onChange }: Si
       ))}
       {leaders.length > 0 && !leaders.includes(replica) && (
         <p className="hint">
-          {endpointName(replica)} proposes only when it leads. At the moment, {endpointNames(leaders)}{' '}
-          {plural(leaders.length, 'does', 'do')}.
+          {named(endpointName(replica))} proposes only when it leads. At the moment,{' '}
+          {named(endpointNames(leaders))} {plural(leaders.length, 'does', 'do')}.
         </p>
       )}
     </>

@@ -1,10 +1,12 @@
 /** The form by which a replica makes up one message with a value. An honest one becomes a silent liar. */
+
 import { useId, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName, othersThan } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { NumberChoice, OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 
 interface SayFormProps {
@@ -14,6 +16,7 @@ interface SayFormProps {
 }
 
 export function SayForm({ replica, task: { sayable, values, inputs }, onDone }: SayFormProps) {
+  const named = useNamed();
   const id = useId();
   const { interveneAll } = useActions();
   const isHonest = useUi((state) => state.frame?.replicas[replica]?.behaviour === 'honest');
@@ -63,10 +66,12 @@ export function SayForm({ replica, task: { sayable, values, inputs }, onDone }: 
           onChange={(chosen) => setSaid({ ...said, to: chosen })}
         />
       </fieldset>
-      {isHonest && <p className="hint">From now on, {endpointName(replica)} says only what you make up.</p>}
+      {isHonest && (
+        <p className="hint">From now on, {named(endpointName(replica))} says only what you make up.</p>
+      )}
       <div className="ctl-row">
         <button type="submit" className="button primary" aria-disabled={to.length === 0}>
-          Let {endpointName(replica)} say it
+          Let {named(endpointName(replica))} say it
         </button>
       </div>
     </form>

@@ -71,7 +71,7 @@ function Control({ field, info, named: { problem, ...named }, value, onChange }:
   const names = useNames();
   const choices = listChoices(field, info).map((choice) => {
     const owner = typeof choice === 'number' ? names?.accounts?.[choice] : undefined;
-    return { value: choice, text: owner ?? String(choice) };
+    return { value: choice, text: owner === undefined ? String(choice) : `account ${choice}` };
   });
   if (field.kind === 'accounts')
     return <SomeOf {...{ choices, value }} onChange={(some) => onChange(some.map(Number))} />;

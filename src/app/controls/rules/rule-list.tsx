@@ -13,9 +13,11 @@ import { ruleSender } from '../../../session/frames/fault-tools.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import './rules.css';
 
 export function RuleList({ editable }: { readonly editable?: boolean | undefined }) {
+  const named = useNamed();
   const rules = useUi(({ frame }) => frame?.rules);
   const viewWord = useUi(({ info }) => info?.protocol.viewWord);
   const { intervene } = useActions();
@@ -37,10 +39,10 @@ export function RuleList({ editable }: { readonly editable?: boolean | undefined
       {listed.map((rule) => (
         <li key={patternId(rule.pattern)}>
           {rule.by === undefined ? <MailX /> : <Hourglass />}
-          {sentenceCase(ruleClause(rule, viewWord))}.
+          {named(sentenceCase(ruleClause(rule, viewWord)))}.
           {editable && (
             <Button
-              aria-label={`Let them through: ${patternWords(rule.pattern, viewWord)}`}
+              aria-label={named(`Let them through: ${patternWords(rule.pattern, viewWord)}`)}
               onClick={(click) => lift(rule.pattern, click)}
             >
               Let them through
@@ -51,7 +53,7 @@ export function RuleList({ editable }: { readonly editable?: boolean | undefined
       {substitutes.map(({ type, text }) => (
         <li key={type} className="network-substitute">
           <CornerDownRight />
-          {text}
+          {named(text)}
         </li>
       ))}
     </ul>

@@ -11,6 +11,7 @@ import { goalId, goalWords, listGoals, type UntilGoal } from '../../store/state/
 import { selectSubjectSlot } from '../../store/state/subject.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
 import { DropDown } from '../../widgets/drop-down.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { MoveButton, UndoButton } from './move-button.tsx';
 
 /** At speed 1, one network delay takes a second. */
@@ -56,6 +57,7 @@ function EventCount(): ReactNode {
 
 /** Chooses the slot whose votes the ring shows, and keeps it there while the run goes on. */
 function SlotChoice() {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const pinned = useUi((state) => state.pinnedSlot);
   const slot = useUi(selectSubjectSlot);
@@ -67,7 +69,7 @@ function SlotChoice() {
   ];
   return (
     <div className="ctl-row">
-      <span className="transport-name">Slot {slot}</span>
+      <span className="transport-name">{named(`Slot ${slot}`)}</span>
       <span className="ctl-field flex-inline">
         {steps.map(({ name, Icon, to, isOff }) => (
           <IconButton
@@ -81,7 +83,7 @@ function SlotChoice() {
         ))}
       </span>
       <Button onClick={() => pinSlot(pinned === null ? slot : null)}>
-        {pinned === null ? `Stay at slot ${slot}` : 'Follow the run again'}
+        {named(pinned === null ? `Stay at slot ${slot}` : 'Follow the run again')}
       </Button>
     </div>
   );
@@ -122,6 +124,7 @@ function speedMark(speed: number): string {
 
 /** `until`: moves to the next or previous place of a chosen goal. Choosing a goal moves nothing. */
 function Until() {
+  const named = useNamed();
   const info = useUi((state) => state.info);
   const goal = useUi((state) => state.goal);
   const cursor = useCursor();
@@ -136,16 +139,16 @@ function Until() {
       <span className="ctl-field flex-inline">
         <IconButton
           icon={ChevronLeft}
-          label={`Back until ${words}`}
-          title={`Back until ${words} (Shift u)`}
+          label={named(`Back until ${words}`)}
+          title={named(`Back until ${words} (Shift u)`)}
           disabled={cursor <= (info?.start ?? 0)}
           onClick={() => void untilGoal(true)}
         />
         {info !== null && <GoalList info={info} goal={goal} />}
         <IconButton
           icon={ChevronRight}
-          label={`On until ${words}`}
-          title={`On until ${words} (u)`}
+          label={named(`On until ${words}`)}
+          title={named(`On until ${words} (u)`)}
           disabled={info === null}
           onClick={() => void untilGoal(false)}
         />
@@ -155,14 +158,17 @@ function Until() {
 }
 
 function GoalList({ info, goal }: { readonly info: RunInfo; readonly goal: UntilGoal }) {
+  const named = useNamed();
   const selection = useUi((state) => state.selection);
   const { setGoal } = useActions();
   const goals = listGoals(info);
   const option = (candidate: UntilGoal) => (
     <option key={goalId(candidate)} value={goalId(candidate)}>
-      {candidate.kind === 'message'
-        ? candidate.type
-        : goalWords(candidate, selection, info.protocol.viewWord)}
+      {named(
+        candidate.kind === 'message'
+          ? candidate.type
+          : goalWords(candidate, selection, info.protocol.viewWord),
+      )}
     </option>
   );
   return (

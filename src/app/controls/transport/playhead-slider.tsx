@@ -1,8 +1,10 @@
 /** The scrubber for the keyboard and for screen readers: an invisible native slider over the events. */
+
 import type { ReactNode } from 'react';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { inMs } from '../../format/names.ts';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 /** Shortest scrubber, and most free room. Going there waits until that many events are simulated. */
 const MIN_LENGTH = 32;
@@ -17,6 +19,7 @@ interface Known {
 }
 
 export function PlayheadSlider(): ReactNode {
+  const named = useNamed();
   const info = useUi((state) => state.info);
   const cursor = useCursor();
   const at = useUi((state) => state.frame?.at ?? 0);
@@ -32,7 +35,7 @@ export function PlayheadSlider(): ReactNode {
       type="range"
       className="scrubber-range"
       aria-label="Playhead"
-      aria-valuetext={words}
+      aria-valuetext={named(words)}
       min={Math.min(cursor, sliderStart(info))}
       max={end}
       step={1}

@@ -2,6 +2,7 @@
  * The card at the bottom of the sandbox: the common moves, and the space-time diagram as the scrubber. Where
  * room is short, and while the diagram is enlarged, the card folds to a strip.
  */
+
 import {
   ChevronDown,
   ChevronsLeft,
@@ -22,6 +23,7 @@ import { selectChoices, selectOpenChoice } from '../../store/state/choosing.ts';
 import { currentEra } from '../../timeline/scene/eras.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useMedia } from '../../widgets/use-media.ts';
 import { MoveButton, UndoButton } from './move-button.tsx';
 import { PlayheadSlider } from './playhead-slider.tsx';
@@ -131,15 +133,16 @@ function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
 
 /** During a long move, shows how far the search has got and a button to stop it. */
 function LongMove() {
+  const named = useNamed();
   const progress = useUi((state) => state.progress);
   const { stopSearch } = useActions();
   if (progress === null) return null;
   const { words, events, at } = progress;
   return (
     <div className="long-move">
-      <progress className="long-move-bar" aria-label={words} />
+      <progress className="long-move-bar" aria-label={named(words)} />
       <p>
-        {words}: {groupDigits(events)} events, {inMs(at)}
+        {named(words)}: {groupDigits(events)} events, {inMs(at)}
       </p>
       <Button title="Stop (Esc)" onClick={stopSearch}>
         <X size={16} /> Stop
@@ -153,6 +156,7 @@ function LongMove() {
  * renders while marks fly.
  */
 function TimeReadout() {
+  const named = useNamed();
   const { clock } = usePage();
   const cursor = useCursor();
   const era = useUi(({ info, frame }) => (info && frame ? currentEra(info, frame) : ''));
@@ -177,7 +181,7 @@ function TimeReadout() {
   }, [clock, cursor]);
   return (
     <p className="transport-time" title="Simulated time: it passes only while the run plays">
-      {era !== '' && `${sentenceCase(era)} · `}
+      {era !== '' && named(`${sentenceCase(era)} · `)}
       <span ref={time} />
     </p>
   );

@@ -10,6 +10,7 @@ import { Seats } from '../../parts/signers.tsx';
 import { ValueLetter } from '../../parts/value-letter.tsx';
 import { usePayments, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { CertificateOverlay } from './certificate-overlay.tsx';
 import { type KeptCertificate, signersOf, signerWeight, voteText } from './quorums.ts';
 
@@ -19,6 +20,7 @@ interface CertificateCardProps extends KeptCertificate {
 }
 
 export function CertificateCard({ certificate, holder, kept, onKeep }: CertificateCardProps) {
+  const named = useNamed();
   const info = useUi((state) => state.info);
   const payments = usePayments();
   if (info === null) return null;
@@ -28,9 +30,9 @@ export function CertificateCard({ certificate, holder, kept, onKeep }: Certifica
     <>
       <section className="insp-section">
         <div className="insp-title flex-line">
-          <h2>{sentenceCase(certificateName(certificate))}</h2>
+          <h2>{named(sentenceCase(certificateName(certificate)))}</h2>
         </div>
-        <p className="hint">{holder}</p>
+        <p className="hint">{named(holder)}</p>
         <Seats certificate={certificate} />
         <Sum certificate={certificate} replicas={replicas} faults={faults} />
       </section>
@@ -40,7 +42,7 @@ export function CertificateCard({ certificate, holder, kept, onKeep }: Certifica
         <ul className="stack">
           {votes.map((vote) => (
             <li key={`${vote.signer}${vote.phase}${vote.digest}`}>
-              <strong>{endpointName(vote.signer)}</strong> {voteText(vote, payments)}{' '}
+              <strong>{named(endpointName(vote.signer))}</strong> {named(voteText(vote, payments))}{' '}
               <ValueLetter slot={vote.slot} digest={vote.digest} />
             </li>
           ))}

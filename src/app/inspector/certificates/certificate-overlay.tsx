@@ -2,6 +2,7 @@
  * Compares two certificates: the replicas that signed both, the arithmetic that proves there must be some,
  * and the conclusion.
  */
+
 import { endpointName } from '../../format/names.ts';
 import { valueName } from '../../format/payments.ts';
 import { certificateName } from '../../format/quorums.ts';
@@ -10,6 +11,7 @@ import { SeatBox } from '../../parts/signers.tsx';
 import { useLetter } from '../../parts/value-letter.tsx';
 import { usePayments, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { intersectCertificates, type KeptCertificate, signersOf, votedValue } from './quorums.ts';
 
@@ -21,6 +23,7 @@ interface CertificateOverlayProps {
 }
 
 export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayProps) {
+  const named = useNamed();
   const info = useUi((state) => state.info);
   if (info === null) return null;
   const { replicas, faults, protocol } = info;
@@ -31,7 +34,7 @@ export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayPr
     <>
       <div className="table-scroll">
         <table className="table centred">
-          <TableHead names={[null, ...seats.map(endpointName)]} />
+          <TableHead names={[null, ...seats.map(endpointName)].map(named)} />
           <tbody>
             <SeatRow row={kept} seats={seats} segment="heard" />
             <SeatRow row={now} seats={seats} segment={differ ? 'other' : 'heard'} />
@@ -46,9 +49,9 @@ export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayPr
         <CsvButton name="Two certificates" data={() => signaturesTable([kept, now])} />
       </div>
       <p>
-        <strong>{found.sum}</strong>
+        <strong>{named(found.sum)}</strong>
       </p>
-      <p>{found.conclusion}</p>
+      <p>{named(found.conclusion)}</p>
       {onForget !== undefined && <Button onClick={onForget}>Stop comparing</Button>}
     </>
   );
@@ -62,13 +65,14 @@ interface SeatRowProps {
 }
 
 function SeatRow({ row, seats, segment }: SeatRowProps) {
+  const named = useNamed();
   const signers = signersOf(row.certificate);
   const letter = useLetter(row.certificate.slot, votedValue(row.certificate)) ?? '';
   const name = valueName(votedValue(row.certificate), usePayments());
   return (
     <tr>
       <th scope="row">
-        {certificateName(row.certificate)}, {letter} {name}, {row.holder}
+        {named(certificateName(row.certificate))}, {letter} {named(name)}, {named(row.holder)}
       </th>
       {seats.map((id) => (
         <td key={id}>

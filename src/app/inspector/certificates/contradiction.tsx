@@ -2,6 +2,7 @@
  * Shows a broken promise as two certificates of the replicas that contradict each other. They come from the
  * first column of the replicas' logs in which both certificates are complete and have different values.
  */
+
 import type { ReactNode } from 'react';
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Broken } from '../../../session/frames/frame.ts';
@@ -9,6 +10,7 @@ import type { CertificateInspection } from '../../../session/inspection/inspect-
 import { endpointName, endpointNames } from '../../format/names.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { CertificateOverlay } from './certificate-overlay.tsx';
 import { type KeptCertificate, signersOf, signerWeight, votedValue } from './quorums.ts';
 
@@ -48,6 +50,7 @@ export function Contradiction({ broken, children }: ContradictionProps) {
 
 /** Names the liars among the replicas that signed both certificates. No replica can know this. */
 function Liars({ pair }: { readonly pair: CertificatePair }) {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   if (frame === null || frame.viewer !== undefined) return null;
   const both = signersOf(pair[0].certificate).filter((id) => signersOf(pair[1].certificate).includes(id));
@@ -59,7 +62,7 @@ function Liars({ pair }: { readonly pair: CertificatePair }) {
       : 'Of the replicas in both certificates, these lie';
   return (
     <p>
-      {who}: {endpointNames(liars)}.
+      {who}: {named(endpointNames(liars))}.
     </p>
   );
 }

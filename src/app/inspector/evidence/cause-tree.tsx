@@ -2,9 +2,11 @@
  * The causes and consequences of an event or a message as a tree: causes from the first to the nearest, then
  * the event itself, then its consequences.
  */
+
 import type { FeedLine } from '../../../session/frames/frame.ts';
 import { formatCount, inMs } from '../../format/names.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 /** Causes and consequences shown at first. */
 const NEAREST = 5;
@@ -18,6 +20,7 @@ interface CauseTreeProps {
 }
 
 export function CauseTree({ causes, self, consequences }: CauseTreeProps) {
+  const named = useNamed();
   const shown = causes.slice(0, NEAREST).toReversed();
   const earlier = causes.slice(NEAREST);
   const later = consequences.slice(NEAREST);
@@ -26,7 +29,7 @@ export function CauseTree({ causes, self, consequences }: CauseTreeProps) {
       {earlier.length > 0 && <More lines={earlier} words={formatCount(earlier.length, 'earlier cause')} />}
       {causes.length === 0 && <p className="hint">It has no earlier cause in this run.</p>}
       <Nested lines={shown}>
-        <strong className="inset">{self}</strong>
+        <strong className="inset">{named(self)}</strong>
         {consequences.length === 0 ? (
           <p className="hint">It has no known direct effect.</p>
         ) : (
@@ -59,6 +62,7 @@ function Nested({ lines, children }: NestedProps) {
 }
 
 function TreeLine({ line }: { readonly line: FeedLine }) {
+  const named = useNamed();
   const { move } = useActions();
   return (
     <button
@@ -69,7 +73,7 @@ function TreeLine({ line }: { readonly line: FeedLine }) {
       <span className="hint">
         event {line.event + 1}, {inMs(line.at)}
       </span>
-      {line.sentence}
+      {named(line.sentence)}
     </button>
   );
 }
@@ -83,9 +87,10 @@ function renderItem(line: FeedLine) {
 }
 
 function More({ lines, words }: { readonly lines: readonly FeedLine[]; readonly words: string }) {
+  const named = useNamed();
   return (
     <details>
-      <summary>{words}</summary>
+      <summary>{named(words)}</summary>
       <ul>{lines.map(renderItem)}</ul>
     </details>
   );

@@ -11,6 +11,7 @@ import { inMs, sentenceCase } from '../../format/names.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { CauseTree } from './cause-tree.tsx';
 import './event-card.css';
 
@@ -24,6 +25,7 @@ export function EventCard({ event }: { readonly event: number }) {
 }
 
 export function EventInFull({ inspection }: { readonly inspection: EventInspection }) {
+  const named = useNamed();
   const { line, rules, refusal, isKept, effects, causes, consequences } = inspection;
   const { move, select } = useActions();
   const { message } = line;
@@ -34,7 +36,7 @@ export function EventInFull({ inspection }: { readonly inspection: EventInspecti
           <h2>Event {line.event + 1}</h2>
           <span className="hint">{inMs(line.at)}</span>
         </div>
-        <p className="inset">{line.sentence}</p>
+        <p className="inset">{named(line.sentence)}</p>
         <div className="actions">
           <Button onClick={() => void move({ kind: 'event', target: line.event + 1 })}>Go there</Button>
           {message !== null && (
@@ -54,7 +56,7 @@ export function EventInFull({ inspection }: { readonly inspection: EventInspecti
           <h3>What it did</h3>
           <ul className="bullets stack">
             {effects.map((effect) => (
-              <li key={effect}>{sentenceCase(effect)}</li>
+              <li key={effect}>{named(sentenceCase(effect))}</li>
             ))}
           </ul>
         </section>
@@ -84,6 +86,7 @@ function RuleHead({ rule }: { readonly rule: RuleInspection }) {
 }
 
 function Rules({ title, rules }: { readonly title: string; readonly rules: readonly RuleInspection[] }) {
+  const named = useNamed();
   return (
     <section className="insp-section">
       <h3>{title}</h3>
@@ -93,13 +96,13 @@ function Rules({ title, rules }: { readonly title: string; readonly rules: reado
           // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes.
           <li key={`${rule.id} ${index}`} className="inset">
             <RuleHead rule={rule} />
-            <p>{sentenceCase(rule.sentence)}</p>
+            <p>{named(sentenceCase(rule.sentence))}</p>
             {rule.values.length > 0 && (
               <dl className="name-values small-text">
                 {rule.values.map(({ name, value }) => (
                   <div key={name}>
                     <dt className="mono">{name}</dt>
-                    <dd className="mono">{value}</dd>
+                    <dd className="mono">{named(value)}</dd>
                   </div>
                 ))}
               </dl>

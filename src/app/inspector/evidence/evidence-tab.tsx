@@ -2,6 +2,7 @@
  * The Evidence tab: a message with its content and causes, or a certificate with its signers. A certificate
  * can be kept and compared with another one, which shows the replicas that two quorums share.
  */
+
 import type { CertificateInspection } from '../../../session/inspection/inspect-certificate.ts';
 import type { MessageInspection } from '../../../session/inspection/inspect-message.ts';
 import { fateWords } from '../../../session/inspection/text/inspected.ts';
@@ -11,6 +12,7 @@ import { endpointName, groupDigits, inMs, sentenceCase } from '../../format/name
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { CertificateCard } from '../certificates/certificate-card.tsx';
 import { Contradiction } from '../certificates/contradiction.tsx';
 import type { KeptCertificate } from '../certificates/quorums.ts';
@@ -55,17 +57,18 @@ export function EvidenceTab({ certificate, kept, onKeep, onClose }: EvidenceTabP
 }
 
 function MessageAt({ id }: { readonly id: string }) {
+  const named = useNamed();
   const cursor = useCursor();
   const run = useRunKey();
   const asked = useAsk(`${id}@${cursor}|${run}`, (engine) => engine.message(cursor, id));
   const { value: card } = useCard(id);
-  if (asked.problem !== null) return <p className="hint insp-section">{asked.problem}</p>;
+  if (asked.problem !== null) return <p className="hint insp-section">{named(asked.problem)}</p>;
   if (card === null || asked.value?.id !== id) return <p className="hint insp-section">Reading {id} …</p>;
   return (
     <>
       <section className="insp-section">
         <CardView card={card} />
-        <p className="hint">{card.says}</p>
+        <p className="hint">{named(card.says)}</p>
       </section>
       <MessageDetails message={asked.value} />
     </>
@@ -75,6 +78,7 @@ function MessageAt({ id }: { readonly id: string }) {
 type CertificateAtProps = Omit<EvidenceTabProps, 'certificate'> & { readonly place: CertificatePlace };
 
 function CertificateAt({ place, kept, onKeep, onClose }: CertificateAtProps) {
+  const named = useNamed();
   const { replica, slot, column } = place;
   const cursor = useCursor();
   const run = useRunKey();
@@ -85,7 +89,7 @@ function CertificateAt({ place, kept, onKeep, onClose }: CertificateAtProps) {
   const holder = `held by ${endpointName(replica)}`;
   return (
     <>
-      {asked.problem !== null && <p className="hint insp-section">{asked.problem}</p>}
+      {asked.problem !== null && <p className="hint insp-section">{named(asked.problem)}</p>}
       {asked.value !== null && (
         <CertificateCard certificate={asked.value} holder={holder} kept={kept} onKeep={onKeep} />
       )}
@@ -146,10 +150,11 @@ interface FactProps {
 }
 
 function Fact({ name, value, mono = false }: FactProps) {
+  const named = useNamed();
   return (
     <div>
       <dt>{name}</dt>
-      <dd className={mono ? 'mono insp-hex' : ''}>{value}</dd>
+      <dd className={mono ? 'mono insp-hex' : ''}>{named(value)}</dd>
     </div>
   );
 }

@@ -8,11 +8,13 @@ import { endpointName, formatCount, inMs } from '../../format/names.ts';
 import { describeMessage } from '../../format/value-names.ts';
 import { MessageMark } from '../../parts/message-mark.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 /** Most lines shown; the rest is only counted. */
 const maxLines = 60;
 
 export function FlightList() {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   if (frame === null) return null;
   const { fates, inFlight } = frame;
@@ -29,7 +31,7 @@ export function FlightList() {
         </section>
       )}
       <section className="insp-section">
-        <h3>{headingText(frame)}</h3>
+        <h3>{named(headingText(frame))}</h3>
         <ul className="divided">
           {inFlight.slice(0, maxLines).map((flight) => (
             <FlightLine key={flight.id} flight={flight} when={dueWords(flight)} />
@@ -56,6 +58,7 @@ function dueWords({ unsure, dueAt }: Flight): string {
 }
 
 function FlightLine({ flight, when }: { readonly flight: Flight; readonly when: string }) {
+  const named = useNamed();
   const { select } = useActions();
   const frame = useUi((state) => state.frame);
   return (
@@ -67,8 +70,8 @@ function FlightLine({ flight, when }: { readonly flight: Flight; readonly when: 
       >
         <MessageMark type={flight.summary.type} summary={flight.summary} />
         <span className="flex-fill">
-          {endpointName(flight.from)} → {endpointName(flight.to)}{' '}
-          {frame && describeMessage(flight.summary.text, frame)}
+          {named(endpointName(flight.from))} → {named(endpointName(flight.to))}{' '}
+          {frame && named(describeMessage(flight.summary.text, frame))}
         </span>
         <span className="hint">{when}</span>
       </button>

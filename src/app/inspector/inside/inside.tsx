@@ -1,4 +1,5 @@
 /** The tab "Inside": a replica's statecharts, what it needs next, and on request its last step. */
+
 import { MoveRight, RotateCw } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import type { ChartGraph } from '../../../core/kernel/present.ts';
@@ -10,6 +11,7 @@ import { useValueColour, withChips } from '../../parts/value-chip.tsx';
 import { useInside } from '../../store/hooks/use-inside.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { ChartView } from '../../widgets/statechart/chart-view.tsx';
 import { useSize } from '../../widgets/use-size.ts';
 import { type ChartFit, type FittedChart, fitCharts } from './fit.ts';
@@ -49,6 +51,7 @@ interface InsideViewProps {
 }
 
 export function InsideView({ inside, regions, fit, opensStep }: InsideViewProps): ReactNode {
+  const named = useNamed();
   const [wantsStep, setWantsStep] = useState<boolean>();
   const showsStep = wantsStep ?? opensStep;
   // Choosing the chart that matters now makes the card follow the run again.
@@ -67,7 +70,7 @@ export function InsideView({ inside, regions, fit, opensStep }: InsideViewProps)
           if (!live || !drawing || (fit.kind !== 'all' && index !== shown)) return null;
           return (
             <figure key={regions[index]?.name}>
-              {fit.kind === 'all' && titles.length > 1 && <figcaption>{title}</figcaption>}
+              {fit.kind === 'all' && titles.length > 1 && <figcaption>{named(title)}</figcaption>}
               <Chart name={`${title} of R${inside.replica}`} live={live} showsStep={showsStep} {...drawing} />
             </figure>
           );
@@ -84,7 +87,7 @@ export function InsideView({ inside, regions, fit, opensStep }: InsideViewProps)
                 aria-pressed={index === shown}
                 onClick={() => setChosen(index === inside.main ? null : index)}
               >
-                {titles[index]}
+                {named(titles[index])}
               </Button>
             ))}
           </fieldset>
@@ -107,6 +110,7 @@ type ChartProps = FittedChart & {
 };
 
 function Chart({ live, isLabelled, showsStep, ...drawing }: ChartProps): ReactNode {
+  const named = useNamed();
   const { active, entered, crashedIn, value } = live;
   const colour = useValueColour(value);
   const conditions = listConditions(entered?.moves ?? []);
@@ -120,7 +124,7 @@ function Chart({ live, isLabelled, showsStep, ...drawing }: ChartProps): ReactNo
         <p className="inside-condition" aria-hidden="true">
           {conditions && (
             <>
-              {hasStayed ? <RotateCw /> : <MoveRight />} {conditions}
+              {hasStayed ? <RotateCw /> : <MoveRight />} {named(conditions)}
               {hasStayed && ' (same state)'}
             </>
           )}
@@ -138,6 +142,7 @@ interface NeedsProps {
 
 /** What the replica waits for, or else what its state means. */
 function Needs({ inside, shown, region }: NeedsProps): ReactNode {
+  const named = useNamed();
   if (inside.hasCopies)
     return <p className="inside-needs">The liar runs one copy for each side. This is the first.</p>;
   const { active, timer } = inside.charts[shown] ?? {};
@@ -145,8 +150,9 @@ function Needs({ inside, shown, region }: NeedsProps): ReactNode {
   const meaning = region?.states.find(({ path }) => path === active)?.says;
   return (
     <p className="inside-needs">
-      {needs === null ? meaning : <strong>{withChips(needs)}</strong>}
-      {timer && ` The ${timerName(timer.name)} expires in ${inMs(1000 * Math.ceil(timer.left / 1000))}.`}
+      {needs === null ? named(meaning) : <strong>{withChips(needs)}</strong>}
+      {timer &&
+        named(` The ${timerName(timer.name)} expires in ${inMs(1000 * Math.ceil(timer.left / 1000))}.`)}
     </p>
   );
 }

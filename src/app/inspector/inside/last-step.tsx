@@ -1,6 +1,7 @@
 /**
  * A replica's last step: its input, the paper's rule and the effect. Two arrows lead through earlier steps.
  */
+
 import { Check, ChevronLeft, ChevronRight, CornerDownRight, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { formatCount } from '../../../core/text/names.ts';
@@ -8,17 +9,20 @@ import type { Inside, ReplicaStep } from '../../../session/inspection/inside/ins
 import { withChips } from '../../parts/value-chip.tsx';
 import { IconButton, LinkButton } from '../../widgets/button.tsx';
 import { withKeys } from '../../widgets/keyed.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 export function LastStep({ inside }: { readonly inside: Inside }): ReactNode {
+  const named = useNamed();
   const { replica, steps, mainStep, isCrashed } = inside;
   const [chosen, setChosen] = useState<ReplicaStep>();
   // A new answer has new steps, so the card returns to the main one.
   const back = chosen !== undefined && steps.includes(chosen) ? steps.indexOf(chosen) : mainStep;
   const title = back > 0 ? `${formatCount(back, 'step')} earlier` : 'Last step';
   const [later, step, earlier] = [steps[back - 1], steps[back], steps[back + 1]];
-  if (step === undefined) return <p className="inside-step hint">R{replica} has no recent step to show.</p>;
+  if (step === undefined)
+    return <p className="inside-step hint">{named(`R${replica} has no recent step to show.`)}</p>;
   return (
-    <section className="inside-step" aria-label={`Steps of R${replica}`}>
+    <section className="inside-step" aria-label={named(`Steps of R${replica}`)}>
       <div className="inside-input flex-line">
         <strong>
           {isCrashed && back === mainStep ? 'Before the crash' : title}: {withChips(step.input)}

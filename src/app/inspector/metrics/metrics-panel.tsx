@@ -1,4 +1,5 @@
 /** Metrics up to the playhead, as plots or tables, and the number of messages sent by type. */
+
 import { useState } from 'react';
 import type { Metrics } from '../../../session/timeline/metrics.ts';
 import { groupDigits } from '../../format/names.ts';
@@ -7,6 +8,7 @@ import { MessageMark } from '../../parts/message-mark.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { Plot } from './plot.tsx';
 import {
@@ -24,6 +26,7 @@ import '../inspector.css';
 const ROWS = 50;
 
 export function MetricsPanel() {
+  const named = useNamed();
   const landed = useUi((state) => state.landed);
   const run = useRunKey();
   const viewWord = useUi((state) => state.info?.protocol.viewWord);
@@ -33,7 +36,8 @@ export function MetricsPanel() {
   if (landed?.viewer !== undefined)
     return (
       <p className="hint insp-section">
-        R{landed.viewer} cannot measure the run, because it does not know what others send and decide.
+        {named(`R${landed.viewer}`)} cannot measure the run, because it does not know what others send and
+        decide.
       </p>
     );
   if (value === null || landed === null) return <p className="hint insp-section">Measuring …</p>;
@@ -47,7 +51,7 @@ export function MetricsPanel() {
         {series.length > 0 && <Checkbox label="Show as tables" checked={tables} onChange={setTables} />}
       </div>
       {task ? (
-        <p>{decisionWords(value, task.did)}</p>
+        <p>{named(decisionWords(value, task.did))}</p>
       ) : (
         <p className="hint">Every message that names a slot counts towards it, even a checkpoint.</p>
       )}

@@ -9,6 +9,7 @@ import { formatCount } from '../../format/names.ts';
 import { CsvButton } from '../../parts/export/csv-button.tsx';
 import { onArrows } from '../../widgets/arrows.ts';
 import { Axes } from '../../widgets/axes.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import { formatShort, type PlotSeries, seriesTable } from './series.ts';
 
@@ -19,6 +20,7 @@ const TOP = 8;
 const BOTTOM = 20;
 
 export function Plot({ series }: { readonly series: PlotSeries }) {
+  const named = useNamed();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const [chosen, setChosen] = useState<number | null>(null);
@@ -29,7 +31,7 @@ export function Plot({ series }: { readonly series: PlotSeries }) {
     <figure className="plot" aria-labelledby={title}>
       <figcaption className="ctl-row small-text">
         <strong id={title}>{series.title}</strong>
-        <output className="muted flex-fill">{at?.words ?? ''}</output>
+        <output className="muted flex-fill">{named(at?.words ?? '')}</output>
         <CsvButton name={series.title} data={() => seriesTable(series)} />
       </figcaption>
       <div className="plot-box" ref={box}>

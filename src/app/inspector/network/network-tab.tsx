@@ -18,6 +18,7 @@ import { endpointName, formatCount } from '../../format/names.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { FlightList } from '../evidence/flight-list.tsx';
 import '../inspector.css';
 
@@ -25,6 +26,7 @@ import '../inspector.css';
 const maxMatrixSize = 10;
 
 export function NetworkTab() {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
   const [chosen, setLink] = useState<ReplicaLink>([0, 1]);
@@ -61,12 +63,17 @@ export function NetworkTab() {
           {frame.cuts.length === 0 ? 'no link is cut.' : `${formatCount(frame.cuts.length, 'link')} cut.`}
         </p>
         <GstNote info={info} />
-        {info.topology !== undefined && <p>{topologyWords(info.topology)}</p>}
+        {info.topology !== undefined && <p>{named(topologyWords(info.topology))}</p>}
         {info.neighbours !== undefined && (
           <p className="hint">Simplified: routes adapt at once, and liars pass messages on unchanged.</p>
         )}
         {info.bandwidthMbps !== undefined && <p>A link carries {info.bandwidthMbps} Mbit/s.</p>}
-        {info.regions !== undefined && <p>Regions: {info.regions.map(regionWords).join('; ')}.</p>}
+        {info.regions !== undefined && (
+          <p>
+            Regions:{' '}
+            {info.regions.map((region) => `${region.name}: ${named(listMembers(region))}`).join('; ')}.
+          </p>
+        )}
       </section>
       <NewRule frame={frame} info={info} />
       <section className="insp-section">
@@ -93,19 +100,20 @@ function NewRule({ frame, info }: { readonly frame: Frame; readonly info: RunInf
 }
 
 /** "Frankfurt: R0, R1, c0" */
-function regionWords({ name, replicas, clients }: Region): string {
-  return `${name}: ${[...replicas.map(endpointName), ...clients.map((client) => `c${client}`)].join(', ')}`;
+function listMembers({ replicas, clients }: Region): string {
+  return [...replicas.map(endpointName), ...clients.map((client) => `c${client}`)].join(', ');
 }
 
 /** A replica does not know the network's settings. Empty lists would suggest that there are no cuts. */
 function InLocalView({ viewer }: { readonly viewer: number }) {
+  const named = useNamed();
   return (
     <>
       <section className="insp-section">
         <h3>Links</h3>
         <p className="hint">
-          R{viewer} cannot know what the network does, because a cut link, a slow link and a silent replica
-          look the same to it.
+          {named(`R${viewer}`)} cannot know what the network does, because a cut link, a slow link and a
+          silent replica look the same to it.
         </p>
       </section>
       <FlightList />
@@ -121,10 +129,13 @@ function sharesWords({ lossRate, duplicateRate }: RunInfo): string {
 }
 
 function CutList({ cuts }: { readonly cuts: readonly (readonly [string | number, string | number])[] }) {
+  const named = useNamed();
   if (cuts.length === 0) return null;
   const names = cuts.slice(0, 40).map(([from, to]) => `${endpointName(from)} → ${endpointName(to)}`);
   return (
-    <p className="hint">{`${names.join(', ')}${cuts.length > 40 ? ` and ${cuts.length - 40} more` : ''}`}</p>
+    <p className="hint">
+      {named(`${names.join(', ')}${cuts.length > 40 ? ` and ${cuts.length - 40} more` : ''}`)}
+    </p>
   );
 }
 

@@ -2,6 +2,7 @@
  * The past transitions of a replica's statecharts, newest first, each with its conditions and a link to its
  * moment. They are fetched only while the list is open.
  */
+
 import { type ReactNode, useState } from 'react';
 import {
   type ChartRegion,
@@ -15,6 +16,7 @@ import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { LinkButton } from '../../widgets/button.tsx';
 import { withKeys } from '../../widgets/keyed.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 export function ChartHistory({ replica }: { readonly replica: number }): ReactNode {
   const [open, setOpen] = useState(false);
@@ -29,6 +31,7 @@ export function ChartHistory({ replica }: { readonly replica: number }): ReactNo
 }
 
 function Moves({ replica }: { readonly replica: number }): ReactNode {
+  const named = useNamed();
   const cursor = useCursor();
   const run = useRunKey();
   const { move } = useActions();
@@ -46,7 +49,7 @@ function Moves({ replica }: { readonly replica: number }): ReactNode {
           <LinkButton onClick={() => void move({ kind: 'event', target: item.cursor })}>
             {inMs(item.at)}
           </LinkButton>
-          <span className="flex-fill">{moveWords(item, regions)}</span>
+          <span className="flex-fill">{named(moveWords(item, regions))}</span>
         </li>
       ))}
     </ol>

@@ -1,9 +1,11 @@
 /** Selects a replica or a client, with buttons for up to eleven of them and a list for more. */
+
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { endpointName } from '../../format/names.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 interface SeatPickerProps {
   readonly frame: Frame;
@@ -15,6 +17,7 @@ interface SeatPickerProps {
 const maxButtons = 11;
 
 export function SeatPicker({ frame, chosen, onChoose }: SeatPickerProps) {
+  const named = useNamed();
   const seats = [...frame.replicas, ...frame.clients].map(({ id }) => id);
   if (seats.length > maxButtons) {
     return (
@@ -22,7 +25,7 @@ export function SeatPicker({ frame, chosen, onChoose }: SeatPickerProps) {
         Replica or client
         <Select
           value={endpointName(chosen)}
-          options={seats.map(endpointName).map((name) => [name, name])}
+          options={seats.map(endpointName).map((name) => [name, named(name)])}
           onChange={(name) => onChoose(seats.find((end) => endpointName(end) === name) ?? 0)}
         />
       </label>
@@ -33,7 +36,7 @@ export function SeatPicker({ frame, chosen, onChoose }: SeatPickerProps) {
       <legend className="visually-hidden">Replica or client</legend>
       {seats.map((end) => (
         <Button key={end} aria-pressed={end === chosen} onClick={() => onChoose(end)}>
-          {endpointName(end)}
+          {named(endpointName(end))}
         </Button>
       ))}
     </fieldset>

@@ -1,4 +1,5 @@
 /** All records of one kind in a replica's state, such as its accounts. */
+
 import { useState } from 'react';
 import type { AccountProof, StateTable } from '../../../core/kernel/application.ts';
 import { endpointName, endpointNames, formatCount, sentenceCase, shortDigest } from '../../format/names.ts';
@@ -6,6 +7,7 @@ import { CsvButton } from '../../parts/export/csv-button.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { LinkButton } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { recordsTable } from './csv.ts';
 import type { Changes } from './differences.ts';
@@ -25,6 +27,7 @@ const LEAF_WORDS: Readonly<Record<AccountProof['ends'], string>> = {
 };
 
 export function RecordsTable({ replica, table, changes, versus }: RecordsTableProps) {
+  const named = useNamed();
   const { name, columns, records } = table;
   const [proved, setProved] = useState<string | null>(null);
   if (records.length === 0) return null;
@@ -41,22 +44,22 @@ export function RecordsTable({ replica, table, changes, versus }: RecordsTablePr
                 {name === 'account' ? (
                   <LinkButton
                     look="is-short"
-                    aria-label={`${id}: its proof`}
+                    aria-label={named(`${id}: its proof`)}
                     title="Prove it from the state root"
                     aria-expanded={proved === id}
                     onClick={() => setProved(proved === id ? null : id)}
                   >
-                    {id}
+                    {named(id)}
                   </LinkButton>
                 ) : (
-                  id
+                  named(id)
                 )}
               </th>
               {columns.map((column, at) => {
                 const change = changes.get(`${name}/${id}/${column}`);
                 return (
                   <td key={column} className={change === undefined ? 'is-number' : 'is-number is-changed'}>
-                    {values[at]}
+                    {named(values[at])}
                     <Was value={change} versus={versus} />
                   </td>
                 );
@@ -84,6 +87,7 @@ interface AccountProofProps {
  * the state root. With the root alone, anyone can check the account's balance.
  */
 function AccountProofCard({ replica, account, onClose }: AccountProofProps) {
+  const named = useNamed();
   const cursor = useCursor();
   const run = useRunKey();
   const frame = useUi((state) => state.frame);
@@ -95,13 +99,15 @@ function AccountProofCard({ replica, account, onClose }: AccountProofProps) {
   const others = frame?.replicas.filter(({ id, root }) => id !== replica && root === proof.root) ?? [];
   const hashes = formatCount(proof.steps.length, 'hash', 'hashes');
   return (
-    <section className="inset" aria-label={`Proof for account ${account}`}>
+    <section className="inset" aria-label={named(`Proof for account ${account}`)}>
       <p>
-        Account {account} {endWords(proof)} Its hash and {hashes} beside the path give the state root of{' '}
-        {endpointName(replica)}, <code>{shortDigest(proof.root)}</code>
-        {others.length === 0
-          ? '. No other replica has that root now.'
-          : `, and of ${endpointNames(others.map(({ id }) => id))}.`}
+        {named(`Account ${account} ${endWords(proof)}`)} Its hash and {hashes} beside the path give the state
+        root of {named(endpointName(replica))}, <code>{shortDigest(proof.root)}</code>
+        {named(
+          others.length === 0
+            ? '. No other replica has that root now.'
+            : `, and of ${endpointNames(others.map(({ id }) => id))}.`,
+        )}
       </p>
       <ol>
         <li className="list-row">

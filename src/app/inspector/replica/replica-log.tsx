@@ -6,6 +6,7 @@ import { valueName } from '../../format/payments.ts';
 import { CsvButton } from '../../parts/export/csv-button.tsx';
 import { useLetter, ValueLetter } from '../../parts/value-letter.tsx';
 import { usePayments } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { logTable } from './csv.ts';
 import { type Changes, cellWords } from './differences.ts';
@@ -55,6 +56,7 @@ interface RowProps extends Omit<ReplicaLogProps, 'table'> {
 }
 
 function Row({ viewWord, ...props }: RowProps) {
+  const named = useNamed();
   const { row, columns, changes, versus } = props;
   const moved = changes.get(`${row.slot}/value`);
   const payments = usePayments();
@@ -63,8 +65,9 @@ function Row({ viewWord, ...props }: RowProps) {
     <tbody>
       <tr>
         <th scope="rowgroup" colSpan={columns.length} className={moved === undefined ? '' : 'is-changed'}>
-          <strong>slot {row.slot}</strong>, {viewWord} {row.view}:{' '}
-          <ValueLetter slot={row.slot} digest={row.digest} /> {value}
+          <strong>{named(`slot ${row.slot}`)}</strong>
+          {named(`, ${viewWord} ${row.view}: `)}
+          <ValueLetter slot={row.slot} digest={row.digest} /> {named(value)}
           <Was value={moved} versus={versus} />
         </th>
       </tr>
@@ -83,6 +86,7 @@ interface CellProps extends Omit<RowProps, 'viewWord'> {
 }
 
 function Cell({ cell, column, row: { slot, digest }, columns, changes, versus, onCell }: CellProps) {
+  const named = useNamed();
   const letter = useLetter(slot, digest);
   const change = changes.get(`${slot}/${column}`);
   const name = `${columns[column]}, slot ${slot}${letter === null ? '' : `, value ${letter}`}`;
@@ -95,7 +99,7 @@ function Cell({ cell, column, row: { slot, digest }, columns, changes, versus, o
       ) : (
         <span className={level} aria-hidden="true" />
       )}
-      <span>{words}</span>
+      <span>{named(words)}</span>
     </>
   );
   return (
@@ -106,7 +110,7 @@ function Cell({ cell, column, row: { slot, digest }, columns, changes, versus, o
         <button
           type="button"
           className="insp-cell link is-short"
-          aria-label={`${name}: ${words}. Open the evidence`}
+          aria-label={named(`${name}: ${words}. Open the evidence`)}
           onClick={() => onCell(slot, column)}
         >
           {inside}
@@ -125,16 +129,18 @@ export function Was({
   readonly value: string | null | undefined;
   readonly versus: string;
 }) {
+  const named = useNamed();
   if (value === undefined) return null;
   return (
     <span className="insp-was hint">
-      {versus === 'was' ? 'was' : `${versus}:`} {value ?? 'nothing'}
+      {named(versus === 'was' ? 'was' : `${versus}:`)} {named(value ?? 'nothing')}
     </span>
   );
 }
 
 /** Slots that only the other side has. They have no row in the table. */
 function Elsewhere({ table, changes, versus }: Pick<ReplicaLogProps, 'table' | 'changes' | 'versus'>) {
+  const named = useNamed();
   const here = new Set(table.rows.map((row) => row.slot));
   const slots = [...changes.keys()]
     .filter((key) => key.endsWith('/value'))
@@ -143,7 +149,8 @@ function Elsewhere({ table, changes, versus }: Pick<ReplicaLogProps, 'table' | '
   if (gone.length === 0) return null;
   return (
     <p className="hint">
-      {versus === 'was' ? 'Removed by this event' : `Only in the log of ${versus}`}: slot {gone.join(', ')}.
+      {versus === 'was' ? 'Removed by this event' : named(`Only in the log of ${versus}`)}:{' '}
+      {named(`slot ${gone.join(', ')}`)}.
     </p>
   );
 }

@@ -18,6 +18,7 @@ import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { selectSubjectReplica } from '../../store/state/subject.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import type { CertificatePlace } from '../evidence/evidence-tab.tsx';
 import { ChartHistory } from './chart-history.tsx';
 import { countDifferences, diffDetails } from './differences.ts';
@@ -36,6 +37,7 @@ const icons: Readonly<Record<ReplicaCondition['kind'], typeof Zap>> = {
 };
 
 export function ReplicaTab({ onCertificate }: { readonly onCertificate: (place: CertificatePlace) => void }) {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
   const selection = useUi((state) => state.selection);
@@ -47,7 +49,7 @@ export function ReplicaTab({ onCertificate }: { readonly onCertificate: (place: 
     selection?.kind === 'client' ? frame.clients.find(({ id }) => id === selection.client) : undefined;
   const replica = frame.replicas[chosen];
   const compared = against === chosen ? null : against;
-  const others = othersThan(chosen, info.replicas).map((id) => [id, `${endpointName(id)} now`] as const);
+  const others = othersThan(chosen, info.replicas).map((id) => [id, named(`R${id} now`)] as const);
   return (
     <>
       <SeatPicker
@@ -94,6 +96,7 @@ interface ReplicaStateProps {
 }
 
 function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
+  const named = useNamed();
   const cursor = useCursor();
   const run = useRunKey();
   const hasCharts = useUi((state) => (state.info?.protocol.charts ?? []).length > 0);
@@ -101,10 +104,10 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
   const now = useAsk(`${id}@${cursor}|${run}`, (engine) => engine.replica(cursor, id));
   const [other, at] = against === null ? [id, cursor - 1] : [against, cursor];
   const compared = useAsk(at < 0 ? null : `${other}@${at}|${run}`, (engine) => engine.replica(at, other));
-  if (now.problem !== null) return <p className="problem">{now.problem}</p>;
+  if (now.problem !== null) return <p className="problem">{named(now.problem)}</p>;
   const { value } = now;
   if (value === null || value.replica !== id)
-    return <p className="hint insp-section">Reading {endpointName(id)} …</p>;
+    return <p className="hint insp-section">Reading {named(endpointName(id))} …</p>;
   if (value.detail === null) return null;
   const fits = compared.value?.replica === other && !compared.loading && !now.loading;
   const changes = diffDetails(value, fits ? compared.value : null);
@@ -114,9 +117,11 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
     <>
       {against !== null && fits && (
         <p className="insp-section">
-          {count === 0
-            ? `${endpointName(id)} and ${endpointName(against)} have the same state.`
-            : `${formatCount(count, 'value differs', 'values differ')} from ${endpointName(against)}.`}
+          {named(
+            count === 0
+              ? `${endpointName(id)} and ${endpointName(against)} have the same state.`
+              : `${formatCount(count, 'value differs', 'values differ')} from ${endpointName(against)}.`,
+          )}
         </p>
       )}
       {hasLedger && (
@@ -143,6 +148,7 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
 
 /** One client: the number of its requests, and the current or last one. */
 export function ClientCard({ client }: { readonly client: ClientFrame }) {
+  const named = useNamed();
   const { request } = client;
   return (
     <section className="insp-section">
@@ -160,16 +166,18 @@ export function ClientCard({ client }: { readonly client: ClientFrame }) {
       )}
       {request !== null && (
         <>
-          <p className="inset">{sentenceCase(request.text)}</p>
+          <p className="inset">{named(sentenceCase(request.text))}</p>
           <p>
-            {request.outcome ??
-              repliesWords(
-                `${weightOf(request, request.equal)} of ${request.threshold}`,
-                request.threshold,
-                request,
-              )}
+            {named(
+              request.outcome ??
+                repliesWords(
+                  `${weightOf(request, request.equal)} of ${request.threshold}`,
+                  request.threshold,
+                  request,
+                ),
+            )}
           </p>
-          {client.tallies?.[0] && <p>Replies: {describeTally(client.tallies[0])}</p>}
+          {client.tallies?.[0] && <p>Replies: {named(describeTally(client.tallies[0]))}</p>}
         </>
       )}
     </section>
@@ -178,6 +186,7 @@ export function ClientCard({ client }: { readonly client: ClientFrame }) {
 
 /** A replica's role, view, condition and timers, what it waits for, and the button for its faults. */
 export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaFrame }) {
+  const named = useNamed();
   const { openFaultMenu } = useActions();
   const info = useUi((state) => state.info);
   const leads = replica.glyph?.leaders.includes(replica.id) === true;
@@ -185,9 +194,9 @@ export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonl
     <section className="insp-section">
       <div className="insp-title flex-line">
         <h2>
-          {endpointName(replica.id)} {leads && <Crown size={16} />}
+          {named(endpointName(replica.id))} {leads && <Crown size={16} />}
         </h2>
-        <span className="hint">{describeRole(replica)}</span>
+        <span className="hint">{named(describeRole(replica))}</span>
         <Button aria-haspopup="dialog" onClick={(click) => openFaultMenu(replica.id, click.currentTarget)}>
           Faults…
         </Button>
@@ -197,14 +206,16 @@ export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonl
           It has {frame.task?.did} {replica.decided}.
         </p>
       )}
-      {replica.waiting !== null && <p className="inset">{sentenceCase(waitingWords(replica.waiting))}</p>}
+      {replica.waiting !== null && (
+        <p className="inset">{named(sentenceCase(waitingWords(replica.waiting)))}</p>
+      )}
       <ul>
         {listConditions(frame, replica, info).map(({ kind, text }) => {
           const Icon = icons[kind];
           return (
             <li key={kind} className="ctl-row">
               <Icon size={16} />
-              <span className="flex-fill">{text}</span>
+              <span className="flex-fill">{named(text)}</span>
             </li>
           );
         })}

@@ -2,6 +2,7 @@
  * The votes that a replica holds, as a table with a row per phase and a lamp per sender, like the rings of
  * its glyph. A lamp with a bar means that the sender signed two values.
  */
+
 import type { Ring, RingSegment } from '../../../core/kernel/present.ts';
 import type { Cell } from '../../../core/scenario/formats/csv.ts';
 import { pluralOf } from '../../../core/text/names.ts';
@@ -12,6 +13,7 @@ import { valueColour } from '../../format/value-colours.ts';
 import { createLetterLookup, letterOfValue, valueKey } from '../../format/values.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { SeatBox } from '../../parts/signers.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 
 interface VoteGridProps {
@@ -23,20 +25,23 @@ interface VoteGridProps {
 const maxSlots = 16;
 
 export function VoteGrid({ frame, replica }: VoteGridProps) {
+  const named = useNamed();
   const glyph = frame.replicas[replica]?.glyph ?? null;
   const seats = frame.replicas.map(({ id }) => id);
   const letters = createLetterLookup(frame);
   const slots = (glyph?.slots ?? []).filter(({ rings }) => rings.some(isDrawn)).slice(-maxSlots);
   return (
     <section className="insp-section">
-      <h3>Votes that {endpointName(replica)} holds</h3>
+      <h3>Votes that {named(endpointName(replica))} holds</h3>
       {slots.length === 0 ? (
-        <p className="hint">{emptyWords(glyph === null, frame.replicas.length)}</p>
+        <p className="hint">{named(emptyWords(glyph === null, frame.replicas.length))}</p>
       ) : (
         <div className="table-scroll">
           <table className="table centred insp-log">
             <TableHead
-              names={[frame.task ? 'phase' : 'slot and phase', ...seats.map(endpointName), 'votes']}
+              names={[frame.task ? 'phase' : 'slot and phase', ...seats.map(endpointName), 'votes'].map(
+                named,
+              )}
             />
             {slots.map(({ slot, digest, rings }) => (
               <tbody
@@ -45,9 +50,9 @@ export function VoteGrid({ frame, replica }: VoteGridProps) {
               >
                 <tr>
                   <th scope="rowgroup" colSpan={seats.length + 2}>
-                    <strong>{frame.task ? 'For' : `Slot ${slot}:`}</strong>{' '}
+                    <strong>{named(frame.task ? 'For' : `Slot ${slot}:`)}</strong>{' '}
                     {frame.task ? '' : letters.get(valueKey(slot, digest))}{' '}
-                    {valueName(digest, frame.payments)}
+                    {named(valueName(digest, frame.payments))}
                   </th>
                 </tr>
                 {rings.map((ring) => (
@@ -61,7 +66,7 @@ export function VoteGrid({ frame, replica }: VoteGridProps) {
       )}
       {glyph?.change && (
         <p>
-          It is moving to {glyph.viewWord ?? 'view'} {glyph.change.target}, and holds{' '}
+          It is moving to {named(`${glyph.viewWord ?? 'view'} ${glyph.change.target}`)}, and holds{' '}
           {glyph.change.ring.count} of {glyph.change.ring.threshold} {pluralOf(glyph.change.ring.label)}.
         </p>
       )}
@@ -70,14 +75,15 @@ export function VoteGrid({ frame, replica }: VoteGridProps) {
 }
 
 function Lamps({ ring, seats }: { readonly ring: Ring; readonly seats: readonly number[] }) {
+  const named = useNamed();
   const { label, segments, count, threshold } = ring;
   const contradicting = seats.filter((id) => segments[id] === 'double');
   return (
     <tr>
       <th scope="row">
-        {label}
+        {named(label)}
         {contradicting.length > 0 && (
-          <span className="insp-was">{endpointNames(contradicting)}: two values, both kept</span>
+          <span className="insp-was">{named(endpointNames(contradicting))}: two values, both kept</span>
         )}
       </th>
       {seats.map((id) => (

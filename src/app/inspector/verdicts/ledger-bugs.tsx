@@ -8,10 +8,12 @@ import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 const nowhere: readonly never[] = [];
 
 export function LedgerBugs() {
+  const named = useNamed();
   const all = useUi((state) => state.info?.application?.bugs ?? nowhere);
   const planted = useUi((state) => state.info?.applicationBugs ?? nowhere);
   const count = useUi((state) => state.info?.replicas ?? 0);
@@ -42,7 +44,7 @@ export function LedgerBugs() {
                     value={replicas.join()}
                     options={withOwn(places, replicas).map((some) => [
                       some.join(),
-                      some.length === 0 ? 'no replica' : endpointNames(some),
+                      some.length === 0 ? 'no replica' : named(endpointNames(some)),
                     ])}
                     onChange={(ids) => plant(id, parseIds(ids))}
                   />

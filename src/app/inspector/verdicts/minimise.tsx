@@ -15,10 +15,12 @@ import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { MinimisingView } from '../../store/state/tools.ts';
 import { Button } from '../../widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useResolved } from '../../widgets/use-resolved.ts';
 import { formatProgress, whatIsLeft } from './minimise-text.ts';
 
 export function Minimise({ verdict }: { readonly verdict: Verdict }) {
+  const named = useNamed();
   const minimising = useUi((state) => state.minimising);
   const { minimise } = useActions();
   const own = minimising?.verdict === verdict.property ? minimising : null;
@@ -27,7 +29,9 @@ export function Minimise({ verdict }: { readonly verdict: Verdict }) {
   return (
     <div className="minimise" ref={place}>
       <div role="status">
-        {own === null ? '' : own.result === null ? formatProgress(own.progress) : whatIsLeft(own.result)}
+        {named(
+          own === null ? '' : own.result === null ? formatProgress(own.progress) : whatIsLeft(own.result),
+        )}
       </div>
       {own === null && (
         <>
@@ -88,6 +92,7 @@ function Searching({ view: { progress, stopping } }: { readonly view: Minimising
 }
 
 function Smallest({ view, result }: { readonly view: MinimisingView; readonly result: Minimised }) {
+  const named = useNamed();
   const { openMinimal } = useActions();
   const current = useUi((state) => state.info?.branches.find((branch) => branch.current)?.id);
   const isOpen = view.branch !== null && view.branch === current;
@@ -97,7 +102,7 @@ function Smallest({ view, result }: { readonly view: MinimisingView; readonly re
       <ul className="bullets">
         {acts.map(({ key, at, text }) => (
           <li key={key}>
-            <span className="hint">{inMs(at)}</span> {sentenceCase(text)}
+            <span className="hint">{inMs(at)}</span> {named(sentenceCase(text))}
           </li>
         ))}
       </ul>

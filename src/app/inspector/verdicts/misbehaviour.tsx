@@ -1,10 +1,12 @@
 /** The replicas that their own signed statements convict, each with those statements. */
+
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { DescribedAccusation } from '../../../session/accountability/service.ts';
 import { endpointName } from '../../format/names.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { LinkButton } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 /** Most proofs shown for one replica. A single one is sufficient. */
 const maxProofs = 3;
@@ -37,18 +39,19 @@ interface ProofsProps {
 }
 
 function Proofs({ replica, proofs }: ProofsProps) {
+  const named = useNamed();
   const { move } = useActions();
   return (
     <div className="inset">
-      <h4>{endpointName(replica)}</h4>
+      <h4>{named(endpointName(replica))}</h4>
       <ul className="stack">
         {proofs.slice(0, maxProofs).map(({ because, texts, event }) => (
           <li key={because} className="stack">
-            <p>It {because}.</p>
+            <p>It {named(because)}.</p>
             <ul className="stack small-text">
               {texts.map((text) => (
                 <li key={text}>
-                  <span className="tag">signed by {endpointName(replica)}</span> {text}
+                  <span className="tag">signed by {named(endpointName(replica))}</span> {named(text)}
                 </li>
               ))}
             </ul>

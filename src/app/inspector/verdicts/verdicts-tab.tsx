@@ -22,6 +22,7 @@ import { useEnding } from '../../store/hooks/use-ending.ts';
 import { useCursor, useEngine, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { LedgerBugs } from './ledger-bugs.tsx';
 import { Misbehaviour } from './misbehaviour.tsx';
 import '../inspector.css';
@@ -32,6 +33,7 @@ const hostNames: Readonly<Record<HostKind, string>> = {
 };
 
 export function VerdictsTab() {
+  const named = useNamed();
   const moment = useJudgedMoment();
   const ending = useEnding();
   if (moment === null) return null;
@@ -41,7 +43,7 @@ export function VerdictsTab() {
       <TopicEvidence topic={topic} moment={moment} Tool={Minimise} />
       {topic === 'faults' && frame.viewer === undefined && (
         <>
-          {ending !== '' && <p>{ending}</p>}
+          {ending !== '' && <p>{named(ending)}</p>}
           <VerdictLinks protocol={info.protocol.id} bugs={(info.bugs ?? []).map(({ id }) => id)} />
         </>
       )}
@@ -69,7 +71,7 @@ export function VerdictsTab() {
             <li>Signatures are simulated by a keyed digest that nobody in the simulation can forge.</li>
           )}
           {info.protocol.simplified.map((sentence) => (
-            <li key={sentence}>{sentence}</li>
+            <li key={sentence}>{named(sentence)}</li>
           ))}
         </ul>
         <p className="hint">{info.protocol.paper}</p>

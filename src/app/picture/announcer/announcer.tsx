@@ -1,8 +1,10 @@
 /** The live region through which a screen reader hears what happens in a run. */
+
 import { type ReactNode, useEffect, useState } from 'react';
 import { useAnnouncementLevel } from '../../stage/announcement-level.ts';
 import { usePage, usePlaying, useUi } from '../../store/hooks/use-store.ts';
 import { partsLoaded } from '../../widgets/lazy-part.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { createAnnouncements, type OwnWords } from './announcements.ts';
 
 /** A slider, or an action of several parts, passes through moments that nobody needs to hear. In ms. */
@@ -15,6 +17,7 @@ interface AnnouncerProps {
 }
 
 export function Announcer({ isHeld = false, own }: AnnouncerProps): ReactNode {
+  const named = useNamed();
   const { store } = usePage();
   const landed = useUi((state) => state.landed);
   const spoken = useUi((state) => state.spoken);
@@ -44,7 +47,7 @@ export function Announcer({ isHeld = false, own }: AnnouncerProps): ReactNode {
     <p className="visually-hidden" role="status" aria-label="What just happened">
       {/* A new element makes a screen reader repeat a sentence that equals the last one. */}
       <span key={said.count} lang={said.language}>
-        {said.text}
+        {named(said.text)}
       </span>
     </p>
   );

@@ -2,10 +2,12 @@
  * Links the names in a caption to the picture. Pointing at a name highlights what it refers to in the
  * picture, and the other way round. Both elements have `data-marks`, so one listener serves both directions.
  */
+
 import type { ReactNode } from 'react';
 import { useDetailLive } from '../../stage/announcement-level.ts';
 import { useFocus } from '../../store/hooks/use-focus.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
 
 interface TextWithNamesProps {
@@ -17,6 +19,7 @@ interface TextWithNamesProps {
 }
 
 export function TextWithNames({ text, at, face }: TextWithNamesProps): ReactNode {
+  const named = useNamed();
   const names = useUi(({ focus }) => focus?.names) ?? [];
   const pointed = useUi((state) => state.pointed);
   const parts: ReactNode[] = [];
@@ -27,18 +30,19 @@ export function TextWithNames({ text, at, face }: TextWithNamesProps): ReactNode
     if (word === '' || marks.length === 0 || !name.text.includes(word)) continue;
     const state = marks.some((key) => pointed.includes(key)) ? 'pointed' : undefined;
     parts.push(
-      text.slice(offset, start),
+      named(text.slice(offset, start)),
       <span key={start} className="caption-name" data-marks={marks.join('|')} data-focus={state}>
-        {face ?? word}
+        {face ?? named(word)}
       </span>,
     );
     offset = start + word.length;
   }
-  return parts.length === 0 ? (face ?? text) : [...parts, text.slice(offset)];
+  return parts.length === 0 ? (face ?? named(text)) : [...parts, named(text.slice(offset))];
 }
 
 /** Tracks which element is hovered or has keyboard focus. Describes what is in focus to screen readers. */
 export function FocusStatus() {
+  const named = useNamed();
   const { store } = usePage();
   const focus = useFocus();
   const live = useDetailLive();
@@ -52,7 +56,7 @@ export function FocusStatus() {
   useWindowEvent('focusin', point);
   return (
     <p className="visually-hidden" role="status" aria-live={live} aria-label="Focus">
-      {focus?.words}
+      {named(focus?.words)}
     </p>
   );
 }

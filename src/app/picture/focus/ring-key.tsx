@@ -2,6 +2,7 @@
  * The words around a ring that has no board: whose view it is, why a message was refused, the slot that a
  * beat names, and what its values pay.
  */
+
 import { Ban } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { listValues } from '../../../session/frames/letters.ts';
@@ -9,11 +10,13 @@ import { markKey } from '../../../session/frames/step-focus.ts';
 import { ValueChip } from '../../parts/value-chip.tsx';
 import { useFocus, useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 /** Outside a lesson, the key lists this many of the latest values. */
 const MAX_VALUES = 2;
 
 export function RingKey(): ReactNode {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const focus = useUi((state) => state.focus);
   const mark = useMarks();
@@ -25,10 +28,12 @@ export function RingKey(): ReactNode {
   const slots = columns.filter(({ name, slot }) => slot && isNamed(name)).map(({ name }) => name);
   return (
     <>
-      {focus && frame?.viewer !== undefined && <p className="ring-title">What R{frame.viewer} knows</p>}
+      {focus && frame?.viewer !== undefined && (
+        <p className="ring-title">{named(`What R${frame.viewer} knows`)}</p>
+      )}
       {focus?.refusal && (
         <p className="ring-refusal" style={{ visibility: hasEnded ? undefined : 'hidden' }}>
-          <Ban size="1em" /> {focus.refusal}
+          <Ban size="1em" /> {named(focus.refusal)}
         </p>
       )}
       <p className="ring-key">
@@ -39,7 +44,7 @@ export function RingKey(): ReactNode {
         ))}
         {values.map(({ letter, words }) => (
           <span key={letter} {...mark(markKey.key(letter))}>
-            <ValueChip name={letter} /> {focus?.payments?.[letter] ?? words}
+            <ValueChip name={letter} /> {named(focus?.payments?.[letter] ?? words)}
           </span>
         ))}
       </p>

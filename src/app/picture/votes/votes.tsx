@@ -13,6 +13,7 @@ import { valueName } from '../../format/payments.ts';
 import { useValueColours, ValueChip } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import './votes.css';
 
 interface VotesProps {
@@ -24,6 +25,7 @@ interface VotesProps {
 const UNREAD = { letter: '?', digest: '' };
 
 export function Votes({ namesLiars = false }: VotesProps): ReactNode {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const split = frame && findVoteSplit(frame);
   if (frame === null || split === null) return <Board />;
@@ -36,7 +38,7 @@ export function Votes({ namesLiars = false }: VotesProps): ReactNode {
       <table>
         <thead>
           <tr>
-            <th scope="col">{title}</th>
+            <th scope="col">{named(title)}</th>
             {camps.map(({ letter, name }) => (
               <th key={letter} scope="col">
                 <ValueChip name={letter} /> <span>{name}</span>
@@ -74,13 +76,14 @@ interface RowProps extends Required<VotesProps> {
 }
 
 function Row({ replica: { id, behaviour }, camps, namesLiars }: RowProps): ReactNode {
+  const named = useNamed();
   const mark = useMarks();
   const colourOf = useValueColours();
   const isInBoth = camps.every(({ voters }) => voters.includes(id));
   return (
     <tr className={namesLiars && isInBoth ? 'is-in-both' : undefined}>
       <th scope="row" {...mark(markKey.endpoint(id))}>
-        {endpointName(id)} {namesLiars && <span>{behaviour === 'honest' ? 'honest' : 'liar'}</span>}
+        {named(endpointName(id))} {namesLiars && <span>{behaviour === 'honest' ? 'honest' : 'liar'}</span>}
       </th>
       {camps.map(({ letter, voters }) => (
         <td key={letter} {...mark(markKey.vote(id, letter))}>

@@ -1,4 +1,5 @@
 /** What surrounds the ring on Home: the caption, and each replica's payments beside its switch. */
+
 import { Pause, Play, Power, RotateCcw, Zap } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
@@ -11,6 +12,7 @@ import { actsAsLeader } from '../../stage/glyphs/roles.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import './demo-panel.css';
 
 interface DemoPanelProps {
@@ -94,16 +96,17 @@ interface ReplicaRowProps {
 }
 
 function ReplicaRow({ replica: { id, status }, frame, demo }: ReplicaRowProps): ReactNode {
+  const named = useNamed();
   const [action, Icon] = status === 'crashed' ? (['Restart', Power] as const) : (['Crash', Zap] as const);
   return (
     <li className="surface flex-line" data-status={status}>
-      <b>{`R${id}`}</b>
+      <b>{named(`R${id}`)}</b>
       <span className="demo-log">
         {latestSlots(frame, id).map(({ slot, letter }) =>
           letter ? <ValueChip key={slot} name={letter === 'no-op' ? '–' : letter} /> : <i key={slot} />,
         )}
       </span>
-      <Button aria-label={`${action} R${id}`} onClick={() => void demo.toggle(id)}>
+      <Button aria-label={named(`${action} R${id}`)} onClick={() => void demo.toggle(id)}>
         <Icon size={14} /> {action}
       </Button>
     </li>

@@ -1,4 +1,5 @@
 /** A protocol in words and charts: its idea, its messages, its statecharts, and what is simplified. */
+
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 import { listRegions } from '../../../session/frames/charts.ts';
 import { visibleMessageStyles } from '../../format/messages.ts';
@@ -6,10 +7,12 @@ import { clusterWords } from '../../format/quorums.ts';
 import { MessageMark } from '../../parts/message-mark.tsx';
 import { useCluster } from '../../store/hooks/use-cluster.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { ChartView } from '../../widgets/statechart/chart-view.tsx';
 import { layoutChart } from '../../widgets/statechart/layout.ts';
 
 export function Idea({ idea }: { readonly idea: readonly string[] }) {
+  const named = useNamed();
   const info = useCluster();
   if (info === null) return null;
   const { title } = info.protocol;
@@ -19,7 +22,7 @@ export function Idea({ idea }: { readonly idea: readonly string[] }) {
         <h3>The idea of {title}</h3>
         <ol className="bullets stack">
           {idea.map((sentence) => (
-            <li key={sentence}>{sentence}</li>
+            <li key={sentence}>{named(sentence)}</li>
           ))}
         </ol>
         <p>{clusterWords(info)}</p>
@@ -33,6 +36,7 @@ export function Idea({ idea }: { readonly idea: readonly string[] }) {
 }
 
 export function Model() {
+  const named = useNamed();
   const protocol = useUi((state) => state.info?.protocol);
   if (protocol === undefined) return null;
   const { title, charts = [], simplified } = protocol;
@@ -54,7 +58,7 @@ export function Model() {
         <h3>What is simplified here</h3>
         <ul className="bullets stack">
           {simplified.map((sentence) => (
-            <li key={sentence}>{sentence}</li>
+            <li key={sentence}>{named(sentence)}</li>
           ))}
         </ul>
       </section>

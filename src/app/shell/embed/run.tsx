@@ -13,9 +13,11 @@ import { selectCursor } from '../../store/state/state.ts';
 import { DiagramFigure } from '../../timeline/lazy-figure.ts';
 import { Stages } from '../../tools/branches/stages.tsx';
 import { Loading } from '../../widgets/loading.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useTitle } from '../../widgets/use-title.ts';
 
 export function EmbeddedRun() {
+  const named = useNamed();
   const page = usePage();
   const hash = useHash();
   const { value: from, problem, loading } = useAsk<number>(hash, () => openLink(page, hash));
@@ -39,7 +41,7 @@ export function EmbeddedRun() {
     );
   return (
     <main className="player embed-run">
-      <h1 className="visually-hidden">{title}</h1>
+      <h1 className="visually-hidden">{named(title)}</h1>
       {hasNote ? <NoteStrip /> : <Caption />}
       <div className="player-picture">{isDiagram ? <DiagramFigure /> : <Stages editable={false} />}</div>
       <RunControls from={from} />

@@ -2,6 +2,7 @@
  * Lies over the sandbox's stage. While a tool is active, it shows the targets. Otherwise it shows the cure of
  * each standing fault, and the button for the selected replica's menu.
  */
+
 import {
   Ellipsis,
   Gauge,
@@ -29,6 +30,7 @@ import { Button, IconButton } from '../../widgets/button.tsx';
 import { type Box, boxAround, gapTo } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
 import { computeFences, computeSides } from '../links/sides.ts';
@@ -79,6 +81,7 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
 }
 
 function StageButtons(scene: FaultOverlayProps): ReactNode {
+  const named = useNamed();
   const { applyFault, openFaultMenu } = useActions();
   const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : 0));
   const canChoose = useUi(selectCanChoose);
@@ -106,8 +109,8 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
             key={name}
             look={text ? 'cure' : 'cure icon'}
             style={styleOf(place)}
-            aria-label={name}
-            title={name}
+            aria-label={named(name)}
+            title={named(name)}
             onClick={(click) => onCure(cure, click)}
           >
             {text || <Icon size={14} />}
@@ -116,8 +119,8 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
       })}
       <IconButton
         icon={Ellipsis}
-        label={`Actions for R${selected}`}
-        title={`Actions for R${selected}`}
+        label={named(`Actions for R${selected}`)}
+        title={named(`Actions for R${selected}`)}
         aria-haspopup="dialog"
         style={styleOf(places.at(-1))}
         onClick={({ currentTarget }) =>

@@ -1,4 +1,5 @@
 /** Shows the possible targets of the active tool. */
+
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { takesMessages, whyNotTarget } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -7,6 +8,7 @@ import type { ActiveTool } from '../../store/state/tools.ts';
 import { Button } from '../../widgets/button.tsx';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { useNamed } from '../../widgets/names.ts';
 import type { MessageLayer } from '../messages/message-layer.ts';
 
 interface TargetsProps {
@@ -69,6 +71,7 @@ export function RingTargets({ active, frame, layout, layer }: RingTargetsProps):
 
 /** The cells of the matrix are too small for a finger and take no keys, so each replica gets a button. */
 export function MatrixTargets({ active, frame }: TargetsProps): ReactNode {
+  const named = useNamed();
   const { tool, side } = active;
   const { pickTarget } = useActions();
   return (
@@ -82,7 +85,7 @@ export function MatrixTargets({ active, frame }: TargetsProps): ReactNode {
           aria-disabled={!isTarget(id, { active, frame })}
           onClick={() => void pickTarget({ kind: 'replica', replica: id })}
         >
-          R{id}
+          {named(`R${id}`)}
         </Button>
       ))}
     </fieldset>

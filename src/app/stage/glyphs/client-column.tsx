@@ -2,8 +2,10 @@
  * The clients' column in the sandbox: a name, and below it what they ask for, or the seats for replies. A
  * phone has no room for it, and shows the seats below the ring.
  */
+
 import type { ReactNode } from 'react';
 import { replicaName, splitWords } from '../../../core/text/display-names.ts';
+import { replicaInitial } from '../../../core/text/initials.ts';
 import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
 import { isFooled, nameClient, referToOwner } from '../../../session/frames/text/clients.ts';
 import { valueColour } from '../../format/value-colours.ts';
@@ -11,11 +13,11 @@ import { useUi } from '../../store/hooks/use-store.ts';
 import { type Box, LEADING } from '../../widgets/geometry/boxes.ts';
 import { CLIENTS_SHOWN, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
 import { asDisplayed } from '../../widgets/measured-names.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
 import { cutLines, ValueTag } from './client.tsx';
 import { Label, Sign } from './label.tsx';
 import { estimateWidth, fitLines, type LabelLine, SIGN_WIDTH } from './lines.ts';
-import { ReplicaInitial } from './replica-name.tsx';
 import { chooseClient, countReplies, type ReplySeat, type ShownClient, seatReplies } from './reply-seats.ts';
 import './client-column.css';
 
@@ -168,12 +170,13 @@ interface SeatProps {
 }
 
 function Seat({ seat: { senders, says, look }, frame: { names }, box }: SeatProps): ReactNode {
+  const named = useNamed();
   const width = box.right - box.left;
   const right = width - SEAT.padding;
   const [first = 0] = senders;
   const room = right - SEAT.padding - estimateWidth(says) - 4;
   const hasRoom = estimateWidth(replicaName(first, names)) <= room;
-  const sender = hasRoom ? `R${first}` : <ReplicaInitial id={first} />;
+  const sender = hasRoom ? replicaName(first, names) : replicaInitial(first, names);
   return (
     <g className={`reply-seat is-${look}`} transform={`translate(${box.left} ${box.top})`}>
       <rect width={width} height={SEAT.height} rx={5} />
@@ -183,7 +186,7 @@ function Seat({ seat: { senders, says, look }, frame: { names }, box }: SeatProp
         </text>
       )}
       <text className="reply-value" x={right} y={13.3}>
-        {room < TEXT ? says.replace(/\s[A-Z]+$/, '') : says}
+        {named(room < TEXT ? says.replace(/\s[A-Z]+$/, '') : says)}
       </text>
     </g>
   );

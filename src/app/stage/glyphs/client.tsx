@@ -10,6 +10,7 @@ import { valueColour } from '../../format/value-colours.ts';
 import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { CLIENTS_SHOWN, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { Label, Sign } from './label.tsx';
 import { type LabelLine, lineBreakOptions } from './lines.ts';
 
@@ -29,6 +30,7 @@ interface ClientsProps {
 }
 
 export function Clients(props: ClientsProps) {
+  const named = useNamed();
   const { frame, layout, selected, isQuiet, isLabelCovered, namesReplies, letters, mark } = props;
   const { clientRadius: half, clientLabel, hasClientColumn, showsReplies } = layout;
   const hasSeats = hasClientColumn || layout.replyRow !== undefined;
@@ -50,7 +52,9 @@ export function Clients(props: ClientsProps) {
             role="button"
             tabIndex={-1}
             aria-pressed={client.id === selected}
-            aria-label={`${describeClient(client, hasSeats)}${letter ? `, called ${letter}` : ''}${more}`}
+            aria-label={named(
+              `${describeClient(client, hasSeats)}${letter ? `, called ${letter}` : ''}${more}`,
+            )}
             data-client={client.id}
             {...mark?.(markKey.endpoint(client.id))}
           >

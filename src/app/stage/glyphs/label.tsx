@@ -5,6 +5,7 @@ import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import { ASCENT, type Box, boxWithin, LEADING, SEATS_HEIGHT } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { fitLines, type LabelLine, type LabelRow, SIGN_WIDTH } from './lines.ts';
 import { type LabelContext, replicaLines } from './replica-lines.ts';
 import { Quorum, quorumWidth } from './seats.tsx';
@@ -118,7 +119,8 @@ interface RowProps {
   readonly share: number;
 }
 
-export function RowView({ row: { text, tone, sign, width }, x, top, share }: RowProps) {
+export function RowView({ row: { text, tone, sign, width, isTyped }, x, top, share }: RowProps) {
+  const named = useNamed();
   const left = x - share * width;
   const anchor = share === 0 || sign !== undefined ? 'start' : share === 1 ? 'end' : 'middle';
   return (
@@ -130,7 +132,7 @@ export function RowView({ row: { text, tone, sign, width }, x, top, share }: Row
         y={top + ASCENT}
         textAnchor={anchor}
       >
-        {text}
+        {isTyped ? text : named(text)}
       </text>
     </>
   );

@@ -12,6 +12,8 @@ export interface LabelLine {
   readonly tone: 'strong' | 'plain' | 'muted' | 'broken';
   /** A sign before the words. */
   readonly sign?: 'lock' | 'timer' | 'client' | 'broken';
+  /** True for a user's words, which take no display names. */
+  readonly isTyped?: boolean;
 }
 
 export interface LabelRow extends Omit<LabelLine, 'forms'> {
@@ -25,24 +27,29 @@ export const SIGN_WIDTH = 16;
 /** @param lines the most important first; those without room are left out */
 export function fitLines(lines: readonly LabelLine[], width: number, count: number): LabelRow[] {
   const rows: LabelRow[] = [];
-  for (const [index, { forms, tone, sign }] of lines.entries()) {
+  for (const [index, { forms, sign, ...look }] of lines.entries()) {
     const free = count - rows.length;
     // A line takes a second row only if no later line needs it.
     const allowed = Math.min(free, Math.max(1, free - (lines.length - 1 - index)));
     const found = forms
-      .map((form) => form.split('\n').map((text, row) => createRow(text, tone, row === 0 ? sign : undefined)))
+      .map((form) => form.split('\n').map((text, row) => createRow(text, look, row === 0 ? sign : undefined)))
       .find((form) => form.length <= allowed && form.every((row) => row.width <= width));
     rows.push(...(found ?? []));
   }
   return rows;
 }
 
-function createRow(written: string, tone: LabelLine['tone'], sign: LabelLine['sign']): LabelRow {
-  const text = withShortNames(written);
-  const shown = asDisplayed(text);
+function createRow(
+  written: string,
+  look: Pick<LabelLine, 'tone' | 'isTyped'>,
+  sign: LabelLine['sign'],
+): LabelRow {
+  const { tone, isTyped } = look;
+  const text = isTyped ? written : withShortNames(written);
+  const shown = isTyped ? text : asDisplayed(text);
   const width =
     estimateWidth(shown) * (tone === 'strong' || tone === 'broken' ? 1.05 : 1) + addedWidth(shown, 12);
-  return sign === undefined ? { text, tone, width } : { text, tone, sign, width: width + SIGN_WIDTH };
+  return sign === undefined ? { ...look, text, width } : { ...look, text, sign, width: width + SIGN_WIDTH };
 }
 
 /** The width at 12 px in Inter, the widest of the page's fonts, rounded up. */

@@ -221,6 +221,7 @@ function memberLine({ id, glyph, onDisk }: ReplicaFrame, { operators }: LabelCon
   return {
     forms: [parts.join(', '), parts.join('\n'), first, [...first].slice(0, MAX_NAME_LENGTH).join('')],
     tone: 'muted',
+    isTyped: true,
   };
 }
 

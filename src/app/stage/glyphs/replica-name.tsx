@@ -1,9 +1,8 @@
-/** A replica's name in its disc, and its initial on a seat. */
+/** A replica's name in its disc. */
 import type { ReactElement } from 'react';
 import type { DisplayNames, ReplicaId } from '../../../core/kernel/ids.ts';
 import { replicaName } from '../../../core/text/display-names.ts';
 import { replicaInitial } from '../../../core/text/initials.ts';
-import { Verbatim } from '../../widgets/jsx-runtime.ts';
 import { useNames } from '../../widgets/names.ts';
 import { estimateWidth } from './lines.ts';
 
@@ -26,7 +25,7 @@ export function ReplicaName({ id, size, isInitial }: ReplicaNameProps): ReactEle
   const font = Math.max(FONT.min, Math.min(FONT.max, size * 0.31, size / (LETTER * [...name].length)));
   return (
     <text className="replica-name" y={font * 0.36} fontSize={font}>
-      <Verbatim text={isInitial ? replicaInitial(id, names) : name || replicaName(id, names)} />
+      {isInitial ? replicaInitial(id, names) : name || replicaName(id, names)}
     </text>
   );
 }
@@ -46,8 +45,4 @@ function fitName(id: ReplicaId, size: number, names: DisplayNames | undefined): 
   const others = Object.entries(names?.replicas ?? {}).filter(([other]) => Number(other) !== id);
   const isShared = others.some(([, other]) => (short === whole ? other : abbreviate(other, size)) === short);
   return isShared ? replicaInitial(id, names) : short;
-}
-
-export function ReplicaInitial({ id }: { readonly id: ReplicaId }): string {
-  return replicaInitial(id, useNames());
 }

@@ -9,6 +9,7 @@ import { isOldLeader } from '../../../session/frames/old-leader.ts';
 import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { CROWN, starOutline } from '../../widgets/geometry/outlines.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
 import { OwnLabelsContext } from './additions.ts';
 import { placeReplicaLabel, ReplicaLabel, Sign } from './label.tsx';
@@ -38,6 +39,7 @@ const BAR_FROM = 26;
 const MAX_BARS = 16;
 
 export function ReplicaGlyphView(props: ReplicaProps) {
+  const named = useNamed();
   const { replica, layout, telling, selected, tabbable, mark } = props;
   const own = useContext(OwnLabelsContext);
   const said = own?.describe(replica, telling) ?? props.said;
@@ -64,12 +66,12 @@ export function ReplicaGlyphView(props: ReplicaProps) {
         role="button"
         tabIndex={tabbable ? 0 : -1}
         aria-pressed={selected}
-        aria-label={said}
+        aria-label={named(said)}
         aria-current={mark?.['aria-current']}
         data-replica={id}
         data-colour={heldColour(replica, telling)}
       >
-        <title>{said}</title>
+        <title>{named(said)}</title>
         <circle className={selected ? 'halo is-selected' : 'halo'} r={half + (crowd ? 3 : HALO - 2.5)} />
         {isLiar(replica) ? (
           <path className="ground is-liar" d={starOutline(half)} />

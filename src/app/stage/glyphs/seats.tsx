@@ -6,9 +6,11 @@
 import type { ReactNode } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
+import { replicaInitial } from '../../../core/text/initials.ts';
 import { SEATS_HEIGHT } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
-import { ReplicaInitial } from './replica-name.tsx';
+import { useNames } from '../../widgets/names.ts';
+import { estimateWidth } from './lines.ts';
 import { MAX_SEATS, type ShownVotes, seatedVoters } from './votes.ts';
 
 /** The usual and the smallest distance from one seat to the next. */
@@ -57,12 +59,20 @@ interface VoteSeatProps {
 }
 
 export function VoteSeat({ voter, state, x, pitch }: VoteSeatProps): ReactNode {
+  const names = useNames();
+  const radius = Math.min(pitch, SEATS_HEIGHT) / 2 - 1.25;
+  const label = voter === undefined ? '' : replicaInitial(voter, names);
+  // A long label gets narrower letters, because smaller ones could not be read.
+  const narrowed = estimateWidth(label) > 2 * radius && {
+    textLength: 2 * radius - 2,
+    lengthAdjust: 'spacingAndGlyphs',
+  };
   return (
     <g className={`vote-seat is-${state}`}>
-      <circle cx={x} r={Math.min(pitch, SEATS_HEIGHT) / 2 - 1.25} />
+      <circle cx={x} r={radius} />
       {voter !== undefined && (
-        <text x={x} y={4.3}>
-          <ReplicaInitial id={voter} />
+        <text x={x} y={4.3} {...narrowed}>
+          {label}
         </text>
       )}
     </g>

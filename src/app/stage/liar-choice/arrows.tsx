@@ -1,4 +1,5 @@
 /** Draws an arrow from the liar to each receiver, in the colour of what that receiver hears. */
+
 import { VolumeX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
@@ -9,6 +10,7 @@ import { Button } from '../../widgets/button.tsx';
 import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useNextOption } from '../gestures/gestures.ts';
 import type { NamedOption } from './options.ts';
 import { type Arrow, computeArrow, towards } from './places.ts';
@@ -65,6 +67,7 @@ export function Arrows({ choice, options, layout, hasBadges }: ArrowsProps): Rea
 
 /** A button on each badge. It changes what one receiver hears while the pickers stand for groups. */
 export function BadgeButtons({ choice, options, layout }: Omit<ArrowsProps, 'hasBadges'>): ReactNode {
+  const named = useNamed();
   const selectNext = useNextOption();
   return choice.receivers.map(({ replica, hears }) => {
     const { x, y } = badgePlace(computeArrow(layout, choice.liar, replica), layout);
@@ -73,7 +76,7 @@ export function BadgeButtons({ choice, options, layout }: Omit<ArrowsProps, 'has
         key={replica}
         look="choice-badge-button"
         style={{ left: x * layout.zoom, top: y * layout.zoom }}
-        aria-label={`Change what R${replica} hears: ${options.find(({ id }) => id === hears)?.name}`}
+        aria-label={named(`Change what R${replica} hears: ${options.find(({ id }) => id === hears)?.name}`)}
         onClick={() => selectNext(replica)}
       />
     );

@@ -1,4 +1,5 @@
 /** Lies over the stage while a choice is open: the arrows, the pickers, and what the letters stand for. */
+
 import { type CSSProperties, type ReactNode, useContext, useLayoutEffect, useMemo, useState } from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { listValues } from '../../../session/frames/letters.ts';
@@ -8,6 +9,7 @@ import { useUi } from '../../store/hooks/use-store.ts';
 import { type Box, LEADING } from '../../widgets/geometry/boxes.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import { useChoose, useIsChoiceAlone } from '../gestures/gestures.ts';
 import { OwnLabelsContext } from '../glyphs/additions.ts';
@@ -46,6 +48,7 @@ export function ChoiceLayer(props: ChoiceLayerProps): ReactNode {
 }
 
 function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLayerProps): ReactNode {
+  const named = useNamed();
   const choose = useChoose();
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const { liar, about, receivers } = choice;
@@ -100,7 +103,7 @@ function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLaye
   return (
     <fieldset
       className={isAlone ? 'liar-choice is-alone' : 'liar-choice'}
-      aria-label={`R${liar}’s ${title}`}
+      aria-label={named(`R${liar}’s ${title}`)}
       style={{ '--unit': `${layout.zoom}px` }}
       data-not-in-figure
     >
@@ -134,7 +137,7 @@ function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLaye
         )}
       <div className="choice-foot">
         <p>
-          {label === null && <b>{title}</b>}
+          {label === null && <b>{named(title)}</b>}
           {isGrouped && (
             <span>
               {hasBadgeButtons
@@ -174,6 +177,7 @@ function fitLabel({ liar, about }: LiarChoice, place: string, layout: Layout) {
 }
 
 function ValueKey({ options, frame }: { readonly options: readonly NamedOption[]; readonly frame: Frame }) {
+  const named = useNamed();
   // The name of an input explains itself.
   if (frame.task !== undefined) return null;
   const payments = new Map(options.map(({ letter, value }) => [letter, value && frame.payments[value]]));
@@ -182,7 +186,7 @@ function ValueKey({ options, frame }: { readonly options: readonly NamedOption[]
       letter &&
       payment && (
         <span key={letter}>
-          <ValueChip name={letter} /> {payment}
+          <ValueChip name={letter} /> {named(payment)}
         </span>
       ),
   );
@@ -190,6 +194,7 @@ function ValueKey({ options, frame }: { readonly options: readonly NamedOption[]
 
 /** Screen readers have the sentence as the option's description. */
 function RefusalTip({ sentence, anchor, onClose }: Refusal & { readonly onClose: () => void }): ReactNode {
+  const named = useNamed();
   const onEscape = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !anchor.isConnected) return;
     // The choice stays open.
@@ -211,7 +216,7 @@ function RefusalTip({ sentence, anchor, onClose }: Refusal & { readonly onClose:
       onPointerDown={onClose}
       onPointerLeave={() => anchor.matches(':focus') || onClose()}
     >
-      {sentence}
+      {named(sentence)}
     </p>
   );
 }

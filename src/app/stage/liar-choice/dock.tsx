@@ -1,11 +1,13 @@
 /**
  * The fixed place below the ring, for pickers that have no room on it. Each stands for a replica or a group.
  */
+
 import { type ReactNode, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { groupWords } from '../links/sides.ts';
 import { firstGroups, type Group, regroup } from './groups.ts';
 
@@ -27,6 +29,7 @@ export function nameGroup(replicas: readonly ReplicaId[]): string {
 }
 
 export function Dock({ choice, isGrouped, fitting, layout, drawPicker }: DockProps): ReactNode {
+  const named = useNamed();
   const groups = useGroups(choice, fitting);
   const singles = choice.receivers
     .toSorted((a, b) => endpointPosition(layout, a.replica).x - endpointPosition(layout, b.replica).x)
@@ -36,7 +39,7 @@ export function Dock({ choice, isGrouped, fitting, layout, drawPicker }: DockPro
       {(isGrouped ? groups : singles).map((group, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a group keeps its place while its members change.
         <div key={index}>
-          <p aria-hidden="true">To {nameGroup(group.replicas)}</p>
+          <p aria-hidden="true">To {named(nameGroup(group.replicas))}</p>
           {drawPicker(group)}
         </div>
       ))}

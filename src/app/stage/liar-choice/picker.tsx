@@ -2,6 +2,7 @@
  * The radio group for what one replica, or one group, hears. An impossible option takes the focus like any
  * other, so that it can say why it is impossible.
  */
+
 import { VolumeX } from 'lucide-react';
 import {
   type CSSProperties,
@@ -13,6 +14,7 @@ import {
 } from 'react';
 import type { OptionId } from '../../../session/frames/liar-choice.ts';
 import { ValueChip } from '../../parts/value-chip.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import type { NamedOption } from './options.ts';
 import { countColumns } from './places.ts';
 
@@ -32,6 +34,7 @@ interface PickerProps {
 }
 
 export function Picker({ label, options, selected, style, onSelect, onRefusal }: PickerProps): ReactNode {
+  const named = useNamed();
   const name = useId();
   // The engine runs the instant again before it answers, which takes a while with many replicas.
   const [shown, show] = useOptimistic(selected);
@@ -52,7 +55,7 @@ export function Picker({ label, options, selected, style, onSelect, onRefusal }:
     <div
       className="choice-picker"
       role="radiogroup"
-      aria-label={label}
+      aria-label={named(label)}
       style={{ ...style, '--columns': countColumns(options) }}
     >
       {options.map((option) => (
@@ -61,10 +64,10 @@ export function Picker({ label, options, selected, style, onSelect, onRefusal }:
             type="radio"
             name={name}
             checked={option.id === shown}
-            title={option.cannot === undefined ? option.name : undefined}
-            aria-label={option.name}
+            title={option.cannot === undefined ? named(option.name) : undefined}
+            aria-label={named(option.name)}
             aria-disabled={option.cannot !== undefined}
-            aria-description={option.cannot}
+            aria-description={named(option.cannot)}
             onChange={() => select(option)}
             onClick={({ currentTarget }) => explain(option, currentTarget)}
             onFocus={({ currentTarget }) => explain(option, currentTarget)}
@@ -80,9 +83,10 @@ export function Picker({ label, options, selected, style, onSelect, onRefusal }:
 }
 
 function OptionFace({ option: { letter, words } }: { readonly option: NamedOption }): ReactNode {
+  const named = useNamed();
   return (
     <span className="choice-face" aria-hidden="true">
-      {words}
+      {named(words)}
       {letter !== null && <ValueChip name={letter} />}
       {letter === null && words === null && <VolumeX size="1.3em" />}
     </span>

@@ -1,10 +1,12 @@
 /** Takes the place of the matrix during a choice: a button for each receiver, which shows what it hears. */
+
 import { VolumeX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import { initialOf } from '../../../session/frames/task.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useNextOption } from '../gestures/gestures.ts';
 import type { NamedOption } from './options.ts';
 
@@ -14,6 +16,7 @@ interface ReceiverGridProps {
 }
 
 export function ReceiverGrid({ choice, options }: ReceiverGridProps): ReactNode {
+  const named = useNamed();
   const colourOf = useValueColours();
   const selectNext = useNextOption();
   return (
@@ -27,10 +30,10 @@ export function ReceiverGrid({ choice, options }: ReceiverGridProps): ReactNode 
             data-replica={replica}
             data-colour={colourOf(option.letter)}
             data-silent={option.isSilent}
-            aria-label={`R${replica}, ${option.name}`}
+            aria-label={named(`R${replica}, ${option.name}`)}
             onClick={() => selectNext(replica)}
           >
-            R{replica}
+            {named(`R${replica}`)}
             <b>{option.isSilent ? <VolumeX size="1em" /> : initialOf(option.letter ?? option.name)}</b>
           </Button>
         );

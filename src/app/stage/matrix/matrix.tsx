@@ -16,6 +16,7 @@ import { registerPrintable } from '../../widgets/canvas/printable.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { delayWords } from '../../widgets/geometry/link-words.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import { useGestures, useReplicaClick } from '../gestures/gestures.ts';
 import type { LabelContext } from '../glyphs/replica-lines.ts';
@@ -39,6 +40,7 @@ interface MatrixStageProps extends MatrixProps {
 }
 
 export function MatrixStage({ frame, info, layout, telling, drawReason }: MatrixStageProps) {
+  const named = useNamed();
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(box);
@@ -84,7 +86,7 @@ export function MatrixStage({ frame, info, layout, telling, drawReason }: Matrix
       <canvas
         ref={canvas}
         role="img"
-        aria-label={`Links as a matrix, row sends to column: ${words}`}
+        aria-label={named(`Links as a matrix, row sends to column: ${words}`)}
         onClick={onClick}
         onMouseMove={(event) => {
           const text = tooltipText(cellAtPointer(event), frame, info, newest);
@@ -101,7 +103,7 @@ export function MatrixStage({ frame, info, layout, telling, drawReason }: Matrix
       />
       {hasBars && <VoteBars {...{ telling, side, zoom }} />}
       <p className="matrix-tip" aria-hidden="true">
-        {tip === '' ? `${total}row sends to column${unusual(frame)}` : tip}
+        {named(tip === '' ? `${total}row sends to column${unusual(frame)}` : tip)}
       </p>
     </div>
   );

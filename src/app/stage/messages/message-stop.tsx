@@ -10,6 +10,7 @@ import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { curveForLink } from '../../widgets/geometry/link-curves.ts';
+import { useNamed } from '../../widgets/names.ts';
 import type { MessageLayer } from './message-layer.ts';
 import { flightProgress } from './message-path.ts';
 
@@ -22,6 +23,7 @@ interface MessageStopProps {
 }
 
 export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageStopProps) {
+  const named = useNamed();
   const { clock } = usePage();
   const { pickTarget } = useActions();
   const frame = useUi((state) => state.frame);
@@ -53,7 +55,7 @@ export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageS
       type="button"
       className="message-stop"
       data-message={flight.id}
-      aria-label={frame === null ? undefined : describeFlight(flight, frame)}
+      aria-label={frame === null ? undefined : named(describeFlight(flight, frame))}
       onClick={(event) => {
         event.stopPropagation();
         void pickTarget({ kind: 'message', id: flight.id });

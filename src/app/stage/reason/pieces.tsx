@@ -7,6 +7,7 @@ import { splitAtValues } from '../../../session/narration/text/values.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
 import { TEXT } from '../../widgets/geometry/geometry.ts';
 import { asDisplayed } from '../../widgets/measured-names.ts';
+import { Named } from '../../widgets/names.ts';
 import { addedWidth } from '../../widgets/text-spacing.ts';
 import { estimateWidth } from '../glyphs/lines.ts';
 import { VoteSeat } from '../glyphs/seats.tsx';
@@ -45,7 +46,7 @@ export function word(text: string, tone: Tone, size = TEXT): Block {
   const height = LINE_HEIGHT + size - TEXT;
   const node = (
     <text className={`is-${tone}`} x={width / 2} y={height / 2 + 0.36 * size} fontSize={size}>
-      {text}
+      <Named text={text} />
     </text>
   );
   return block(width, height, node);

@@ -2,6 +2,7 @@
  * Lies over the stage, and draws one reason as a bubble. Only its link to two quorums takes clicks. Any
  * other click on it is a click on the empty stage, which closes it.
  */
+
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import { ruleSender } from '../../../session/frames/fault-tools.ts';
 import type { ShownReason } from '../../../session/frames/reason.ts';
@@ -11,6 +12,7 @@ import { useReducedMotion } from '../../store/hooks/use-theme.ts';
 import { LinkButton } from '../../widgets/button.tsx';
 import { TEXT } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useTextSpacing } from '../../widgets/text-spacing.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import type { OpenBubble } from '../glyphs/quiet.ts';
@@ -44,6 +46,7 @@ export function ReasonLayer(props: ReasonLayerProps): ReactNode {
 }
 
 function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }): ReactNode {
+  const named = useNamed();
   const { telling, layout, taken, onPlaced, onNeedsDock, reason: whole } = props;
   const { frame } = telling;
   const isAsked = useUi((state) => state.reasonChoice?.frame === state.frame);
@@ -111,7 +114,7 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
       className="stage-svg stage-reason"
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       role="img"
-      aria-label={describeReason(reason)}
+      aria-label={named(describeReason(reason))}
     >
       {bubble && (
         <BubbleFrame box={bubble.box} tip={bubble.tip}>

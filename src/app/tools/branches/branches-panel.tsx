@@ -2,6 +2,7 @@
  * The list of the session's branches: their acts, where each one forks, and buttons to switch to a branch or
  * to show it beside the open one.
  */
+
 import { Columns2 } from 'lucide-react';
 import type { Branch } from '../../../session/open/run-info.ts';
 import { formatCount, sentenceCase } from '../../format/names.ts';
@@ -9,6 +10,7 @@ import { FaultList } from '../../guarantees/fault-list.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { branchName, forkWords } from '../../store/playback/branch-names.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import './branches.css';
 
 export function BranchesPanel() {
@@ -40,6 +42,7 @@ export function BranchesPanel() {
 }
 
 function BranchRow({ branch, alone }: { readonly branch: Branch; readonly alone: boolean }) {
+  const named = useNamed();
   const beside = useUi((state) => state.beside?.branch === branch.id);
   const { switchBranch, standBeside } = useActions();
   const { current, differs, length, id } = branch;
@@ -48,7 +51,7 @@ function BranchRow({ branch, alone }: { readonly branch: Branch; readonly alone:
       <BranchMark current={current} first={branch.from === null} />
       <div className="flex-fill">
         <p>
-          <strong>{sentenceCase(branchName(branch))}</strong> {sentenceCase(differs)}{' '}
+          <strong>{sentenceCase(branchName(branch))}</strong> {named(sentenceCase(differs))}{' '}
           {current && <span className="tag">open</span>}
         </p>
         <p className="hint">

@@ -6,11 +6,13 @@
 import { Picture } from '../../picture/picture.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { BackButton } from './back-button.tsx';
 import { BesideStage } from './beside-stage.tsx';
 import './branches.css';
 
 export function KnownAndTrue({ viewer, editable }: { readonly viewer: number; readonly editable: boolean }) {
+  const named = useNamed();
   return (
     <div className="stages is-pair" data-figure="what is true and what one replica knows">
       <Head viewer={viewer} />
@@ -20,10 +22,10 @@ export function KnownAndTrue({ viewer, editable }: { readonly viewer: number; re
           <strong>As it is</strong>
         </p>
       </section>
-      <section className="stages-seat" aria-label={`As R${viewer} knows it`}>
+      <section className="stages-seat" aria-label={named(`As R${viewer} knows it`)}>
         <BesideStage />
         <p className="pair-name flex-line">
-          <strong>As R{viewer} knows it</strong>
+          <strong>{named(`As R${viewer} knows it`)}</strong>
         </p>
       </section>
     </div>
@@ -31,6 +33,7 @@ export function KnownAndTrue({ viewer, editable }: { readonly viewer: number; re
 }
 
 function Head({ viewer }: { readonly viewer: number }) {
+  const named = useNamed();
   const replicas = useUi((state) => state.info?.replicas ?? 0);
   const { setLocalViewBeside } = useActions();
   return (
@@ -39,7 +42,7 @@ function Head({ viewer }: { readonly viewer: number }) {
         Compare the true state with what{' '}
         <Select
           value={viewer}
-          options={Array.from({ length: replicas }, (_, id) => [id, `R${id}`] as const)}
+          options={Array.from({ length: replicas }, (_, id) => [id, named(`R${id}`)] as const)}
           onChange={setLocalViewBeside}
         />{' '}
         knows

@@ -1,10 +1,12 @@
 /** The marks on each of two stages at the replicas and clients that differ. */
+
 import { useMemo, useRef } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout, stageLayout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import type { SeatDifference } from './differing.ts';
 
@@ -17,6 +19,7 @@ interface MarksProps {
 
 /** An unequal sign at every replica or client that differs. The sign of the current difference is filled. */
 export function Marks({ frame, differing, focus }: MarksProps) {
+  const named = useNamed();
   // A list of rules takes room from the stage, so the marks measure the stage and not their own box.
   const stage = useRef<Element | null>(null);
   const findStage = (box: HTMLElement | null): void => {
@@ -37,7 +40,7 @@ export function Marks({ frame, differing, focus }: MarksProps) {
         <svg
           viewBox={`0 0 ${layout.width} ${layout.height}`}
           role="img"
-          aria-label={differingWords(differing)}
+          aria-label={named(differingWords(differing))}
         >
           {[...seats].map((seat) => {
             const { x, y } = markPlace(layout, seat);

@@ -20,6 +20,7 @@ import { reachedDifferences, shownDifference } from '../../store/playback/step-d
 import { selectCursor, type UiState } from '../../store/state/state.ts';
 import type { Beside } from '../../store/state/tools.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { BackButton } from './back-button.tsx';
 import { BesideStage } from './beside-stage.tsx';
 import { differingSeats } from './differing.ts';
@@ -35,6 +36,7 @@ function selectShownDifference(state: UiState): BranchDifference | null {
 }
 
 export function PairHead(): ReactNode {
+  const named = useNamed();
   const beside = useUi((state) => state.beside);
   const info = useUi((state) => state.info);
   const cursor = useCursor();
@@ -53,7 +55,7 @@ export function PairHead(): ReactNode {
           </p>
         )}
         <p className="hint">
-          {shown === null ? comparedWords(beside) : <Difference beside={beside} difference={shown} />}
+          {shown === null ? named(comparedWords(beside)) : <Difference beside={beside} difference={shown} />}
         </p>
         {isAtChoice && (
           <p className="hint">
@@ -62,7 +64,7 @@ export function PairHead(): ReactNode {
         )}
         {listOmissions(info, beside).map((sentence) => (
           <p key={sentence} className="hint">
-            {sentence}
+            {named(sentence)}
           </p>
         ))}
       </div>
@@ -99,11 +101,12 @@ interface DifferenceProps {
 }
 
 function Difference({ beside, difference }: DifferenceProps): ReactNode {
+  const named = useNamed();
   const index = beside.comparison?.differences.indexOf(difference) ?? 0;
   return (
     <>
       <strong>{index === 0 ? 'First difference' : `Difference ${index + 1}`}:</strong>{' '}
-      {divergenceWords(difference.what, sideWords(beside))}
+      {named(divergenceWords(difference.what, sideWords(beside)))}
     </>
   );
 }
@@ -174,11 +177,12 @@ interface RunNameProps {
 
 /** Which fault, protocol or branch a stage shows. */
 function RunName({ side, beside, info }: RunNameProps): ReactNode {
+  const named = useNamed();
   const isHere = side === 'here';
   if (beside.without !== undefined)
     return (
       <p>
-        <strong>{isHere ? `With ${beside.without.fault.name}` : 'Without it'}</strong>
+        <strong>{named(isHere ? `With ${beside.without.fault.name}` : 'Without it')}</strong>
       </p>
     );
   const branch = info.branches.find(({ id, current }) => (isHere ? current : id === beside.branch));
@@ -189,13 +193,14 @@ function RunName({ side, beside, info }: RunNameProps): ReactNode {
       <strong>{sentenceCase(side)}:</strong>{' '}
       {run ? `${run.protocol.title}, n = ${run.replicas}` : branchName(branch)}{' '}
       {isHere && <span className="tag">open</span>}
-      {!run && <span className="hint"> {branch.differs}</span>}
+      {!run && <span className="hint"> {named(branch.differs)}</span>}
     </p>
   );
 }
 
 /** The guarantees of one run, how many messages it has sent, and how many requests it has answered. */
 function Outcome({ moment }: { readonly moment: JudgedMoment }): ReactNode {
+  const named = useNamed();
   const { sent } = moment.frame;
   return (
     <p className="pair-guarantees flex-line">
@@ -205,7 +210,7 @@ function Outcome({ moment }: { readonly moment: JudgedMoment }): ReactNode {
         </span>
       ))}
       {sent !== undefined && <strong className="pair-sent">{formatCount(sent, 'message')} sent</strong>}
-      <span>{answeredWords(moment.frame)}</span>
+      <span>{named(answeredWords(moment.frame))}</span>
     </p>
   );
 }

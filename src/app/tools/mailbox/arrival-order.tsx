@@ -15,6 +15,7 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { IconButton } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 /** Most delays in one act. Each one replays the rest of the run, so hundreds would take minutes. */
 const maxDelays = 64;
@@ -22,9 +23,10 @@ const maxDelays = 64;
 const maxRows = 40;
 
 export function ArrivalOrder({ frame }: { readonly frame: Frame }) {
+  const named = useNamed();
   const { openMailbox } = useActions();
   const asked = useUi((state) => state.mailboxOf);
-  const ends = [...frame.replicas, ...frame.clients].map(({ id }) => [id, endpointName(id)] as const);
+  const ends = [...frame.replicas, ...frame.clients].map(({ id }) => [id, named(endpointName(id))] as const);
   const receiver = asked ?? frame.inFlight.find(({ atSender }) => atSender !== true)?.to ?? 0;
   const queue = queueAt(frame.inFlight, receiver);
   return (
@@ -46,6 +48,7 @@ interface QueueProps {
 }
 
 function Queue({ frame, receiver, queue }: QueueProps) {
+  const named = useNamed();
   const { interveneAll, notify } = useActions();
   const list = useRef<HTMLOListElement>(null);
   const moved = useRef<string | null>(null);
@@ -65,7 +68,7 @@ function Queue({ frame, receiver, queue }: QueueProps) {
     moved.current = queue[from]?.id ?? null;
     await interveneAll(delays, 'message');
   };
-  if (why !== null) return <p className="hint">{why}</p>;
+  if (why !== null) return <p className="hint">{named(why)}</p>;
   return (
     <>
       <ol className="divided" ref={list}>
@@ -102,13 +105,14 @@ interface QueuedRowProps {
 }
 
 function QueuedRow({ flight, at, count, onMove }: QueuedRowProps) {
+  const named = useNamed();
   const text = useUi(({ frame }) => (frame === null ? '' : describeMessage(flight.summary.text, frame)));
   const name = `${text} of ${endpointName(flight.from)}`;
   return (
     <li data-message={flight.id}>
       <div className="list-row flex-wrap">
         <Select
-          aria-label={`Place of ${name}`}
+          aria-label={named(`Place of ${name}`)}
           title="The arrow keys move it up or down"
           value={at}
           options={Array.from({ length: count }, (_, index) => [index, `${index + 1}`] as const)}
@@ -117,19 +121,19 @@ function QueuedRow({ flight, at, count, onMove }: QueuedRowProps) {
         />
         <IconButton
           icon={ArrowUp}
-          label={`Earlier: ${name}`}
+          label={named(`Earlier: ${name}`)}
           disabled={at === 0}
           onClick={() => onMove(at - 1)}
         />
         <IconButton
           icon={ArrowDown}
-          label={`Later: ${name}`}
+          label={named(`Later: ${name}`)}
           disabled={at === count - 1}
           onClick={() => onMove(at + 1)}
         />
         <MessageMark type={flight.summary.type} summary={flight.summary} />
         <span className="mailbox-text flex-fill">
-          {endpointName(flight.from)}: {text}
+          {named(endpointName(flight.from))}: {named(text)}
         </span>
         <span className="hint">due {inMs(flight.dueAt)}</span>
       </div>

@@ -1,4 +1,5 @@
 /** The tool that shows who has how many votes, changes that, and turns all replicas of one operator. */
+
 import { useState } from 'react';
 import type { Electorate } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
@@ -13,6 +14,7 @@ import { electorateWords } from '../../format/quorums.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { actsOn, changesTo, readWeights } from './acts.ts';
 import { MembersTable } from './members-table.tsx';
@@ -45,6 +47,7 @@ interface MembersProps {
 }
 
 function Members({ frame, info, members }: MembersProps) {
+  const named = useNamed();
   const { now, history, asked } = members;
   const [names, setNames] = useState<readonly string[]>(() =>
     Array.from(
@@ -60,7 +63,7 @@ function Members({ frame, info, members }: MembersProps) {
           .map((electorate) => (
             <WeightBar
               key={electorate.from}
-              title={tenureWords(electorate, now)}
+              title={named(tenureWords(electorate, now))}
               members={electorate}
               faulty={frame.faulty.now}
             />
@@ -68,7 +71,7 @@ function Members({ frame, info, members }: MembersProps) {
         {history.some(({ from }) => from > now.from) && <p className="hint">{memberTexts.slotsNeeded}</p>}
         {asked.length > 0 && (
           <p>
-            <strong>Not decided yet:</strong> {memberChangeWords(asked.flatMap(changeIn))}.
+            <strong>Not decided yet:</strong> {named(memberChangeWords(asked.flatMap(changeIn)))}.
           </p>
         )}
         <Operators operators={operatorsNamed(names)} members={now} frame={frame} info={info} />
@@ -84,6 +87,7 @@ interface MembersFormProps extends Omit<MembersProps, 'frame'> {
 }
 
 function MembersForm({ info, members, names, onNames }: MembersFormProps) {
+  const named = useNamed();
   const { interveneAll, notify, restart } = useActions();
   const { store } = usePage();
   // The fields follow the run until somebody types.
@@ -92,7 +96,7 @@ function MembersForm({ info, members, names, onNames }: MembersFormProps) {
   const planned = membersAfter(members.history, members.asked);
   const votes = typed ?? planned.weights.map(String);
   const weights = readWeights(votes);
-  const refuse = (text = '') => notify('members', { tone: 'problem', text });
+  const refuse = (text = '') => notify('members', { tone: 'problem', text: named(text) });
   const ask = useSubmit(async () => {
     if ('problem' in weights) return refuse(weights.problem);
     const changes = rules ? changesTo(weights, planned, rules) : [];
@@ -128,7 +132,7 @@ function MembersForm({ info, members, names, onNames }: MembersFormProps) {
       </div>
       <NoticeFor control="members" />
       {rules?.weighted && <PowersLoader />}
-      {rules && <p className="hint">{changeRuleWords(rules)}</p>}
+      {rules && <p className="hint">{named(changeRuleWords(rules))}</p>}
     </form>
   );
 }
@@ -173,6 +177,7 @@ interface WeightBarProps {
 
 /** All votes as one bar with a part for each member. The faulty members stand last. */
 function WeightBar({ title, members, faulty }: WeightBarProps) {
+  const named = useNamed();
   const { weights, total, quorum } = members;
   const share = (votes: number) => `${(100 * votes) / total}%`;
   const votes = (weight: number) => shareOfVotes(weight, members) ?? `×${weight}`;
@@ -192,9 +197,9 @@ function WeightBar({ title, members, faulty }: WeightBarProps) {
             key={name}
             className={`${isFaulty ? 'is-faulty' : ''}${weight / total < 0.005 ? ' is-thin' : ''}`}
             style={{ width: share(weight) }}
-            title={`${name}: ${weightWords(weight)}${isFaulty ? ', faulty' : ''}`}
+            title={named(`${name}: ${weightWords(weight)}${isFaulty ? ', faulty' : ''}`)}
           >
-            {weight / total >= NAMED_FROM && name}
+            {weight / total >= NAMED_FROM && named(name)}
             {weight / total >= WEIGHED_FROM && weight > 1 && ` ${votes(weight)}`}
           </li>
         ))}
@@ -203,7 +208,9 @@ function WeightBar({ title, members, faulty }: WeightBarProps) {
         quorum: {shareOfVotes(quorum, members) ?? groupDigits(quorum)}
       </div>
       {failed.length > 0 && (
-        <p className="hint">The faulty replicas are grey and on the right ({endpointNames(failed)}).</p>
+        <p className="hint">
+          The faulty replicas are grey and on the right ({named(endpointNames(failed))}).
+        </p>
       )}
     </figure>
   );

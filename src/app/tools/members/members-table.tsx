@@ -1,10 +1,12 @@
 /** A row for each replica, in which its votes and its operator are typed, with its share. */
+
 import type { MemberRules } from '../../../core/kernel/cluster.ts';
 import { membersWith } from '../../../core/kernel/members.ts';
 import { limits } from '../../../core/scenario/limits.ts';
 import { percentWords } from '../../../core/text/member-changes.ts';
 import { endpointName } from '../../format/names.ts';
 import { NumberInput } from '../../widgets/fields/number-field.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { readWeights } from './acts.ts';
 
@@ -24,10 +26,11 @@ function roomFor(votes: readonly string[]) {
 }
 
 export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersTableProps) {
+  const named = useNamed();
   const ids = [...names.keys()];
   const weight = (id: number) => (
     <NumberInput
-      aria-label={`Votes of ${endpointName(id)}`}
+      aria-label={named(`Votes of ${endpointName(id)}`)}
       style={roomFor(votes)}
       value={votes[id] ?? ''}
       onChange={(text) => onVotes(votes.with(id, text))}
@@ -39,7 +42,7 @@ export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersT
   const member = (id: number) => (
     <input
       type="checkbox"
-      aria-label={`${endpointName(id)} is a member`}
+      aria-label={named(`${endpointName(id)} is a member`)}
       checked={votes[id] === '1'}
       onChange={({ target }) => onVotes(votes.with(id, target.checked ? '1' : '0'))}
     />
@@ -49,7 +52,7 @@ export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersT
       className="input"
       maxLength={limits.nameCharacters}
       title={names[id]}
-      aria-label={`Operator of ${endpointName(id)}`}
+      aria-label={named(`Operator of ${endpointName(id)}`)}
       value={names[id]}
       onChange={({ target }) => onNames(names.with(id, target.value))}
     />
@@ -62,7 +65,7 @@ export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersT
         <tbody>
           {ids.map((id) => (
             <tr key={id}>
-              <th scope="row">{endpointName(id)}</th>
+              <th scope="row">{named(endpointName(id))}</th>
               {Object.entries(columns).map(([title, field]) => (
                 <td key={title}>{field(id)}</td>
               ))}

@@ -17,6 +17,7 @@ import { runKey } from '../../store/state/run-key.ts';
 import type { EventSearch } from '../../store/state/tools.ts';
 import { Button, IconButton, LinkButton } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { useNamed, useNames } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import './search.css';
 
@@ -74,7 +75,7 @@ export function SearchPanel() {
 
 function Choices({ info, filter }: { readonly info: RunInfo; readonly filter: Filter }) {
   const { setFilter } = useActions();
-  const ends = [['', 'any'], ...endChoices(info)] as const;
+  const ends = [['', 'any'], ...endChoices(info, useNames())] as const;
   const codes = (info.protocol.refusals ?? []).map((code) => [code, code] as const);
   const choices = [
     ['type', 'message', typeChoices(info)],
@@ -93,6 +94,7 @@ function Choices({ info, filter }: { readonly info: RunInfo; readonly filter: Fi
 
 /** The number of results, the one at the playhead with its sentence, and buttons to the others. */
 function Found({ search, info }: { readonly search: EventSearch; readonly info: RunInfo }) {
+  const named = useNamed();
   const cursor = useCursor();
   const { walkFound, select } = useActions();
   const { found, length } = search;
@@ -116,7 +118,7 @@ function Found({ search, info }: { readonly search: EventSearch; readonly info: 
       <p role="status">{countWords(found.length, at, length)}</p>
       {at > 0 && (
         <p className="muted">
-          {asked.value?.[0]?.sentence}{' '}
+          {named(asked.value?.[0]?.sentence)}{' '}
           <LinkButton onClick={() => select({ kind: 'event', event: cursor - 1 })}>
             Show the evidence
           </LinkButton>

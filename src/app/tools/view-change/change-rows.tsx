@@ -2,6 +2,7 @@
  * The VIEW-CHANGEs as a table, a row per sender and a column per slot, with the certificates that the senders
  * brought. The last row is O, the new proposals.
  */
+
 import { useState } from 'react';
 import type { ChangeCell, ChangeRow, ChangeStory } from '../../../core/kernel/shown/change-story.ts';
 import { endpointName, endpointNames } from '../../format/names.ts';
@@ -9,6 +10,7 @@ import { createLetterLookup, type Letters } from '../../format/values.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { usePayments, useUi } from '../../store/hooks/use-store.ts';
 import { LinkButton } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { Opened, type OpenedProps, Proposed, valueWords } from './proposed.tsx';
 
@@ -17,6 +19,7 @@ interface ChangeRowsProps extends OpenedProps {
 }
 
 export function ChangeRows({ told, withProposals, whatIf, onWhatIf }: ChangeRowsProps) {
+  const named = useNamed();
   const { story } = told;
   const frame = useUi((state) => state.frame);
   const [open, setOpen] = useState<{ readonly replica: number; readonly slot: number } | null>(null);
@@ -36,7 +39,9 @@ export function ChangeRows({ told, withProposals, whatIf, onWhatIf }: ChangeRows
       <div className="table-scroll">
         <table className="table large">
           <TableHead
-            names={['from', 'stable checkpoint', ...story.slots.map((slot) => `slot ${slot}`), 'include']}
+            names={['from', 'stable checkpoint', ...story.slots.map((slot) => `slot ${slot}`), 'include'].map(
+              named,
+            )}
           />
           <tbody>
             {story.rows.map((row) => (
@@ -62,8 +67,8 @@ export function ChangeRows({ told, withProposals, whatIf, onWhatIf }: ChangeRows
       )}
       {cell !== null && shown !== undefined && (
         <p aria-live="polite">
-          {`R${shown.replica} proves that slot ${open?.slot} was prepared in view ${cell.view}: `}
-          signed by {endpointNames(cell.signers)}.
+          {named(`R${shown.replica} proves that slot ${open?.slot} was prepared in view ${cell.view}: `)}
+          signed by {named(endpointNames(cell.signers))}.
         </p>
       )}
       {withProposals && <Opened told={told} whatIf={whatIf} onWhatIf={onWhatIf} />}
@@ -80,16 +85,17 @@ interface RowProps {
 }
 
 function Row({ row, slots, letters, onOpen, onInclude }: RowProps) {
+  const named = useNamed();
   const { replica, included, checkpoint, cells, needless } = row;
   return (
     <tr className={included ? '' : 'is-left-out'}>
-      <th scope="row">{endpointName(replica)}</th>
+      <th scope="row">{named(endpointName(replica))}</th>
       <td>
-        slot {checkpoint}
+        {named(`slot ${checkpoint}`)}
         {needless.length > 0 && (
           <span className="hint">
             {' '}
-            {needless.map((slot) => `slot ${slot}`).join(', ')}: below the checkpoint, not needed
+            {named(needless.map((slot) => `slot ${slot}`).join(', '))}: below the checkpoint, not needed
           </span>
         )}
       </td>
@@ -101,7 +107,7 @@ function Row({ row, slots, letters, onOpen, onInclude }: RowProps) {
       <td>
         <input
           type="checkbox"
-          aria-label={`Include the VIEW-CHANGE of ${endpointName(replica)}`}
+          aria-label={named(`Include the VIEW-CHANGE of ${endpointName(replica)}`)}
           checked={included}
           onChange={onInclude}
         />
@@ -119,15 +125,16 @@ interface CellProps {
 }
 
 function Cell({ cell, slot, replica, letters, onOpen }: CellProps) {
+  const named = useNamed();
   const payments = usePayments();
   if (cell === null) return <span className="hint">nothing</span>;
   return (
     <LinkButton
-      aria-label={`Certificate of ${endpointName(replica)} for slot ${slot}`}
+      aria-label={named(`Certificate of ${endpointName(replica)} for slot ${slot}`)}
       onClick={() => onOpen(slot)}
     >
-      <strong>{valueWords(slot, cell.digest, letters, payments)}</strong> view {cell.view},{' '}
-      {cell.signers.length} signed
+      <strong>{named(valueWords(slot, cell.digest, letters, payments))}</strong>
+      {named(` view ${cell.view}, ${cell.signers.length} signed`)}
     </LinkButton>
   );
 }

@@ -12,6 +12,7 @@ import { BackToStage } from '../../parts/back-to-stage.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button, LinkButton } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { ChangeRows } from './change-rows.tsx';
 import './change.css';
 
@@ -19,6 +20,7 @@ const asItWas: ChangeWhatIf = { included: null, needed: null };
 const steps = ['Why', 'What each replica reports', 'What may be proposed'] as const;
 
 export function ChangeStory() {
+  const named = useNamed();
   const cursor = useUi((state) => state.landed?.cursor ?? 0);
   const run = useRunKey();
   const isTold = useUi((state) => state.info?.protocol.tellsChanges);
@@ -43,16 +45,18 @@ export function ChangeStory() {
     >
       <div className="ctl-row">
         <h2 id="change-title">
-          {told === null
-            ? 'The view change'
-            : `The change to view ${told.story.view}, led by ${endpointName(told.story.leader)}`}
+          {named(
+            told === null
+              ? 'The view change'
+              : `The change to view ${told.story.view}, led by ${endpointName(told.story.leader)}`,
+          )}
         </h2>
         {told?.whatIf && <strong className="tag">What if: not part of the run</strong>}
         <BackToStage />
       </div>
       {asked.problem !== null && (
         <p>
-          {asked.problem}.{isTold && ' Continue the run until a replica sends a VIEW-CHANGE.'}
+          {named(asked.problem)}.{isTold && ' Continue the run until a replica sends a VIEW-CHANGE.'}
         </p>
       )}
       {told !== null && (
@@ -97,6 +101,7 @@ function useFocusWhileOpen() {
  * others.
  */
 function WhyLeft({ told }: { readonly told: DescribedChange }) {
+  const named = useNamed();
   const { move } = useActions();
   const faults = useUi((state) => state.info?.faults ?? 0);
   return (
@@ -108,7 +113,7 @@ function WhyLeft({ told }: { readonly told: DescribedChange }) {
         {told.why.map(({ event, at, sentence }) => (
           <li key={event} className="list-row">
             <span className="hint">{inMs(at)}</span>
-            <span className="flex-fill">{sentence}</span>
+            <span className="flex-fill">{named(sentence)}</span>
             <LinkButton onClick={() => void move({ kind: 'event', target: event + 1 })}>Go there</LinkButton>
           </li>
         ))}

@@ -10,6 +10,7 @@ import { valueName } from '../../format/payments.ts';
 import { type Letters, valueKey } from '../../format/values.ts';
 import { usePayments, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 interface ProposedProps {
   readonly told: DescribedChange;
@@ -17,6 +18,7 @@ interface ProposedProps {
 }
 
 export function Proposed({ told, letters }: ProposedProps) {
+  const named = useNamed();
   const payments = usePayments();
   const nameOf = (slot: number, digest: string | null) => valueWords(slot, digest, letters, payments);
   const { story, checkedBy, whatIf, forgotten } = told;
@@ -25,11 +27,11 @@ export function Proposed({ told, letters }: ProposedProps) {
     <tfoot>
       <tr>
         <th scope="row">Proposals (O)</th>
-        <td>{story.refused ?? (whatIf ? 'would follow' : checkedWords(checkedBy))}</td>
+        <td>{named(story.refused ?? (whatIf ? 'would follow' : checkedWords(checkedBy)))}</td>
         {story.proposals.map(({ slot, digest, why }) => (
           <td key={slot} className={lost.has(slot) ? 'is-lost' : ''}>
-            <strong>{why === 'not proposed' ? 'none' : nameOf(slot, digest)}</strong>{' '}
-            <span className="hint">({why})</span>
+            <strong>{named(why === 'not proposed' ? 'none' : nameOf(slot, digest))}</strong>{' '}
+            <span className="hint">({named(why)})</span>
           </td>
         ))}
         {story.refused !== null && <td colSpan={story.slots.length} />}
@@ -46,6 +48,7 @@ export interface OpenedProps {
 }
 
 export function Opened({ told, whatIf, onWhatIf }: OpenedProps) {
+  const named = useNamed();
   const { story, forgotten } = told;
   const replicas = useUi((state) => state.info?.replicas ?? 0);
   const faults = useUi((state) => state.info?.faults ?? 0);
@@ -54,13 +57,14 @@ export function Opened({ told, whatIf, onWhatIf }: OpenedProps) {
     <>
       {story.refused !== null && (
         <p className="problem" role="status">
-          <strong>{story.refused}:</strong>{' '}
+          <strong>{named(story.refused)}:</strong>{' '}
           {told.whatIf ? 'no honest replica installs such a NEW-VIEW.' : 'there is no NEW-VIEW yet.'}
         </p>
       )}
       {forgotten.map(({ slot, replica }) => (
         <p key={slot} className="problem" role="status">
-          {endpointName(replica)} executed slot {slot}; <strong>this NEW-VIEW would forget it.</strong>
+          {named(`${endpointName(replica)} executed slot ${slot}; `)}
+          <strong>this NEW-VIEW would forget it.</strong>
         </p>
       ))}
       <fieldset className="toggles">

@@ -1,6 +1,7 @@
 /** Controls for one value of a lie: a number, one of several values, or some of them. */
 
 import type { LieChoice } from '../../../core/kernel/lie.ts';
+import { useNamed } from '../names.ts';
 import { Checkbox } from './checkbox.tsx';
 import { NumberEntry } from './number-entry.tsx';
 import { Select } from './select.tsx';
@@ -39,12 +40,13 @@ interface OneOfProps extends LabelProps {
 }
 
 export function OneOf({ id, label, choices, value, onChange }: OneOfProps) {
+  const named = useNamed();
   return (
     <Select
       id={id}
       aria-label={label}
       value={choices.findIndex((choice) => choice.value === value)}
-      options={choices.map(({ text }, at) => [at, text])}
+      options={choices.map(({ text }, at) => [at, named(text)])}
       onChange={(at) => onChange(choices[at]?.value ?? null)}
     />
   );
@@ -59,6 +61,7 @@ interface SomeOfProps {
 
 /** Belongs in a fieldset. */
 export function SomeOf({ choices, value, onChange }: SomeOfProps) {
+  const named = useNamed();
   const chosen: readonly (string | number)[] = Array.isArray(value) ? value : [];
   return choices.map((choice) => {
     const own = choice.value as string | number;
@@ -66,7 +69,7 @@ export function SomeOf({ choices, value, onChange }: SomeOfProps) {
     return (
       <Checkbox
         key={choice.text}
-        label={choice.text}
+        label={named(choice.text)}
         checked={chosen.includes(own)}
         onChange={() => onChange(toggled)}
       />

@@ -1,7 +1,9 @@
 /** Puts each replica on one of several sides: a group of a partition, a version of a lie. */
+
 import { useId } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { endpointName } from '../../format/names.ts';
+import { useNamed } from '../names.ts';
 import './sides.css';
 
 interface SidesProps<Side extends string> {
@@ -12,13 +14,14 @@ interface SidesProps<Side extends string> {
 }
 
 export function Sides<Side extends string>({ replicas, sides, sideOf, onPut }: SidesProps<Side>) {
+  const named = useNamed();
   const name = useId();
   return (
     <div className="sides flex-wrap">
       {replicas.map((replica) => (
         <fieldset key={replica}>
           <legend className="beside">
-            <span>{endpointName(replica)}</span>
+            <span>{named(endpointName(replica))}</span>
           </legend>
           {sides.map((side) => (
             <label key={side}>

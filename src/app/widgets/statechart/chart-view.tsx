@@ -2,6 +2,7 @@
  * Draws a statechart. The active state is lit, the state before it is dashed, and the transitions that
  * were taken are bold. Tooltips explain states and transitions.
  */
+
 import type { ReactNode } from 'react';
 import type { ChartMove } from '../../../core/kernel/present.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
@@ -15,6 +16,7 @@ import {
 } from '../../../session/frames/charts.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
 import { withKeys } from '../keyed.ts';
+import { useNamed } from '../names.ts';
 import { type ChartBox, type ChartLayout, type ChartWire, LINE, type Point } from './layout.ts';
 import './chart-view.css';
 
@@ -40,6 +42,7 @@ export function ChartView({
   scale = 1,
   ...activity
 }: ChartViewProps): ReactNode {
+  const named = useNamed();
   const { x, y, width, height, boxes, wires } = layout;
   return (
     <svg
@@ -49,7 +52,7 @@ export function ChartView({
       height={height * scale}
       fontSize={12}
       role="img"
-      aria-label={`${name}. ${chartInWords(layout, activity)}`}
+      aria-label={named(`${name}. ${chartInWords(layout, activity)}`)}
       data-figure={`Statechart: ${name}`}
       data-colour={colour}
     >

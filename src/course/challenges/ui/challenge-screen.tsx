@@ -13,6 +13,7 @@ import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import type { OpenFaultMenu } from '../../../app/store/state/state.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { NotLoaded } from '../../../app/widgets/lazy-part.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { useResolved } from '../../../app/widgets/use-resolved.ts';
 import { Frame, NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { type PlayState, usePlay } from '../../frame/ui/use-play.ts';
@@ -196,6 +197,7 @@ function Seats({
   readonly game: GameView;
   readonly onOpen: (menu: OpenFaultMenu) => void;
 }) {
+  const named = useNamed();
   const { show, offers } = game.standing;
   const seats = WITH_RING.includes(show) ? [] : [...new Set(offers.flatMap(({ replica }) => replica ?? []))];
   return seats.map((replica) => (
@@ -204,7 +206,7 @@ function Seats({
       data-replica={replica}
       onClick={({ currentTarget }) => onOpen({ replica, anchor: currentTarget })}
     >
-      R{replica} …
+      {named(`R${replica} …`)}
     </Button>
   ));
 }

@@ -1,6 +1,8 @@
 /** What the asked replicas were told: a table with a row for each replica that spoke. */
+
 import { Fragment } from 'react';
 import { ValueChip } from '../../../app/parts/value-chip.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { findContradiction, type LiarEvidence as Known } from '../model/challenge-state.ts';
 
 interface EvidenceProps extends Known {
@@ -10,6 +12,7 @@ interface EvidenceProps extends Known {
 }
 
 export function Evidence({ statements, asked, replicas, isOpen }: EvidenceProps) {
+  const named = useNamed();
   const ids = Array.from({ length: replicas }, (_, id) => id);
   const payments = new Map(statements.map(({ letter, payment }) => [letter, payment]));
   // Finding the contradiction is the player's task, so it is marked only afterwards.
@@ -21,7 +24,8 @@ export function Evidence({ statements, asked, replicas, isOpen }: EvidenceProps)
     return (
       <td key={to} data-conflicts={conflicting.includes(said)}>
         <b>
-          {said.letter === null ? 'no-op' : <ValueChip name={said.letter} />} slot {said.slot}
+          {said.letter === null ? 'no-op' : <ValueChip name={said.letter} />}
+          {named(` slot ${said.slot}`)}
         </b>
       </td>
     );
@@ -36,7 +40,8 @@ export function Evidence({ statements, asked, replicas, isOpen }: EvidenceProps)
             <td />
             {ids.map((to) => (
               <th key={to} scope="col">
-                <span>for</span> R{to}
+                <span>for</span>
+                {named(` R${to}`)}
               </th>
             ))}
           </tr>
@@ -45,7 +50,8 @@ export function Evidence({ statements, asked, replicas, isOpen }: EvidenceProps)
           {ids.map((from) => (
             <tr key={from}>
               <th scope="row">
-                <span>by</span> R{from}
+                <span>by</span>
+                {named(` R${from}`)}
               </th>
               {ids.map((to) => cell(from, to))}
             </tr>
@@ -57,11 +63,11 @@ export function Evidence({ statements, asked, replicas, isOpen }: EvidenceProps)
           ([letter, payment]) =>
             letter !== null && (
               <Fragment key={letter}>
-                <ValueChip name={letter} /> {`pays ${payment}. `}
+                <ValueChip name={letter} /> {named(`pays ${payment}. `)}
               </Fragment>
             ),
         )}
-        {one && other && `R${one.from} told R${one.to} and R${other.to} different things.`}
+        {one && other && named(`R${one.from} told R${one.to} and R${other.to} different things.`)}
         {asked.length < replicas && isOpen && 'Ask a replica to fill its column.'}
       </p>
     </section>

@@ -4,6 +4,7 @@ import { Check, X } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { abouts } from '../../../app/routes/protocols.ts';
 import { routes } from '../../../app/routes/routes.ts';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { groupDigits } from '../../../core/text/names.ts';
 import { Feedback } from '../../frame/ui/answers.tsx';
 import { lessonHeadings } from '../../path/ui/headings.ts';
@@ -21,6 +22,7 @@ interface HeadProps {
 
 /** It scrolls by itself, so that the actions below it stay in sight. */
 export function Head({ game, scores, children }: HeadProps): ReactNode {
+  const named = useNamed();
   const { words, checklist, outcome, counted, ms } = game.standing;
   const { tries, endMs, language } = game.challenge;
   const isCounted = outcome === 'solved' || outcome === 'tried';
@@ -35,14 +37,15 @@ export function Head({ game, scores, children }: HeadProps): ReactNode {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
     <section className="challenge-head flex-column scroll-shade" aria-label="Goal" tabIndex={0} ref={box}>
       <Subject {...game.challenge} />
-      <h1 lang={language}>{words.task}</h1>
+      <h1 lang={language}>{named(words.task)}</h1>
       <div className="challenge-goal">
         <ul aria-label="Checklist">
           {checklist.map(({ text, state }) => {
             const Mark = state === 'lost' ? X : Check;
             return (
               <li key={text} data-state={state}>
-                <Mark size="1.25em" role="img" aria-label={`${state}:`} /> <span lang={language}>{text}</span>
+                <Mark size="1.25em" role="img" aria-label={`${state}:`} />{' '}
+                <span lang={language}>{named(text)}</span>
               </li>
             );
           })}
@@ -77,11 +80,14 @@ function Subject({ protocol, lesson: id }: Challenge): ReactNode {
 }
 
 function Judgement({ game, outcome }: { readonly game: GameView; readonly outcome: TryOutcome }): ReactNode {
+  const named = useNamed();
   const [title, rest] = verdicts[outcome](game);
   const lesson = lessonHeadings.find(({ id }) => id === game.challenge.lesson);
   return (
-    <Feedback isRight={outcome === 'solved' || outcome === 'tried'} title={title}>
-      <p lang={game.standing.says ? game.standing.language : undefined}>{game.standing.says ?? rest}</p>
+    <Feedback isRight={outcome === 'solved' || outcome === 'tried'} title={named(title)}>
+      <p lang={game.standing.says ? game.standing.language : undefined}>
+        {named(game.standing.says ?? rest)}
+      </p>
       {outcome === 'failed' && lesson && (
         <a href={routes.lesson.hash({ lesson: lesson.id })}>Lesson: {lesson.title}</a>
       )}

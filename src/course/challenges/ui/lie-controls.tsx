@@ -1,8 +1,10 @@
 /** Puts a replica's lies on the ring, and shows their question and buttons in the column. */
+
 import { type ReactNode, useLayoutEffect } from 'react';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import type { OpenFaultMenu } from '../../../app/store/state/state.ts';
 import { Button } from '../../../app/widgets/button.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { useWindowEvent } from '../../../app/widgets/use-window-event.ts';
 import type { ChoiceAnswer } from '../../../session/frames/liar-choice.ts';
 import type { PlayState } from '../../frame/ui/use-play.ts';
@@ -20,6 +22,7 @@ interface LieControlsProps {
 }
 
 export function LieControls({ lying, hasOthers, change, onOthers }: LieControlsProps): ReactNode {
+  const named = useNamed();
   const { store } = usePage();
   const { liar, lies, shown } = lying;
   const lie = lies[shown];
@@ -42,7 +45,7 @@ export function LieControls({ lying, hasOthers, change, onOthers }: LieControlsP
   if (lie === undefined) return null;
   return (
     <div className="challenge-lies" data-in-view>
-      <h2 aria-live="polite">{`You are R${liar}. ${askAbout(lie.subject)}`}</h2>
+      <h2 aria-live="polite">{named(`You are R${liar}. ${askAbout(lie.subject)}`)}</h2>
       <div>
         {lies.length > 1 &&
           lies.map(({ subject }, index) => (
@@ -51,7 +54,7 @@ export function LieControls({ lying, hasOthers, change, onOthers }: LieControlsP
               aria-pressed={index === shown}
               onClick={() => change(async (_, game) => showLie(game, index))}
             >
-              {nameSubject(subject)}
+              {named(nameSubject(subject))}
             </Button>
           ))}
         {hasOthers && (

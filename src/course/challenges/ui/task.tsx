@@ -1,7 +1,9 @@
 /** What the column of a challenge says below its goal, and the controls at the column's end. */
+
 import type { ReactNode } from 'react';
 import { Caption } from '../../../app/picture/caption.tsx';
 import { Button, LinkButton } from '../../../app/widgets/button.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { shuffle, streamKey } from '../../../core/kernel/random.ts';
 import { AnswerButton } from '../../frame/ui/answers.tsx';
 import { isPreview } from '../../path/ui/preview.ts';
@@ -21,6 +23,7 @@ interface TaskProps {
 
 /** A prediction, the actions, and at last the submission. */
 export function Task({ game, naming, onPredict, onRunToEnd, children }: TaskProps): ReactNode {
+  const named = useNamed();
   const { turns, possible, standing } = game;
   const { question } = standing.words;
   const siteMessage = useSiteMessage(game);
@@ -32,8 +35,8 @@ export function Task({ game, naming, onPredict, onRunToEnd, children }: TaskProp
     <>
       {asksPrediction(game) && game.lying === undefined && (
         <div className="challenge-question" data-in-view>
-          <h2 lang={game.challenge.language}>{question}</h2>
-          <fieldset className="course-answers" aria-label={question} lang={game.challenge.language}>
+          <h2 lang={game.challenge.language}>{named(question)}</h2>
+          <fieldset className="course-answers" aria-label={named(question)} lang={game.challenge.language}>
             {shuffle([true, false], streamKey(standing.seed, game.challenge.title)).map((answer, at) => (
               <AnswerButton
                 key={String(answer)}
@@ -64,6 +67,7 @@ export function asksPrediction({ turns, standing }: GameView): boolean {
 
 /** How to play, and later what is happening. */
 export function Narration({ game, naming }: Pick<TaskProps, 'game' | 'naming'>): ReactNode {
+  const named = useNamed();
   const { turns, standing, challenge } = game;
   const { note } = standing.words;
   if (standing.outcome === 'solved') return <Prediction game={game} />;
@@ -74,7 +78,7 @@ export function Narration({ game, naming }: Pick<TaskProps, 'game' | 'naming'>):
       {isStart && challenge.seed === 'by name' && <RunNote game={game} naming={naming} />}
       {isStart && note !== '' && (
         <p className="hint" lang={challenge.language}>
-          {note}
+          {named(note)}
         </p>
       )}
     </>
@@ -89,12 +93,13 @@ export function ownAnnouncement({ standing, before }: GameView): string | undefi
 }
 
 function Prediction({ game }: Pick<TaskProps, 'game'>) {
+  const named = useNamed();
   const isRight = isPredictionRight(game);
   if (isRight === null) return null;
   return (
     <p data-prediction={isRight}>
       <strong>{`Your prediction was ${isRight ? 'right' : 'wrong'}.`}</strong>{' '}
-      <span lang={game.challenge.language}>{game.standing.words.question}</span>
+      <span lang={game.challenge.language}>{named(game.standing.words.question)}</span>
       {` The answer is ${game.challenge.answer}.`}
     </p>
   );
@@ -118,6 +123,7 @@ function RunNote({ game, naming }: Pick<TaskProps, 'game' | 'naming'>) {
 }
 
 function Words({ game: { aside, challenge, standing, turns } }: { readonly game: GameView }) {
+  const named = useNamed();
   const { words, says, comment, outcome, evidence } = standing;
   const told = says ?? comment;
   if (aside !== undefined && 'problem' in aside) return <p role="alert">{aside.problem}</p>;
@@ -125,10 +131,14 @@ function Words({ game: { aside, challenge, standing, turns } }: { readonly game:
     return (
       <p role="status">
         <strong>{`Hint ${aside.hint + 1} of ${words.hints.length}:`}</strong>{' '}
-        <span lang={challenge.language}>{words.hints[aside.hint]}</span>
+        <span lang={challenge.language}>{named(words.hints[aside.hint])}</span>
       </p>
     );
   if (outcome !== null) return null;
-  if (told !== null) return <p lang={standing.language}>{told}</p>;
-  return evidence !== null || turns.length === 0 ? <p lang={challenge.language}>{words.how}</p> : <Caption />;
+  if (told !== null) return <p lang={standing.language}>{named(told)}</p>;
+  return evidence !== null || turns.length === 0 ? (
+    <p lang={challenge.language}>{named(words.how)}</p>
+  ) : (
+    <Caption />
+  );
 }

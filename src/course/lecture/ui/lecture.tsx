@@ -26,7 +26,9 @@ import { selectSubjectSlot } from '../../../app/store/state/subject.ts';
 import type { LectureState } from '../../../app/store/state/teaching.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import type { Note } from '../../../core/scenario/types.ts';
+import { applyNames } from '../../../core/text/display-names.ts';
 import { lastSlot } from '../../../session/frames/focus.ts';
 import { SANDBOX_LECTURE } from './channel.ts';
 import { endLecture, notesAtCue, swapPicture, toggleReveal, walkCue } from './lecture-actions.ts';
@@ -74,19 +76,21 @@ export function LectureHall({ lecture, children }: HallProps) {
 /** The cue's question; after revealing, what happened. */
 function sentenceAt({ lecture, info, frame, landed, stopped }: UiState, ending: string): string {
   const cursor = selectCursor({ frame });
-  const [notes, title] = [info?.notes ?? NONE, info?.scenario.title ?? ''];
+  const notes = info?.notes ?? NONE;
+  const title = applyNames(info?.scenario.title ?? '', frame?.names);
   if (lecture?.revealed && landed && info)
-    return `${captionText({ frame: landed, info, stopped })}\n${ending}`.trim();
+    return applyNames(`${captionText({ frame: landed, info, stopped })}\n${ending}`.trim(), landed.names);
   const note = noteAt(notes, cursor) ?? (lecture?.cue && noteAt(notes, lecture.cue.cursor));
   return note?.text ?? (cursor === 0 ? title : 'What happens next?');
 }
 
 /** The speaker's picture follows when the playhead rests. */
 function useCuesFromNotes(caption: string): Cues {
+  const named = useNamed();
   const page = usePage();
   const info = useUi((state) => state.info);
   const frame = useUi((state) => state.landed);
-  const still = info && frame && { title: info.scenario.title, caption, info, frame, focus: null };
+  const still = info && frame && { title: named(info.scenario.title), caption, info, frame, focus: null };
   return {
     walk: (isBack) => void walkCue(page, isBack),
     speakerHash: (speaker) => routes.lesson.hash({ lesson: SANDBOX_LECTURE, speaker }),
@@ -140,6 +144,7 @@ function LectureBar({ lecture, presenter }: LectureBarProps) {
 
 /** Selects the stage's slot. The button with the number pins the slot or follows the run again. */
 function SlotChoice() {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const pinned = useUi((state) => state.pinnedSlot);
   const slot = useUi(selectSubjectSlot);
@@ -150,11 +155,11 @@ function SlotChoice() {
       <Arrow act="Previous slot" icon={ChevronLeft} off={slot <= 1} onPress={() => pinSlot(slot - 1)} />
       <Button
         look="quiet"
-        title={pinned === null ? `Stay at slot ${slot}` : 'Follow the run again'}
+        title={named(pinned === null ? `Stay at slot ${slot}` : 'Follow the run again')}
         aria-pressed={pinned !== null}
         onClick={() => pinSlot(pinned === null ? slot : null)}
       >
-        slot {slot}
+        {named(`slot ${slot}`)}
       </Button>
       <Arrow
         act="Next slot"

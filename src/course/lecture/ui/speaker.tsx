@@ -5,6 +5,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
+import { WithNames } from '../../../app/parts/with-names.tsx';
 import { StillRun } from '../../../app/picture/still-run.tsx';
 import { ClipControls } from '../../../app/player/clip-controls.tsx';
 import { getClipPlayer } from '../../../app/player/clip-player.ts';
@@ -12,6 +13,7 @@ import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { readJson, tabStorage, tryWrite } from '../../../app/store/state/web-storage.ts';
 import { Button } from '../../../app/widgets/button.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { NotOpen } from '../../frame/ui/frame.tsx';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
 import { remoteKeys, useKeys } from '../../frame/ui/use-keys.ts';
@@ -53,7 +55,9 @@ export function NotesSpeaker({ hall: name }: { readonly hall: string }) {
       <div className="speaker-picture" aria-live="off">
         {still && (
           <StillRun {...still}>
-            <Shown name="both" />
+            <WithNames>
+              <Shown name="both" />
+            </WithNames>
           </StillRun>
         )}
       </div>
@@ -62,6 +66,7 @@ export function NotesSpeaker({ hall: name }: { readonly hall: string }) {
 }
 
 export function LessonSpeaker({ place, hall: name }: { readonly place: LessonPlace; readonly hall: string }) {
+  const named = useNamed();
   const page = usePage();
   const { state, problem, busy, isMarked } = useStep(place);
   const hall = useHall(name);
@@ -75,19 +80,19 @@ export function LessonSpeaker({ place, hall: name }: { readonly place: LessonPla
       hall={hall}
       title={
         <>
-          {describePosition(outline.steps, step)}: <span lang={outline.language}>{title}</span>
+          {describePosition(outline.steps, step)}: <span lang={outline.language}>{named(title)}</span>
         </>
       }
       language={outline.language}
-      notes={state.step.notes}
+      notes={state.step.notes.map(named)}
       rightAnswers={shownAnswers(state.step)
         .filter(({ isRight }) => isRight)
-        .map(({ text }) => text)}
-      next={next}
+        .map(({ text }) => named(text))}
+      next={named(next)}
       controls={<ClipControls actions={inBothWindows(getClipPlayer(page), hall.send)} />}
       busy={busy}
     >
-      <p lang={outline.language}>{shot.caption}</p>
+      <p lang={outline.language}>{named(shot.caption)}</p>
       <div className="speaker-picture" aria-live="off" inert>
         <StepPicture shot={shot} />
       </div>

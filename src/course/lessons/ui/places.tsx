@@ -2,11 +2,13 @@
  * The answers of a question that is answered in the picture. Each is an ordinary button that lies over its
  * mark, so that the pointer, the keyboard and a screen reader use the same control on every kind of picture.
  */
+
 import { MousePointerClick } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useLayoutEffect, useState } from 'react';
 import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import { useCursor, usePage } from '../../../app/store/hooks/use-store.ts';
 import { LinkButton } from '../../../app/widgets/button.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import type { PlayedAnswer } from '../model/played.ts';
 import './places.css';
 
@@ -27,6 +29,7 @@ const MARGIN = 2;
 const MIN_HEIGHT = 24;
 
 export function Places({ answers, chosen, onChoose, language, cursor, fallback }: PlacesProps) {
+  const named = useNamed();
   const page = usePage();
   const isThere = useCursor() === cursor;
   const boxes = useBoxes(isThere ? answers.map(({ mark }) => mark).join('|') : null);
@@ -45,7 +48,7 @@ export function Places({ answers, chosen, onChoose, language, cursor, fallback }
         'Choose one of the framed places in the picture.'
       ) : (
         <span>
-          Your answer: <span lang={language}>{chosen.text}</span>
+          Your answer: <span lang={language}>{named(chosen.text)}</span>
         </span>
       )}
       {answers.map((answer, at) => (
@@ -55,7 +58,7 @@ export function Places({ answers, chosen, onChoose, language, cursor, fallback }
           className="answer-place"
           style={boxes[at]}
           lang={language}
-          aria-label={answer.text}
+          aria-label={named(answer.text)}
           aria-pressed={answer === chosen}
           onClick={() => onChoose(answer)}
         />

@@ -4,6 +4,7 @@
  */
 
 import { useActions } from '../../../app/store/hooks/use-store.ts';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import { remoteKeys, useKeys } from '../../frame/ui/use-keys.ts';
 import type { Shot } from '../model/played.ts';
@@ -18,6 +19,7 @@ interface ProofProps {
 }
 
 export function Proof({ open, onLine }: ProofProps) {
+  const named = useNamed();
   const { line, step, place } = open;
   const { title, lines = [] } = step.proof ?? {};
   const pointAt = usePreview(open);
@@ -26,8 +28,8 @@ export function Proof({ open, onLine }: ProofProps) {
   useKeys(place.presenting ? {} : { ...remoteKeys(walk), PageDown: null, PageUp: null });
   if (line === 0) return null;
   return (
-    <section className="proof" lang={place.outline.language} aria-label={title}>
-      <h2>{title}</h2>
+    <section className="proof" lang={place.outline.language} aria-label={named(title)}>
+      <h2>{named(title)}</h2>
       <ol>
         {lines.slice(0, line).map(({ caption }, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a line is known by its number.

@@ -1,10 +1,12 @@
 /** The sentences of a lesson. Letters of values are chips, and new terms are bold and explain themselves. */
+
 import { Fragment, type ReactNode, useState } from 'react';
 import { formsOf } from '../../../app/format/terms.ts';
 import { Term, Told } from '../../../app/parts/term.tsx';
 import { ValueChip } from '../../../app/parts/value-chip.tsx';
 import { TextWithNames } from '../../../app/picture/focus/named.tsx';
 import { useCluster } from '../../../app/store/hooks/use-cluster.ts';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { registerTips } from '../../../app/widgets/tips.ts';
 import { findLetters, findTerm, keepFormulasWhole, type Word } from '../../script/model/caption.ts';
 import type { Shot } from '../model/played.ts';
@@ -24,10 +26,11 @@ interface ProseProps {
 }
 
 export function Prose({ text, terms = [], language, isCurrent = false }: ProseProps): ReactNode {
+  const named = useNamed();
   const whole = keepFormulasWhole(text);
   const words: readonly (Word | NewTerm)[] = [...terms, ...findLetters(text)].sort((a, b) => a.at - b.at);
-  const named = (part: string, at: number, face?: ReactNode): ReactNode =>
-    isCurrent ? <TextWithNames key={at} text={part} at={at} face={face} /> : (face ?? part);
+  const drawPart = (part: string, at: number, face?: ReactNode): ReactNode =>
+    isCurrent ? <TextWithNames key={at} text={part} at={at} face={face} /> : (face ?? named(part));
   const draw = ({ length }: string, start: number): ReactNode => {
     const parts: ReactNode[] = [];
     let end = start;
@@ -37,19 +40,19 @@ export function Prose({ text, terms = [], language, isCurrent = false }: ProsePr
       // A line may break after a chip or a button, so each keeps the punctuation that follows it.
       const [stop = ''] = /^(?:[’']s)?[.,:;?!”)]*/.exec(whole.slice(at + word.length)) ?? [];
       parts.push(
-        named(whole.slice(end, at), end),
+        drawPart(whole.slice(end, at), end),
         <span key={`word ${at}`} className="term-and-stop">
           {'title' in found ? (
             <BoldTerm {...found} language={language} isCurrent={isCurrent} />
           ) : (
-            named(word, at, <ValueChip name={word} />)
+            drawPart(word, at, <ValueChip name={word} />)
           )}
           {stop}
         </span>,
       );
       end = at + word.length + stop.length;
     }
-    return <Fragment key={start}>{[...parts, named(whole.slice(end, start + length), end)]}</Fragment>;
+    return <Fragment key={start}>{[...parts, drawPart(whole.slice(end, start + length), end)]}</Fragment>;
   };
   return isCurrent && terms.length === 0 ? <Told text={text} most={1} plain={draw} /> : draw(text, 0);
 }

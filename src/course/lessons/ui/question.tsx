@@ -1,6 +1,8 @@
 /** The question of a step with its answers, or its proof, and the feedback after the run. */
+
 import { type ReactNode, type Ref, useId } from 'react';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
+import { Named, useNamed } from '../../../app/widgets/names.ts';
 import { AnswerButton, Feedback } from '../../frame/ui/answers.tsx';
 import type { Cue } from '../../path/model/path.ts';
 import { shownAnswers } from '../model/cues.ts';
@@ -139,20 +141,22 @@ export function Result({ children, ...open }: OpenStep & { readonly children?: R
 }
 
 function Move({ open, answer }: { readonly open: OpenStep; readonly answer: PlayedAnswer }): ReactNode {
+  const named = useNamed();
   return (
     <p>
       {answer.move ? <Prose text={answer.move} /> : <>You chose {quoted(open, answer)}</>}
-      {answer.added && ` ${answer.added}`}
+      {answer.added && named(` ${answer.added}`)}
     </p>
   );
 }
 
 /** Says that the picture has left the learner's run. */
 export function OtherRun({ open, task }: { readonly open: OpenStep; readonly task: PlayedStep }): ReactNode {
+  const named = useNamed();
   return (
     <p className="step-note" lang="en">
       The picture now follows the lesson’s own move:{' '}
-      <span lang={open.place.outline.language}>“{task.solution}”</span>
+      <span lang={open.place.outline.language}>“{named(task.solution)}”</span>
     </p>
   );
 }
@@ -161,7 +165,11 @@ export function OtherRun({ open, task }: { readonly open: OpenStep; readonly tas
 function quoted(open: OpenStep, answer: PlayedAnswer): ReactNode {
   const { text, number } = answer;
   const words = number === undefined ? `“${text}”${/[.?!。]$/.test(text) ? '' : '.'}` : `${text}.`;
-  return <span lang={answerLanguage(open, answer)}>{words}</span>;
+  return (
+    <span lang={answerLanguage(open, answer)}>
+      <Named text={words} />
+    </span>
+  );
 }
 
 interface ListProps {
@@ -170,6 +178,7 @@ interface ListProps {
 }
 
 function List({ open: { place, step, chosen }, onChoose }: ListProps) {
+  const named = useNamed();
   const answers = shownAnswers(step);
   return (
     <select
@@ -183,7 +192,7 @@ function List({ open: { place, step, chosen }, onChoose }: ListProps) {
       </option>
       {answers.map(({ text }, at) => (
         <option key={text} value={at} lang={place.outline.language}>
-          {text}
+          {named(text)}
         </option>
       ))}
     </select>

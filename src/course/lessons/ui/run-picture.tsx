@@ -1,8 +1,10 @@
 /** The run in the picture of a step. With `beside:`, it shows two runs together. */
+
 import type { ComponentProps } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
 import { StillRun } from '../../../app/picture/still-run.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { useMedia } from '../../../app/widgets/use-media.ts';
 import { showsAccounts } from '../../script/model/accounts.ts';
 import { showsAlgorithm } from '../../script/model/algorithm.ts';
@@ -25,6 +27,7 @@ const InboxPair = lazyPart(() => import('./pair/inbox-pair.tsx'), 'InboxPair', L
 const TimePair = lazyPart(() => import('./pair/time-pair.tsx'), 'TimePair', LOADING);
 
 export function RunPicture({ shot, onDeliver, ...gestures }: RunPictureProps) {
+  const named = useNamed();
   const { beside } = shot;
   const isNarrow = useMedia('(max-width: 760px)');
   if (figureNameOf(shot.show) !== null) return <LessonFigure show={shot.show} caption={shot.caption} />;
@@ -50,15 +53,15 @@ export function RunPicture({ shot, onDeliver, ...gestures }: RunPictureProps) {
     <div className="step-pair flex-fill">
       <figure>
         <figcaption lang={language}>
-          {title}
-          <span className="visually-hidden">. {beside.caption}</span>
+          {named(title)}
+          <span className="visually-hidden">. {named(beside.caption)}</span>
         </figcaption>
         <StillRun {...beside} focus={focus}>
           <Shown name={name === 'ring' || name === 'board' ? name : 'both'} />
         </StillRun>
       </figure>
       <figure>
-        <figcaption lang={language}>{ownTitle}</figcaption>
+        <figcaption lang={language}>{named(ownTitle)}</figcaption>
         <Shown name={name} since={shot.shownSince} {...gestures} />
       </figure>
     </div>

@@ -3,6 +3,7 @@
  */
 
 import { Fragment, type ReactNode } from 'react';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { nextPosition } from '../../path/model/step-path.ts';
 import { beatsOf, mainBeat } from '../model/cues.ts';
 import type { PlayedStep, Shot } from '../model/played.ts';
@@ -22,6 +23,7 @@ interface StepTextProps {
 }
 
 export function StepText({ open, isMarked, reading, children }: StepTextProps): ReactNode {
+  const named = useNamed();
   const { place, steps, step, beat, line, ran } = open;
   const { outline } = place;
   const isMain = beat === mainBeat(step);
@@ -57,7 +59,7 @@ export function StepText({ open, isMarked, reading, children }: StepTextProps): 
         aria-live="polite"
       >
         <h1 data-current={(beat === 1 && isBeatCurrent) || undefined}>
-          {outline.steps[place.step - 1]?.title}
+          {named(outline.steps[place.step - 1]?.title)}
         </h1>
         {shots.map((shot, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a paragraph is known by its position.
@@ -66,7 +68,7 @@ export function StepText({ open, isMarked, reading, children }: StepTextProps): 
             {shot === ran?.shot ? <Result {...open}>{paragraph(shot)}</Result> : paragraph(shot)}
             {replaced && shot === current && <OtherRun open={open} task={replaced} />}
             {shot.note !== null && shot.note !== shots[at - 1]?.note && (
-              <p className="step-note">{shot.note}</p>
+              <p className="step-note">{named(shot.note)}</p>
             )}
           </Fragment>
         ))}
@@ -95,12 +97,13 @@ interface EarlierStepProps {
 }
 
 function EarlierStep({ open, step, position }: EarlierStepProps): ReactNode {
+  const named = useNamed();
   const { title, terms = [] } = open.place.outline.steps[position - 1] ?? {};
   const shots = toldShots(open.place, step, position);
   const termsIn = findNewTerms(terms, shots);
   return (
     <div className="step-text is-earlier">
-      <h2>{title}</h2>
+      <h2>{named(title)}</h2>
       {shots.map((shot, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a paragraph is known by its position.
         <Fragment key={at}>

@@ -1,4 +1,5 @@
 /** The question above the stage, and the buttons below it, while the playhead rests at a choice. */
+
 import { ChevronLeft, ChevronRight, VenetianMask } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import type { Frame } from '../../../../session/frames/frame.ts';
@@ -11,6 +12,7 @@ import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice } from '../../../store/state/choosing.ts';
 import { Button, IconButton } from '../../../widgets/button.tsx';
 import { CloseButton } from '../../../widgets/close-button.tsx';
+import { useNamed } from '../../../widgets/names.ts';
 import '../../../stage/liar-choice/liar-choice.css';
 
 interface ChoiceProps {
@@ -53,6 +55,7 @@ export function ChoiceButtons(): ReactNode {
 }
 
 function LiarButtons({ choice: { liar, about, kind } }: ChoiceProps): ReactNode {
+  const named = useNamed();
   const choices = useUi(selectChoices);
   const choosing = useUi((state) => state.choosing);
   const { choose, stopLying, editLie, showChoice, play } = useActions();
@@ -66,7 +69,7 @@ function LiarButtons({ choice: { liar, about, kind } }: ChoiceProps): ReactNode 
   return (
     <div className="choice-actions flex-line">
       <Button
-        title={`R${liar} goes on like this, and the run no longer stops for it`}
+        title={named(`R${liar} goes on like this, and the run no longer stops for it`)}
         onClick={() => void choose({ liar, about, hears: {}, stands: true }).then(goOn)}
       >
         Keep lying like this
@@ -78,7 +81,7 @@ function LiarButtons({ choice: { liar, about, kind } }: ChoiceProps): ReactNode 
       )}
       <Button
         look="quiet"
-        aria-label={`Stop lying (R${liar})`}
+        aria-label={named(`Stop lying (R${liar})`)}
         onClick={() => void stopLying(liar).then(goOn)}
       >
         Stop lying

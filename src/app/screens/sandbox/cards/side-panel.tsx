@@ -11,6 +11,7 @@ import { selectSubjectReplica } from '../../../store/state/subject.ts';
 import { onArrows } from '../../../widgets/arrows.ts';
 import { LinkButton } from '../../../widgets/button.tsx';
 import { CloseButton } from '../../../widgets/close-button.tsx';
+import { useNamed } from '../../../widgets/names.ts';
 import { EnlargeButton } from './card-buttons.tsx';
 import { NumberingKey } from './numbering-key.tsx';
 import { VIEWS } from './panel-views.tsx';
@@ -19,6 +20,7 @@ import './side-panel.css';
 const WITH_RAW_NUMBERS: readonly SideView[] = ['replica', 'evidence', 'metrics', 'compose'];
 
 export function SidePanel(): ReactNode {
+  const named = useNamed();
   const { store } = usePage();
   const { showSide } = useActions();
   const side = useUi((state) => state.side);
@@ -60,7 +62,7 @@ export function SidePanel(): ReactNode {
                   tabIndex={name === (tab ?? 'inside') ? 0 : -1}
                   onClick={() => showSide(name)}
                 >
-                  {name === 'inside' ? `Inside R${replica}` : VIEWS[name].title}
+                  {named(name === 'inside' ? `Inside R${replica}` : VIEWS[name].title)}
                 </button>
               ))}
             </div>

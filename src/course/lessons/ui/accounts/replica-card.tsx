@@ -1,8 +1,10 @@
 /** One replica of the picture `accounts`: the payments in their order of arrival, and its balances. */
+
 import { Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useValueColours, ValueChip } from '../../../../app/parts/value-chip.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { ownerOf } from '../../../script/model/accounts.ts';
 import type { Balance, Delivery, ReplicaAccounts } from '../../model/accounts.ts';
 
@@ -17,6 +19,7 @@ interface ReplicaCardProps {
 }
 
 export function ReplicaCard(props: ReplicaCardProps): ReactNode {
+  const named = useNamed();
   const { replica, show, places, picked, onDeliver } = props;
   const { id, role, received, deliverable, balances } = replica;
   const colourOf = useValueColours();
@@ -27,12 +30,12 @@ export function ReplicaCard(props: ReplicaCardProps): ReactNode {
   return (
     <section
       className="accounts-card"
-      aria-label={`R${id}, ${role ?? 'computer'}`}
+      aria-label={named(`R${id}, ${role ?? 'computer'}`)}
       data-accounts-of={id}
       data-role={role}
       data-colour={colourOf(paid?.letter)}
     >
-      <b className="accounts-name">R{id}</b>
+      <b className="accounts-name">{named(`R${id}`)}</b>
       {role !== null && <Role {...replica} />}
       {balances.length > 0 && <p className="accounts-order">Arrivals:</p>}
       <ol>
@@ -56,7 +59,7 @@ export function ReplicaCard(props: ReplicaCardProps): ReactNode {
       {onDeliver && balances.length > 0 && (
         <Button
           look="accounts-give"
-          aria-label={offered ? `Give ${offered} to R${id}` : `R${id} has all the payments`}
+          aria-label={named(offered ? `Give ${offered} to R${id}` : `R${id} has all the payments`)}
           aria-disabled={!offered}
           onClick={() => offered && onDeliver({ letter: offered, replica: id })}
         />

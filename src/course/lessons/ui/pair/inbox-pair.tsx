@@ -1,8 +1,10 @@
 /** Two runs side by side, with the inbox of one replica under each, and whether the two inboxes are equal. */
+
 import { Equal, EqualApproximately, EqualNot } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { ValueChip } from '../../../../app/parts/value-chip.tsx';
 import { useCursor } from '../../../../app/store/hooks/use-store.ts';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import type { Endpoint, ReplicaId } from '../../../../core/kernel/ids.ts';
 import { inMs } from '../../../../core/kernel/time-text.ts';
 import { endpointName, formatCount } from '../../../../core/text/names.ts';
@@ -24,6 +26,7 @@ interface InboxPairProps {
 }
 
 export function InboxPair({ compared, labels, language, payments }: InboxPairProps): ReactNode {
+  const named = useNamed();
   const { viewer, runs, verdict, key } = compared;
   const cursor = useCursor();
   const isOver = cursor >= (runs[1].at(-1)?.cursor ?? 0);
@@ -33,7 +36,7 @@ export function InboxPair({ compared, labels, language, payments }: InboxPairPro
     return (
       moment && (
         <figure>
-          <figcaption lang={language}>{labels[at]}</figcaption>
+          <figcaption lang={language}>{named(labels[at])}</figcaption>
           <SmallRing moment={moment} viewer={viewer} />
           <Inbox moment={moment} viewer={viewer} />
         </figure>
@@ -46,11 +49,11 @@ export function InboxPair({ compared, labels, language, payments }: InboxPairPro
         {side(0)}
         <Sign className="inbox-sign" aria-hidden />
         {side(1)}
-        <p className="inbox-verdict">{verdictWords(compared)}</p>
+        <p className="inbox-verdict">{named(verdictWords(compared))}</p>
         <p className="inbox-key">
           {key.slice(0, MAX_KEY).map(({ letter, words }) => (
             <span key={letter}>
-              <ValueChip name={letter} /> {payments?.[letter] ?? words}
+              <ValueChip name={letter} /> {named(payments?.[letter] ?? words)}
             </span>
           ))}
         </p>
@@ -66,6 +69,7 @@ function Inbox({
   readonly moment: RunMoment;
   readonly viewer: ReplicaId;
 }): ReactNode {
+  const named = useNamed();
   const heard = new Set([viewer, ...inbox.flatMap(({ senders }) => senders)]);
   const silent = replicas.flatMap(({ id }) => (heard.has(id) ? [] : id));
   const room = MAX_LINES - Math.sign(silent.length);
@@ -73,13 +77,13 @@ function Inbox({
   const more = countMessages(inbox) - countMessages(shown);
   return (
     <div className="inbox">
-      <b>R{viewer}’s inbox</b>
+      <b>{named(`R${viewer}’s inbox`)}</b>
       <ul>
         {shown.map(({ type, value, senders, count, at }) => (
           <li key={`${type} ${value}`}>
             <span>
               {count > senders.length && `${count} × `}
-              {type} {value && <ValueChip name={value} />} from {senderWords(senders)}
+              {type} {value && <ValueChip name={value} />} from {named(senderWords(senders))}
             </span>
             <span className="inbox-time">
               {count > 1 ? 'first at' : 'at'} {inMs(at)}
@@ -87,14 +91,14 @@ function Inbox({
           </li>
         ))}
         {more > 0 && <li>and {formatCount(more, 'more message')}</li>}
-        {silent.length > 0 && <li>nothing from {senderWords(silent)}</li>}
+        {silent.length > 0 && <li>nothing from {named(senderWords(silent))}</li>}
       </ul>
       {balances && (
         <p className="inbox-balances">
-          <b>R{viewer}’s accounts</b>
+          <b>{named(`R${viewer}’s accounts`)}</b>
           {balances.map(({ account, now }) => (
             <span key={account}>
-              {`Account ${account}`} <b>{now.split(/\s/)[0]}</b>
+              {named(`Account ${account}`)} <b>{now.split(/\s/)[0]}</b>
             </span>
           ))}
         </p>

@@ -2,6 +2,7 @@
  * A ring that fits into half of a phone's picture. It shows only the faults, and the values that the
  * replicas hold and were told.
  */
+
 import { type ReactNode, useRef } from 'react';
 import { useValueColours } from '../../../../app/parts/value-chip.tsx';
 import { useMarks } from '../../../../app/store/hooks/use-focus.ts';
@@ -9,6 +10,7 @@ import { useUi } from '../../../../app/store/hooks/use-store.ts';
 import type { Point } from '../../../../app/widgets/geometry/curve.ts';
 import { onRing, replicaAngle } from '../../../../app/widgets/geometry/geometry.ts';
 import { starOutline } from '../../../../app/widgets/geometry/outlines.ts';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { type Size, useSize } from '../../../../app/widgets/use-size.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { markKey } from '../../../../session/frames/step-focus.ts';
@@ -34,6 +36,7 @@ export function SmallRing(props: SmallRingProps): ReactNode {
 }
 
 function Drawing({ moment, viewer, size }: SmallRingProps & { readonly size: Size }): ReactNode {
+  const named = useNamed();
   const { replicas, links, told } = moment;
   const colourOf = useValueColours();
   const marks = useMarks();
@@ -49,7 +52,7 @@ function Drawing({ moment, viewer, size }: SmallRingProps & { readonly size: Siz
     return isShort ? [[fault, value].filter(Boolean).join(', ')] : wordsOf(replica);
   };
   return (
-    <svg role="img" aria-label={describe(moment, wordsOf)}>
+    <svg role="img" aria-label={named(describe(moment, wordsOf))}>
       <Links links={links} placeOf={placeOf} />
       {(isCrowded ? [] : told).map(({ from, to, value }) => (
         <Told key={`${from} ${to}`} from={placeOf(from)} to={placeOf(to)} radius={radius} value={value} />
@@ -70,7 +73,7 @@ function Drawing({ moment, viewer, size }: SmallRingProps & { readonly size: Siz
             data-viewer={id === viewer || undefined}
           >
             {fault === 'lying' ? <path d={starOutline(radius)} /> : <circle r={radius} />}
-            <text className="pair-name">R{id}</text>
+            <text className="pair-name">{named(`R${id}`)}</text>
             {lines.map((line, at) => (
               <text
                 key={line}
@@ -80,7 +83,7 @@ function Drawing({ moment, viewer, size }: SmallRingProps & { readonly size: Siz
                   ? { x: radius + 5, y: (id === 0 ? -0.4 : 0.4) * radius }
                   : { y: radius + (isWide ? 13 : 10), textAnchor: 'middle' })}
               >
-                {line}
+                {named(line)}
               </text>
             ))}
           </g>

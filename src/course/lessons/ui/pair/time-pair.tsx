@@ -1,10 +1,12 @@
 /** Two space-time diagrams on one linear time axis, so that the slower run is also the wider one. */
+
 import { group, ticks } from 'd3';
 import { memo, type ReactNode, useRef, useSyncExternalStore } from 'react';
 import { useValueColours } from '../../../../app/parts/value-chip.tsx';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
 import { DiagramKey } from '../../../../app/timeline/diagram-key.tsx';
 import { KEY_MARKS } from '../../../../app/timeline/drawing/key-marks.ts';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { useSize } from '../../../../app/widgets/use-size.ts';
 import type { TimeUs } from '../../../../core/kernel/ids.ts';
 import { inMs } from '../../../../core/kernel/time-text.ts';
@@ -75,6 +77,7 @@ interface DiagramProps {
 }
 
 function Diagram({ run, label, language, until, scale, times }: DiagramProps): ReactNode {
+  const named = useNamed();
   const { lanes, arrows, omitted, marks } = run;
   const box = useRef<HTMLDivElement>(null);
   const height = useSize(box)?.height ?? LINE;
@@ -83,13 +86,15 @@ function Diagram({ run, label, language, until, scale, times }: DiagramProps): R
   return (
     <figure>
       <figcaption>
-        <span lang={language}>{label}</span>: <span className="time-duration">{inMs(until)}</span>
+        <span lang={language}>{named(label)}</span>: <span className="time-duration">{inMs(until)}</span>
         {omitted > 0 && ` (simplified: ${formatCount(omitted, 'later message')} not drawn)`}
       </figcaption>
       <div className="pair-drawing" ref={box}>
         <svg
           role="img"
-          aria-label={`Space-time diagram with ${formatCount(arrows.length, 'message')} and ${timeouts}.`}
+          aria-label={named(
+            `Space-time diagram with ${formatCount(arrows.length, 'message')} and ${timeouts}.`,
+          )}
         >
           <rect
             className="time-span"
@@ -106,7 +111,7 @@ function Diagram({ run, label, language, until, scale, times }: DiagramProps): R
             (name, lane) =>
               lane % Math.ceil(14 / pitch) === 0 && (
                 <text key={name} x={LEFT - 5} y={laneY(lane, pitch)} textAnchor="end">
-                  {name}
+                  {named(name)}
                 </text>
               ),
           )}
@@ -114,7 +119,7 @@ function Diagram({ run, label, language, until, scale, times }: DiagramProps): R
             ({ at, name }) =>
               at <= until && (
                 <text key={at} x={LEFT + at * scale} y={LINE / 2}>
-                  {name}
+                  {named(name)}
                 </text>
               ),
           )}

@@ -1,6 +1,8 @@
 /** A task in which the learner chooses what each receiver hears, and when. The options are on the ring. */
+
 import { type ReactNode, useMemo, useState } from 'react';
 import type { TaskChoice } from '../../../../app/store/state/choosing.ts';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { endpointNames, plural } from '../../../../core/text/names.ts';
 import { limits } from '../../../script/model/limits.ts';
 import { shownAnswers } from '../../model/cues.ts';
@@ -21,6 +23,7 @@ interface TaskLieProps {
 }
 
 export function TaskLie({ open, lie, list }: TaskLieProps): ReactNode {
+  const named = useNamed();
   const { step, chosen } = open;
   const { change, undo, refusal } = useAttempt(open);
   const [isListed, setListed] = useState(chosen !== null && !step.attempt);
@@ -54,7 +57,7 @@ export function TaskLie({ open, lie, list }: TaskLieProps): ReactNode {
             </span>
           </>
         )}
-        {(refusal || !chosen) && <span className="task-hint">{refusal ?? hintFor(lie)}</span>}
+        {(refusal || !chosen) && <span className="task-hint">{named(refusal ?? hintFor(lie))}</span>}
       </p>
       <RingTaskControls
         canUndo={chosen !== null}

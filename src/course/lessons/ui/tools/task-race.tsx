@@ -1,6 +1,8 @@
 /** A task in which the learner decides, block by block, whether a liar publishes its secret chain. */
+
 import { type ReactNode, useMemo, useState } from 'react';
 import type { TaskChoice } from '../../../../app/store/state/choosing.ts';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { shownAnswers } from '../../model/cues.ts';
 import { lastSelection } from '../../model/gestures.ts';
 import type { PlayedAnswer } from '../../model/played.ts';
@@ -19,6 +21,7 @@ interface TaskRaceProps {
 }
 
 export function TaskRace({ open, race, list }: TaskRaceProps): ReactNode {
+  const named = useNamed();
   const { step, chosen } = open;
   const { change, undo, refusal } = useAttempt(open);
   const isFromList = chosen !== null && !step.attempt;
@@ -35,7 +38,7 @@ export function TaskRace({ open, race, list }: TaskRaceProps): ReactNode {
   useChoiceOnRing(open, isFromList ? null : { choice, choose });
   return (
     <div className="task-tools task-lie" aria-live="off">
-      <p role="status">{refusal ?? describeRace(race)}</p>
+      <p role="status">{named(refusal ?? describeRace(race))}</p>
       <RingTaskControls
         canUndo={Boolean(chosen || step.attempt)}
         onUndo={undo}

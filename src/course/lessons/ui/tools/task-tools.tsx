@@ -1,8 +1,10 @@
 /** The tools of a task, what the learner has done with them, and the list of answers for one who is stuck. */
+
 import { Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { ToolButton, ToolRow } from '../../../../app/controls/fault-tools/tool-buttons.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import type { FaultTool } from '../../../../session/frames/fault-tools.ts';
 import { shownAnswers } from '../../model/cues.ts';
 import type { PlayedAnswer } from '../../model/played.ts';
@@ -27,6 +29,7 @@ const HINTS: Readonly<Record<FaultTool, string>> = {
 };
 
 export function TaskTools({ open, list }: TaskToolsProps): ReactNode {
+  const named = useNamed();
   const { step, chosen } = open;
   const { tool, pick, refusal, undo } = useTools(open);
   const { attempt } = step;
@@ -68,7 +71,7 @@ export function TaskTools({ open, list }: TaskToolsProps): ReactNode {
             </span>{' '}
           </span>
         )}
-        <span className={refusal || hasList ? undefined : 'task-hint'}>{refusal ?? hint}</span>
+        <span className={refusal || hasList ? undefined : 'task-hint'}>{named(refusal ?? hint)}</span>
       </p>
       {hasList && <div className="course-answers is-long">{list(isListed ? answers : fitting)}</div>}
       {!(mustPick && fitting.length === answers.length) && (

@@ -4,6 +4,7 @@ import { Check, X } from 'lucide-react';
 import { useMemo, useRef } from 'react';
 import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
 import { useCursor, useUi } from '../../../../app/store/hooks/use-store.ts';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import type { Trader } from '../../model/picture.ts';
 import { type Age, unproved } from '../../model/proofs/account-check.ts';
 import type { AccountStatement } from '../../model/proofs/bundle.ts';
@@ -28,6 +29,7 @@ export function AccountCheck({ account, accounts }: AccountCheckProps) {
 }
 
 function Checks({ account }: Pick<AccountCheckProps, 'account'>) {
+  const named = useNamed();
   const cursor = useCursor();
   const run = useRunKey();
   // Only another state at some replica can lead to another certificate.
@@ -36,7 +38,8 @@ function Checks({ account }: Pick<AccountCheckProps, 'account'>) {
     marketCalls(engine).statement(cursor, account),
   );
   const checked = useChecked(asked.value, account, cursor);
-  if (asked.problem !== null) return <p className="problem">There is no certificate: {asked.problem}.</p>;
+  if (asked.problem !== null)
+    return <p className="problem">There is no certificate: {named(asked.problem)}.</p>;
   if (checked === null)
     return asked.loading && <p className="inset muted">The replicas are signing a certificate …</p>;
   const { claims, age } = checked;
@@ -44,7 +47,9 @@ function Checks({ account }: Pick<AccountCheckProps, 'account'>) {
   return (
     <div aria-live="polite">
       <h3>
-        Account {account} passes {held} of {claims.length} checks after slot {String(age.height)}
+        {named(
+          `Account ${account} passes ${held} of ${claims.length} checks after slot ${String(age.height)}`,
+        )}
       </h3>
       <ol className="account-check-claims">
         {claims.map((claim) => (
@@ -54,7 +59,7 @@ function Checks({ account }: Pick<AccountCheckProps, 'account'>) {
             ) : (
               <X size={16} aria-label="does not hold:" />
             )}
-            {claimWords(claim)}
+            {named(claimWords(claim))}
           </li>
         ))}
       </ol>
@@ -62,7 +67,7 @@ function Checks({ account }: Pick<AccountCheckProps, 'account'>) {
         <summary>What this does not prove</summary>
         <ul className="bullets">
           {unproved.map((what) => (
-            <li key={what}>{unprovedWords(what)}</li>
+            <li key={what}>{named(unprovedWords(what))}</li>
           ))}
         </ul>
       </details>

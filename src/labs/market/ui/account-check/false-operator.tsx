@@ -1,6 +1,8 @@
 /** Two ways in which a clearing house could hide what it owes, with the accounts of this ledger. */
+
 import { useState } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import type { Trader } from '../../model/picture.ts';
 import {
   type Fraud,
@@ -63,6 +65,7 @@ export function FalseOperator({ accounts }: { readonly accounts: readonly Trader
 }
 
 function Consequence({ trick, traders }: { readonly trick: Trick; readonly traders: readonly Trader[] }) {
+  const named = useNamed();
   const describe = (rule: TreeRule): string => {
     const {
       owed,
@@ -80,9 +83,9 @@ function Consequence({ trick, traders }: { readonly trick: Trick; readonly trade
       <dt>The trick</dt>
       <dd>{trick.how}</dd>
       <dt>{trick.flaw}</dt>
-      <dd>{describe(trick.careless)}</dd>
+      <dd>{named(describe(trick.careless))}</dd>
       <dt>With the certificates of this ledger</dt>
-      <dd>{describe(soundRule)}</dd>
+      <dd>{named(describe(soundRule))}</dd>
     </dl>
   );
 }

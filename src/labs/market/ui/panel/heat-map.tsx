@@ -3,8 +3,10 @@
  * left to right; the market is wilder above and calmer below. Darker means a larger loss, and a frame marks
  * the scenario that decides the margin.
  */
+
 import { format, max, scaleQuantize } from 'd3';
 import { CsvButton } from '../../../../app/parts/export/csv-button.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import type { Risk, ScenarioLoss } from '../../model/picture.ts';
 import { traderName } from '../../text/market.ts';
 import { scenariosCsv } from './tables.ts';
@@ -19,13 +21,15 @@ interface HeatMapProps {
 const shades = [10, 18, 28, 38, 78, 89, 100];
 
 export function HeatMap({ risk, chosen, onChoose }: HeatMapProps) {
+  const named = useNamed();
+  const trader = named(traderName(account));
   const { account, outcomes, worst } = risk;
   const prices = [...new Set(outcomes.map(({ price }) => price))].sort((a, b) => a - b);
   const shade = scaleQuantize([0, max(outcomes, lossOf) || 1], shades);
   return (
     <figure className="table-scroll" data-figure="margin scenarios">
       <figcaption className="hint">
-        What {traderName(account)} gains or loses, in thousands of USD, if the price moves tomorrow.{' '}
+        What {trader} gains or loses, in thousands of USD, if the price moves tomorrow.{' '}
         <CsvButton name={`Margin of ${account}`} data={() => scenariosCsv(risk)} />
       </figcaption>
       <div className="market-heat">

@@ -8,6 +8,7 @@ import type { ReactNode } from 'react';
 import { useDetailLive } from '../../../../app/stage/announcement-level.ts';
 import { useActions, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { Button, LinkButton } from '../../../../app/widgets/button.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { isAllDone } from '../../../../session/frames/all-done.ts';
 import type { PlayheadMove } from '../../../../session/playback/move.ts';
@@ -31,6 +32,7 @@ const tabs: Readonly<Record<string, readonly [tab: string, question: string]>> =
 };
 
 export function LastCommand({ replica, market, onTab }: LastCommandProps) {
+  const named = useNamed();
   const isEnd = useUi(({ frame, info }) => frame !== null && info !== null && isAllDone(frame, info));
   const busy = useUi((state) => state.busy);
   const looking = useUi((state) => state.progress?.words);
@@ -45,7 +47,11 @@ export function LastCommand({ replica, market, onTab }: LastCommandProps) {
       <MoveButton main isOver={isEnd} move={{ kind: 'turn', target: replica }}>
         Next turning point <ChevronsRight size={16} />
       </MoveButton>
-      {looking !== undefined ? <p>{looking} …</p> : <Outcome market={market} isEnd={isEnd} onTab={onTab} />}
+      {looking !== undefined ? (
+        <p>{named(looking)} …</p>
+      ) : (
+        <Outcome market={market} isEnd={isEnd} onTab={onTab} />
+      )}
       {busy && <progress aria-label="The replicas are working" />}
     </div>
   );
@@ -56,6 +62,7 @@ interface OutcomeProps extends Omit<LastCommandProps, 'replica'> {
 }
 
 function Outcome({ market, isEnd, onTab }: OutcomeProps) {
+  const named = useNamed();
   const { last, accounts } = market;
   const live = useDetailLive();
   if (last === null) return <p aria-live={live}>This replica has not executed any commands yet.</p>;
@@ -64,11 +71,11 @@ function Outcome({ market, isEnd, onTab }: OutcomeProps) {
   const more = tabs[kind === 'check' && checked?.status === 'liquidated' ? 'liquidated' : kind];
   return (
     <p aria-live={live}>
-      {commandWords(last, market)} <strong>{resultWords(last, accounts)}</strong>{' '}
+      {named(commandWords(last, market))} <strong>{named(resultWords(last, accounts))}</strong>{' '}
       {more !== undefined && last.refused === null && (
         <LinkButton onClick={() => onTab(more[0])}>{more[1]}</LinkButton>
       )}{' '}
-      {isEnd && <strong>{endWords(market)}</strong>}
+      {isEnd && <strong>{named(endWords(market))}</strong>}
     </p>
   );
 }

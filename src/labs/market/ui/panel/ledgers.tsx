@@ -8,6 +8,7 @@ import { compareRoots } from '../../../../app/inspector/replica/roots.ts';
 import { useUi } from '../../../../app/store/hooks/use-store.ts';
 import { LinkButton } from '../../../../app/widgets/button.tsx';
 import { Select } from '../../../../app/widgets/fields/select.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { TableHead } from '../../../../app/widgets/table-head.tsx';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { type MarketDifference, marketDifferences } from '../../model/difference.ts';
@@ -23,6 +24,7 @@ interface LedgersProps {
 }
 
 export function Ledgers({ replica, market, onChoose }: LedgersProps) {
+  const named = useNamed();
   const frame = useUi((state) => state.frame);
   const mistakes = useUi((state) => state.info?.applicationBugs);
   if (frame === null) return null;
@@ -39,14 +41,14 @@ export function Ledgers({ replica, market, onChoose }: LedgersProps) {
         <Select
           value={replica}
           disabled={isLocalView}
-          options={frame.replicas.map(({ id }) => [id, endpointName(id)])}
+          options={frame.replicas.map(({ id }) => [id, named(endpointName(id))])}
           onChange={onChoose}
         />
       </label>
       {other !== undefined && market !== null ? (
         <Difference mine={market} other={other} onChoose={onChoose} />
       ) : (
-        equal.length > 0 && <span className="hint">which matches {endpointNames(equal)}</span>
+        equal.length > 0 && <span className="hint">which matches {named(endpointNames(equal))}</span>
       )}
     </>
   );
@@ -59,6 +61,7 @@ interface DifferenceProps {
 }
 
 function Difference({ mine, other, onChoose }: DifferenceProps) {
+  const named = useNamed();
   const { value: theirs } = useMarket(other, null);
   const [first, ...more] = theirs?.slot === mine.slot ? marketDifferences(mine, theirs) : [];
   if (first === undefined && theirs?.root === mine.root) return null;
@@ -66,12 +69,16 @@ function Difference({ mine, other, onChoose }: DifferenceProps) {
     <div className="market-differs inset">
       <p role="status">
         <strong>
-          {first === undefined
-            ? `${endpointName(other)} has a different ledger.`
-            : differenceWords(other, first)}
+          {named(
+            first === undefined
+              ? `${endpointName(other)} has a different ledger.`
+              : differenceWords(other, first),
+          )}
         </strong>{' '}
         {more.length > 0 && `${formatCount(more.length, 'more difference')}. `}
-        <LinkButton onClick={() => onChoose(other)}>Show the ledger of {endpointName(other)}</LinkButton>
+        <LinkButton onClick={() => onChoose(other)}>
+          Show the ledger of {named(endpointName(other))}
+        </LinkButton>
       </p>
       {first !== undefined && (
         <details>
@@ -92,13 +99,14 @@ interface SideBySideProps {
 }
 
 function SideBySide({ names, differences }: SideBySideProps) {
+  const named = useNamed();
   return (
     <table className="table">
-      <TableHead names={['in USD']} numbers={[...names, 'difference']} />
+      <TableHead names={['in USD']} numbers={[...names, 'difference'].map(named)} />
       <tbody>
         {differences.map((difference) => (
           <tr key={`${difference.kind} ${difference.about}`}>
-            <th scope="row">{differenceName(difference)}</th>
+            <th scope="row">{named(differenceName(difference))}</th>
             {[difference.mine, difference.theirs, difference.theirs - difference.mine].map(
               (amount, column) => (
                 <td key={column === 2 ? 'difference' : names[column]} className="is-number">

@@ -7,6 +7,7 @@ import { useEffect, useState } from 'react';
 import { BackToStage } from '../../../../app/parts/back-to-stage.tsx';
 import { useActions, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { sentenceCase } from '../../../../core/text/names.ts';
 import type { Default, HeldContract, MarketPicture, PriceQuote, Trader } from '../../model/picture.ts';
 import { heldWords, partyWords } from '../../text/contracts.ts';
@@ -59,10 +60,11 @@ function Price({ market, quote }: { readonly market: MarketPicture; readonly quo
 
 /** Why others may have to pay although every verdict holds. */
 function BrokenAssumption() {
+  const named = useNamed();
   const broken = useUi(
     ({ verdicts }) => verdicts.find((verdict) => verdict.brokenAssumption)?.brokenAssumption,
   );
-  return broken === undefined ? null : <p className="hint">An assumption does not hold: {broken}.</p>;
+  return broken === undefined ? null : <p className="hint">An assumption does not hold: {named(broken)}.</p>;
 }
 
 /** Shows the stage again when the visitor opens a run with payments only. */
@@ -119,13 +121,14 @@ interface PromisesProps {
 
 /** What one account promised and was promised, in plain words. */
 export function Promises({ trader, contracts, defaults, now }: PromisesProps) {
+  const named = useNamed();
   const { account, positions } = trader;
   const lost = positions.length > 0 ? undefined : defaults.find((entry) => entry.account === account);
   const own = contracts.filter(({ parties }) => parties.some((party) => party.account === account));
   const dues = duesWords(trader);
   return (
     <section className="inset">
-      <h3>What {traderName(account)} holds and owes</h3>
+      <h3>What {named(traderName(account))} holds and owes</h3>
       {positions.length + own.length + dues.length + Number(lost !== undefined) === 0 && (
         <p>It has no options or contracts.</p>
       )}
@@ -133,15 +136,15 @@ export function Promises({ trader, contracts, defaults, now }: PromisesProps) {
       <ul>
         {(lost?.positions ?? positions).map((position) => (
           <li key={position.option.code}>
-            {sentenceCase(promiseWords(account, position, now))}{' '}
+            {named(sentenceCase(promiseWords(account, position, now)))}{' '}
             <span className="hint">{position.option.code}</span>
           </li>
         ))}
         {dues.map((sentence) => (
-          <li key={sentence}>{sentence}</li>
+          <li key={sentence}>{named(sentence)}</li>
         ))}
         {own.map((contract) => (
-          <li key={contract.code}>{partyWords(account, contract)}</li>
+          <li key={contract.code}>{named(partyWords(account, contract))}</li>
         ))}
       </ul>
     </section>
@@ -150,13 +153,14 @@ export function Promises({ trader, contracts, defaults, now }: PromisesProps) {
 
 /** Contracts that hold money without the clearing house, in plain words. */
 function ContractsHeld({ contracts }: { readonly contracts: readonly HeldContract[] }) {
+  const named = useNamed();
   if (contracts.length === 0) return null;
   return (
     <section className="inset">
       <h3>Contracts</h3>
       <ul>
         {contracts.map((contract) => (
-          <li key={contract.code}>{heldWords(contract)}</li>
+          <li key={contract.code}>{named(heldWords(contract))}</li>
         ))}
       </ul>
     </section>

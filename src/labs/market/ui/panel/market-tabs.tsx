@@ -4,6 +4,7 @@ import { max, scaleLinear } from 'd3';
 import { Tabs } from 'radix-ui';
 import { Fragment, useState } from 'react';
 import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { sentenceCase } from '../../../../core/text/names.ts';
 import type {
   Bill,
@@ -91,14 +92,15 @@ function Tab({ value, title }: { readonly value: string; readonly title: string 
 
 /** Traders who could not pay, and who paid instead. */
 function Defaults({ defaults }: { readonly defaults: readonly Default[] }) {
+  const named = useNamed();
   if (defaults.length === 0) return <p className="inset muted">No trader has defaulted so far.</p>;
   return (
     <div className="stack">
       {defaults.map((entry) => (
         <section className="stack" key={`${entry.account} ${entry.opened}`}>
-          <p>{sentenceCase(defaultWords(entry))}</p>
+          <p>{named(sentenceCase(defaultWords(entry)))}</p>
           {entry.bill.missing > 0n && <Waterfall bill={entry.bill} account={entry.account} />}
-          {bidWords(entry) && <p>{bidWords(entry)}</p>}
+          {bidWords(entry) && <p>{named(bidWords(entry))}</p>}
         </section>
       ))}
     </div>
@@ -107,6 +109,7 @@ function Defaults({ defaults }: { readonly defaults: readonly Default[] }) {
 
 /** The margin of one account: what it could lose in a day, and who would pay if it could not. */
 function MarginTab({ market: { risk, accounts } }: { readonly market: MarketPicture }) {
+  const named = useNamed();
   const [chosen, setChosen] = useState<number | null>(null);
   const trader = accounts.find(({ account }) => account === risk?.account);
   if (risk === null || trader === undefined)
@@ -114,7 +117,7 @@ function MarginTab({ market: { risk, accounts } }: { readonly market: MarketPict
   const outcome = risk.outcomes[chosen ?? risk.worst ?? 0];
   return (
     <div className="stack">
-      <p>{sentenceCase(marginWords(trader))}</p>
+      <p>{named(sentenceCase(marginWords(trader)))}</p>
       {risk.worst !== null && outcome !== undefined && (
         <>
           <HeatMap risk={risk} chosen={outcome} onChoose={setChosen} />
@@ -126,11 +129,12 @@ function MarginTab({ market: { risk, accounts } }: { readonly market: MarketPict
 }
 
 function Consequence({ account, outcome }: { readonly account: number; readonly outcome: ScenarioLoss }) {
+  const named = useNamed();
   const { bill, loss } = outcome;
   return (
     <div className="stack" aria-live="polite">
       <p>
-        {lossWords({ account }, outcome)} {bill.missing > 0n && missingWords(bill)}
+        {named(lossWords({ account }, outcome))} {bill.missing > 0n && named(missingWords(bill))}
         {bill.missing === 0n && loss > 0n && 'It could cover that loss itself.'}
       </p>
       {bill.missing > 0n && <Waterfall bill={bill} account={account} />}
@@ -155,6 +159,7 @@ function OptionsTab(props: OptionChainProps) {
  * when the money has moved.
  */
 function Settlements({ market }: { readonly market: MarketPicture }) {
+  const named = useNamed();
   const { settlements, quote } = market;
   const held = settlements.filter(({ parts }) => parts.length > 0).toSorted(byInterest);
   if (held.length === 0) return <p className="inset muted">Nobody holds options that could expire.</p>;
@@ -163,13 +168,13 @@ function Settlements({ market }: { readonly market: MarketPicture }) {
     <div className="stack">
       {held.map((settlement) => (
         <section className="stack" key={settlement.time}>
-          <p>{settlementWords(settlement, quote?.time ?? 0)}</p>
+          <p>{named(settlementWords(settlement, quote?.time ?? 0))}</p>
           {settlement.parts.some(({ result }) => result !== 0n) && (
             <Parts settlement={settlement} maxAmount={maxAmount} />
           )}
           {[...(settlement.bills ?? []).entries()].map(([at, bill]) => (
             <Fragment key={at}>
-              <p>{houseBillWords(bill)}</p>
+              <p>{named(houseBillWords(bill))}</p>
               <Waterfall bill={bill} account={0} />
             </Fragment>
           ))}
@@ -224,6 +229,7 @@ function sizeOf({ result }: SettledPart): number {
 
 /** Who pays what a trader cannot, in the order in which they are asked. */
 function Waterfall({ bill, account }: { readonly bill: Bill; readonly account: number }) {
+  const named = useNamed();
   const payers = bill.payers.filter(({ has, pays }) => has > 0n || pays > 0n);
   const layers = payers.map((payer, at) => ({
     who: payer.who,
@@ -243,8 +249,11 @@ function Waterfall({ bill, account }: { readonly bill: Bill; readonly account: n
         .filter(({ shares }) => shares.length > 0)
         .map(({ who, shares }) => (
           <p key={who} className="hint">
-            {sentenceCase(payerWords(who, account))}:{' '}
-            {shares.map((share) => `${inUsd(share.amount)} from ${traderName(share.account)}`).join(', ')}.
+            {named(sentenceCase(payerWords(who, account)))}:{' '}
+            {named(
+              shares.map((share) => `${inUsd(share.amount)} from ${traderName(share.account)}`).join(', '),
+            )}
+            .
           </p>
         ))}
     </>
