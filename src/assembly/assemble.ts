@@ -142,6 +142,7 @@ function createEngine(parts: VerdictParts, host: InlineHost, onEvent?: (event: T
     RoutedNetwork: parts.RoutedNetwork,
     clientRule: manifest.client,
     spec: manifest.spec,
+    isSlow: manifest.cluster.slow,
     authenticator,
     idleTypes: new Set(manifest.idleTypes),
     idleTimers: new Set(manifest.idleTimers),

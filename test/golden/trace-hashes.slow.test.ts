@@ -42,6 +42,8 @@ it.each(scenarios)('$protocol.id: $id has its hash, its ending and its correctio
   expectPinned(id, report);
   expect.soft(unmetExpectations(scenario.expect, report)).toEqual([]);
   expect.soft(report.probableMistake).toBeUndefined();
+  const { submitted, accepted } = report.clients;
+  if (accepted === submitted && report.commits.length > 0) expect.soft(report.loop).toBeUndefined();
 
   // A correction since the second release is named if, and only if, the scenario runs differently.
   const before = released.runs[id];

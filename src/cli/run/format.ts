@@ -9,6 +9,7 @@ import { nameOfValue } from '../../core/kernel/verdicts/values.ts';
 import type { RunReport } from '../../core/scenario/expect.ts';
 import { firstName } from '../../core/scenario/renamed-verdicts.ts';
 import type { ReplicaEntry } from '../../core/sim/report-types.ts';
+import { describeLoop } from '../../core/text/loop.ts';
 import { percentWords } from '../../core/text/member-changes.ts';
 import { endpointNames, groupDigits } from '../../core/text/names.ts';
 import { describeThreshold } from '../../core/text/thresholds.ts';
@@ -39,6 +40,7 @@ export function publicReport(report: RunReport, wallMs: number): Report {
     ...(warnings && { warnings }),
     ...(report.logs && { logs: report.logs }),
     ...(report.notReached && { notReached: report.notReached }),
+    ...(report.loop && { loop: report.loop }),
   };
   // The public type of a message has any fields. Inside, each type of message has its own.
   return { ...head, ...body, viewWord, guarantees: report.guarantees, ...optional } as Report;
@@ -74,6 +76,7 @@ export function reportAsText(report: RunReport, wallMs: number): string {
     ...messageLines(report),
     ...(report.substitutes ?? []).map(({ atMs, text }) => `  substitute at ${groupDigits(atMs)} ms: ${text}`),
     ...gstLines(report),
+    ...(report.loop ? [`loop: ${describeLoop(report.loop, report.viewWord)}`] : []),
     '',
     ...(values ? formatColumns(decisionRows(report, values)) : logLines(report)),
     '',

@@ -126,6 +126,7 @@ export class Engine implements Core {
     if (setup.hashes) state.hash.add(event, effects);
     state.monitor.observe(event);
     state.counts.observe(event, state.monitor.world);
+    state.loops.observe(event, state.monitor.world);
     setup.onEvent(event);
     const { until } = setup.plan;
     if (until.goesOn || endingViolation(state.monitor, until) === null) return;

@@ -22,4 +22,8 @@ export const limits = {
   accusationsEach: 16,
   /** Groups of connected replicas that a verdict looks at. Leaving out others only makes it more patient. */
   groups: 256,
+  /** The longest period of a loop that is recognised, in views: two for each of 128 leaders. */
+  loopPeriod: 256,
+  /** Events that may wait to be searched for a loop. A decision discards them unread. */
+  unreadForLoop: 512,
 } as const;

@@ -35,6 +35,8 @@ export interface RunReport {
   readonly commits: readonly CommitEntry[];
   /** Only in a network with a GST. */
   readonly gst?: GstEntry;
+  /** Only if the run ends while its views repeat without a decision. It changes no verdict. */
+  readonly loop?: LoopEntry;
   /** Each replica at the end. */
   readonly replicas: readonly ReplicaEntry[];
   /** The replicas' logs at the end. Equal logs are listed once. Absent in a protocol with inputs. */
@@ -82,6 +84,13 @@ export interface RunReport {
    * submitted rows that could not be paid. Absent: none.
    */
   readonly warnings?: readonly RefusedCommand[];
+}
+
+export interface LoopEntry {
+  /** After this many views, the same honest replicas send the same kinds of message again. */
+  readonly period: number;
+  /** How often those views have been completed in a row, which is at least three times. */
+  readonly repeats: number;
 }
 
 export interface Substitute {

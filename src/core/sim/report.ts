@@ -24,6 +24,7 @@ export function createReport(engine: Engine, replicas: readonly ReplicaEntry[]):
   const { state, setup } = engine;
   const { plan } = setup;
   const { counts } = state;
+  const loop = state.loops.find();
   return {
     scenario: plan.scenario,
     protocol: plan.protocol,
@@ -43,6 +44,7 @@ export function createReport(engine: Engine, replicas: readonly ReplicaEntry[]):
         ...(isStableBeforeGst(plan.network) && { stableBefore: true }),
       },
     }),
+    ...(loop && { loop: { period: loop.period, repeats: loop.repeats } }),
     replicas,
     clients: summariseClients(engine),
     verdicts: state.monitor.verdicts().map(({ template: _, ...verdict }) => verdict),

@@ -5,10 +5,10 @@
 
 import type { Application } from '../kernel/application.ts';
 import { invariant } from '../kernel/assert.ts';
-import type { RuleSubject, StandingRule } from '../kernel/commands/standing-rules.ts';
+import type { StandingRule } from '../kernel/commands/standing-rules.ts';
 import type { Authenticator } from '../kernel/crypto/authenticator.ts';
 import type { Hex, ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
-import type { ReplicaGlyph } from '../kernel/present.ts';
+import type { MessageSummary, ReplicaGlyph } from '../kernel/present.ts';
 import type { ClientRule } from '../kernel/protocol.ts';
 import type { Spec } from '../kernel/spec.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
@@ -17,6 +17,7 @@ import { type ClientState, createClient } from './clients.ts';
 import { Counts } from './counts.ts';
 import type { ReplicaStatus } from './faults.ts';
 import { type AgendaItem, type Instant, isEnvelope } from './instant.ts';
+import { LoopFinder } from './loop.ts';
 import type { Monitor } from './monitor.ts';
 import type { HeardMessages } from './network/heard.ts';
 import { Network } from './network/network.ts';
@@ -31,13 +32,15 @@ export interface EngineSetup {
   readonly plan: RunPlan;
   readonly clientRule: ClientRule;
   readonly spec?: Spec | undefined;
+  /** As `slow` in the protocol's cluster. */
+  readonly isSlow?: boolean | undefined;
   readonly authenticator: Authenticator;
   readonly idleTypes: ReadonlySet<string>;
   readonly idleTimers: ReadonlySet<TimerName>;
   /** How a replica would be drawn now; null while it is down. Absent: the run waits for no election. */
   readonly glyphOf?: ((replica: ReplicaId) => ReplicaGlyph | null) | undefined;
-  /** For standing rules. Absent: no message has a view. */
-  readonly summary?: (message: Envelope['message']) => RuleSubject;
+  /** For standing rules and loops. Absent: no message has a view. */
+  readonly summary?: (message: Envelope['message']) => MessageSummary;
   /** Only a plan with a topology or a bandwidth needs it, so it loads on demand. */
   readonly RoutedNetwork?: typeof Network | undefined;
   readonly monitor: Monitor;
@@ -86,6 +89,7 @@ export interface EngineState {
   clients: ClientState[];
   monitor: Monitor;
   counts: Counts;
+  loops: LoopFinder;
   hash: TraceHash;
 }
 
@@ -99,7 +103,8 @@ export interface Core {
 
 const noTimers: ReadonlyMap<TimerName, ArmedTimer> = new Map();
 
-export function initialState({ plan, monitor, RoutedNetwork }: EngineSetup): EngineState {
+export function initialState(setup: EngineSetup): EngineState {
+  const { plan, monitor, RoutedNetwork, spec, isSlow, idleTypes, summary } = setup;
   const agenda = new Agenda<AgendaItem>();
   for (let replica = 0; replica < plan.replicas; replica++)
     agenda.put(0, { kind: 'start', replica, cause: -1 });
@@ -128,6 +133,7 @@ export function initialState({ plan, monitor, RoutedNetwork }: EngineSetup): Eng
     clients: plan.clients.map(createClient),
     monitor,
     counts: new Counts(),
+    loops: new LoopFinder({ plan, spec, isSlow, idleTypes, summary }),
     hash: new TraceHash(plan.preface),
   };
 }
@@ -143,6 +149,7 @@ export function cloneState(state: EngineState, isNeeded?: (item: AgendaItem) => 
     clients: state.clients.slice(),
     monitor: state.monitor.clone(),
     counts: state.counts.clone(),
+    loops: state.loops.clone(),
     hash: state.hash.clone(),
   };
 }

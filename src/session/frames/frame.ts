@@ -27,6 +27,7 @@ import type { FrameNames } from '../../core/text/display-names.ts';
 import type { Board } from './board.ts';
 import type { CorruptionFrame } from './corruption.ts';
 import type { LiarChoice, ReplyChoice } from './liar-choice.ts';
+import type { LoopFrame } from './loop.ts';
 import type { Narration } from './narration.ts';
 import type { InputTask } from './task.ts';
 
@@ -76,6 +77,8 @@ export interface Frame {
   readonly broken?: Broken;
   /** The first property that was violated without an alarm, as a step of the proof is; absent: none. */
   readonly violated?: string;
+  /** Present while the views repeat without a decision. A local view has none. */
+  readonly loop?: LoopFrame;
   /** The user's act that has just ended, in sentences. Absent: there is none, or `line` tells all of it. */
   readonly act?: string;
   /** What the liars that the user controls are about to say. Absent: nothing, at this moment. */

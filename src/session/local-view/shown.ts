@@ -6,6 +6,7 @@
 import { broken } from '../../core/kernel/assert.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { StopReason } from '../frames/stop.ts';
+import { loopFrameAt } from '../loop/loop-at.ts';
 import { withSubject } from '../narration/subject.ts';
 import type { Moved } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -20,7 +21,12 @@ export function frameAt(
   const repaired = (full: Frame): Frame => corruption?.withRepairs(run, full) ?? full;
   const plain =
     view === null
-      ? { ...repaired(run.withBoard(frame)), ...told?.toldAt(frame), ...lastAct?.actAt(run, frame) }
+      ? {
+          ...repaired(run.withBoard(frame)),
+          ...told?.toldAt(frame),
+          ...lastAct?.actAt(run, frame),
+          ...loopFrameAt(run, cursor),
+        }
       : requireLocalView(localView).visibleFrame(view, frame);
   const shown = view === null && choices !== null ? choices.withChoices(run, plain) : plain;
   // If the viewer is the hidden liar, what it sends would reveal that.

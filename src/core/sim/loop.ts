@@ -1,0 +1,215 @@
+/**
+ * Recognises a run that goes in circles. Two views are alike if the same honest replicas send the same kinds
+ * of message in them, and a loop is a series of views that keeps repeating while a decision is awaited.
+ * Ordinary runs decide soon, so events are only noted, and are read when somebody asks or many have piled up.
+ */
+
+import type { View } from '../kernel/ids.ts';
+import type { Message } from '../kernel/message.ts';
+import type { MessageSummary } from '../kernel/present.ts';
+import { isLockStep, type Spec } from '../kernel/spec.ts';
+import type { ReplicaEvent, TraceEvent } from '../kernel/trace.ts';
+import type { World } from '../kernel/verdicts/property.ts';
+import { limits } from './limits.ts';
+import type { LoopEntry } from './report-types.ts';
+
+/** Two are too few, because correct Tendermint can repeat its rounds twice before it decides. */
+const minRepeats = 3;
+/** So many of the newest views may still lack messages. What is sent for an older one is ignored. */
+const openViews = 4;
+/** A slow protocol passes many equal views on its way to any decision, so its loop needs this many. */
+const minViewsIfSlow = 24;
+
+export interface ViewStart {
+  readonly view: View;
+  /** The first event in which an honest replica sent a message of this view. */
+  readonly event: number;
+}
+
+export interface Loop extends LoopEntry {
+  /** The views with which the first and the second repetition begin. */
+  readonly first: ViewStart;
+  readonly second: ViewStart;
+  /** The views of the last complete repetition. */
+  readonly last: readonly ViewStart[];
+  /** The view that follows them. */
+  readonly next: ViewStart;
+}
+
+export interface LoopSetup {
+  readonly plan: { readonly replicas: number };
+  readonly spec?: Spec | undefined;
+  readonly isSlow?: boolean | undefined;
+  readonly idleTypes: ReadonlySet<string>;
+  readonly summary?: ((message: Message) => MessageSummary) | undefined;
+}
+
+interface SeenView extends ViewStart {
+  /** One bit for each kind of message and each sender. */
+  readonly sent: bigint;
+}
+
+/** The newest closed views, as far back as they repeat with some period. */
+interface Streak {
+  readonly first: ViewStart;
+  readonly second?: ViewStart;
+  readonly length: number;
+}
+
+interface Views {
+  /** In the order in which they appeared, so their numbers do not matter. */
+  readonly closed: readonly SeenView[];
+  readonly open: readonly SeenView[];
+  /** The streaks of the periods 1, 2, and so on. */
+  readonly streaks: readonly Streak[];
+}
+
+interface Unread {
+  readonly event: ReplicaEvent;
+  readonly earlier: Unread | null;
+  readonly count: number;
+}
+
+const noViews: Views = { closed: [], open: [], streaks: [] };
+
+/** Its fields hold immutable values, so a copy shares them. */
+export class LoopFinder {
+  private readonly setup: LoopSetup;
+  /** The number of unanswered requests. In a protocol with inputs, it is 1 until the first decision. */
+  private awaited: number;
+  private unread: Unread | null = null;
+  private views = noViews;
+  private kinds: readonly string[] = [];
+
+  constructor(setup: LoopSetup) {
+    this.setup = setup;
+    this.awaited = setup.spec?.values ? 1 : 0;
+  }
+
+  observe(event: TraceEvent, world: Pick<World, 'hasLied'>): void {
+    if (event.kind === 'client') {
+      const { action } = event;
+      if (action.kind === 'submitted') this.awaited++;
+      if (action.kind === 'received' && action.accepted !== null) this.restart(this.awaited - 1);
+    }
+    if (event.kind !== 'replica' || this.awaited === 0) return;
+    const decides = event.effects.some(({ kind }) => kind === 'commit');
+    if ((!decides && event.sent.length === 0) || world.hasLied(event.replica)) return;
+    if (decides) this.restart(this.setup.spec?.values ? 0 : this.awaited);
+    else this.note(event);
+  }
+
+  /** The loop in which the run is now, or null. */
+  find(): Loop | null {
+    // Rounds in lock-step are alike by design, and their number is fixed.
+    if (this.setup.spec && isLockStep(this.setup.spec)) return null;
+    this.readEvents();
+    let best: Loop | null = null;
+    for (let views = this.views; views.open.length > 0; views = closeOldest(views)) {
+      for (const loop of listLoops(views)) if (best === null || explainsMore(loop, best)) best = loop;
+    }
+    return best && this.setup.isSlow && best.period * best.repeats < minViewsIfSlow ? null : best;
+  }
+
+  clone(): LoopFinder {
+    return Object.assign(new LoopFinder(this.setup), this);
+  }
+
+  private restart(awaited: number): void {
+    this.awaited = awaited;
+    this.unread = null;
+    this.views = noViews;
+  }
+
+  private note(event: ReplicaEvent): void {
+    this.unread = { event, earlier: this.unread, count: (this.unread?.count ?? 0) + 1 };
+    if (this.unread.count >= limits.unreadForLoop) this.readEvents();
+  }
+
+  private readEvents(): void {
+    const events: ReplicaEvent[] = [];
+    for (; this.unread !== null; this.unread = this.unread.earlier) events.push(this.unread.event);
+    for (const event of events.reverse()) {
+      for (const { type, view, hollow } of listOwnMessages(event, this.setup)) {
+        const kind = hollow ? `empty ${type}` : type;
+        if (!this.kinds.includes(kind)) this.kinds = [...this.kinds, kind];
+        const bit = this.kinds.indexOf(kind) * this.setup.plan.replicas + event.replica;
+        this.views = addSent(this.views, { view, event: event.index, sent: 1n << BigInt(bit) });
+      }
+    }
+  }
+}
+
+/** What a replica says about a view in this event, without resent, relayed and idle messages. */
+export function listOwnMessages(
+  event: ReplicaEvent,
+  { summary, idleTypes }: LoopSetup,
+): readonly (MessageSummary & { readonly view: View })[] {
+  return event.effects.flatMap((effect) => {
+    if ((effect.kind !== 'send' && effect.kind !== 'broadcast') || effect.resend) return [];
+    const { message } = effect;
+    if (idleTypes.has(message.type) || ('replica' in message && message.replica !== event.replica)) return [];
+    const said = summary?.(message);
+    const view = said?.view ?? event.view;
+    return said === undefined || said.relayed || view === undefined ? [] : { ...said, view };
+  });
+}
+
+function addSent(views: Views, seen: SeenView): Views {
+  const { open, closed } = views;
+  const known = open.find(({ view }) => view === seen.view);
+  if (known)
+    return { ...views, open: open.with(open.indexOf(known), { ...known, sent: known.sent | seen.sent }) };
+  if (closed.some(({ view }) => view === seen.view)) return views;
+  const more = { ...views, open: [...open, seen] };
+  return open.length < openViews ? more : closeOldest(more);
+}
+
+function closeOldest(views: Views): Views {
+  const [oldest, ...open] = views.open;
+  if (oldest === undefined) return views;
+  // The last complete repetition begins less than two periods ago.
+  const closed = [...views.closed, oldest].slice(-2 * limits.loopPeriod);
+  const newestFirst = closed.slice(-limits.loopPeriod).reverse();
+  const streaks = newestFirst.map((first, index) => {
+    const period = index + 1;
+    const streak = views.streaks[index];
+    const goesOn = streak !== undefined && views.closed.at(-period)?.sent === oldest.sent;
+    if (!goesOn) return { first, length: period };
+    return { first: streak.first, second: streak.second ?? oldest, length: streak.length + 1 };
+  });
+  return { closed, open, streaks };
+}
+
+/** The loops of the closed views, unless an open view has a message that does not fit. */
+function listLoops({ closed, open, streaks }: Views): readonly Loop[] {
+  return streaks.flatMap(({ first, second = first, length }, index) => {
+    const period = index + 1;
+    const repeats = Math.floor(length / period);
+    if (repeats < minRepeats) return [];
+    const expected = closed.slice(-period);
+    if (open.some(({ sent }, ahead) => (sent & ~(expected[ahead % period]?.sent ?? 0n)) !== 0n)) return [];
+    const starts = [...closed.slice(-period - (length % period)), ...open].map(toStart);
+    const next = starts[period];
+    return next
+      ? {
+          period,
+          repeats,
+          first: toStart(first),
+          second: toStart(second),
+          last: starts.slice(0, period),
+          next,
+        }
+      : [];
+  });
+}
+
+function toStart({ view, event }: ViewStart): ViewStart {
+  return { view, event };
+}
+
+/** A long period may contain a few equal views, so the loop that began first is the real one. */
+function explainsMore(loop: Loop, other: Loop): boolean {
+  if (loop.first.event !== other.first.event) return loop.first.event < other.first.event;
+  return loop.repeats > other.repeats;
+}
