@@ -7,6 +7,7 @@ import { findResult } from '../../core/proof/results.ts';
 import { people } from '../../core/scenario/builders.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
 import { loadProof } from '../../session/inspection/droppable-rules.ts';
+import { loopFrameAt } from '../../session/loop/loop-at.ts';
 import { PageRun } from '../../session/run/page-run.ts';
 import { readSession } from '../../session/run/page-session.ts';
 import { explainAttack, isCausedByAction } from '../explain/explain.ts';
@@ -34,7 +35,16 @@ export async function describeRuleRun(session: SessionFile, verdict: string): Pr
   const values = readValues(run, event);
   const isStall = !isCausedByAction(violation, run.recording.event(event));
   const outcome = isStall ? 'stall' : (OUTCOMES[verdict] ?? 'violation');
-  return { told, session, verdict, event, outcome, values, brokenLemma };
+  return {
+    told,
+    session,
+    verdict,
+    event,
+    outcome,
+    values,
+    brokenLemma,
+    ...(isStall && loopFrameAt(run, event + 1)),
+  };
 }
 
 /** Gives the accounts of a found run the names that they have in the examples. */

@@ -40,6 +40,8 @@ export type ReportNews = (news: Partial<SearchNews>) => void;
 
 export interface RuleRun extends Pick<Attack, 'session' | 'verdict' | 'event' | 'told'> {
   readonly outcome: RunGoal | 'violation';
+  /** Absent unless the run has been going in circles until its violation. */
+  readonly loop?: Frame['loop'];
   /** What the page needs to colour the values as the picture does. */
   readonly values: Pick<Frame, 'contested' | 'task' | 'valueNames'>;
   /** The step that makes a lemma false, preferably one whose proof fails. The table marks this step. */

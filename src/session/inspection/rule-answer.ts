@@ -26,10 +26,17 @@ export interface RuleAnswer extends Evaluation, Safety {
   /** A rule is left out if it only lowers a threshold, and a failed condition shows that. */
   readonly dropped: readonly DroppableRule[];
   /** The scenario of the dropped rule. Null if there is none, or if anything else has changed too. */
-  readonly prepared: { readonly replicas: number | undefined; readonly isHarmless: boolean } | null;
+  readonly prepared: PreparedRun | null;
   readonly hasProof: boolean;
   /** A scenario with these rules and no faults. Null for a user's protocol. */
   readonly plainScenario: object | null;
+}
+
+interface PreparedRun {
+  readonly replicas: number | undefined;
+  readonly isHarmless: boolean;
+  /** The setting of an endless run, in words. Null for any other run. */
+  readonly needs: string | null;
 }
 
 interface Safety {
@@ -80,7 +87,11 @@ function findPrepared(
   const run = bugs.length === 1 ? findPreparedRun(id, bugs.join()) : undefined;
   if (run === undefined || own.some(([name, value]) => run.protocol.options?.own?.[name] !== value))
     return null;
-  return { replicas: run.protocol.replicas, isHarmless: run.until?.violated === undefined };
+  return {
+    replicas: run.protocol.replicas,
+    isHarmless: run.until?.violated === undefined,
+    needs: findPack(id)?.endlessRuns?.[run.id] ?? null,
+  };
 }
 
 /** True if the bug changes a threshold of one of these conditions. */

@@ -1,6 +1,6 @@
 /** What follows from the rules and thresholds of the open run: the reason at once, and then a real run. */
 
-import { Play } from 'lucide-react';
+import { Play, Repeat } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { RuleRun, SearchNews } from '../../../explore/page-search/types.ts';
 import type { RuleAnswer } from '../../../session/inspection/rule-answer.ts';
@@ -94,7 +94,10 @@ function Card({ answer, topic, onShowStage }: CardProps): ReactNode {
       </p>
       <div className="flex-row">
         {question && <RunButton search={search} onWatch={watch} />}
-        {run && (
+        {run?.loop && (
+          <Button onClick={() => watch({ kind: 'json', value: run.session })}>Watch from the start</Button>
+        )}
+        {run && !run.loop && (
           <Button onClick={() => watch({ kind: 'json', value: run.session }, run.event + 1)}>
             See how it ends
           </Button>
@@ -133,6 +136,12 @@ function RunButton({
     return (
       <Button onClick={isOver ? search.start : search.cancel}>{isOver ? 'Search again' : 'Stop'}</Button>
     );
+  if (run.loop)
+    return (
+      <Button look="primary" onClick={() => onWatch({ kind: 'json', value: run.session }, run.event + 1)}>
+        <Repeat size={16} /> See the loop
+      </Button>
+    );
   return (
     <Button look="primary" onClick={() => onWatch({ kind: 'json', value: run.session })}>
       <Play size={16} /> {WATCH[run.outcome]}
@@ -164,6 +173,7 @@ function DroppedRules({ answer, run, onWatch }: DroppedRulesProps): ReactNode {
           )}
         </p>
       ))}
+      {run?.loop && answer.prepared?.needs && <p>This run needs {answer.prepared.needs}.</p>}
       {run && !run.told.table && <p>{named(run.told.facts)}</p>}
       {run?.told.table && (
         <AttackTableView

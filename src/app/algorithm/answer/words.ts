@@ -60,7 +60,7 @@ function describeChanges({ changed, dropped, protocol }: RuleAnswer): string {
   return `With ${numbers}, and ${formatCount(dropped.length, 'rule')} struck out`;
 }
 
-function describeOutcome(answer: RuleAnswer, { outcome, verdict }: RuleRun, subject: string): string {
+function describeOutcome(answer: RuleAnswer, { outcome, verdict, loop }: RuleRun, subject: string): string {
   const liars = answer.liars ?? 0;
   // The run of a dropped rule often needs no liar.
   const hasLiars = liars > 0 && answer.dropped.length === 0;
@@ -69,7 +69,7 @@ function describeOutcome(answer: RuleAnswer, { outcome, verdict }: RuleRun, subj
     case 'fork':
       return hasLiars ? `${culprits} can cause a fork` : `${subject} can fork`;
     case 'stall':
-      return `${subject} can stall`;
+      return `${subject} can ${loop ? 'go in circles without a decision' : 'stall'}`;
     case 'deceived-client':
       return hasLiars ? `${culprits} can deceive the client` : 'the client can be deceived';
     case 'forced-view-change':
@@ -82,7 +82,7 @@ function describeOutcome(answer: RuleAnswer, { outcome, verdict }: RuleRun, subj
 function describeSize({ protocol, prepared }: RuleAnswer, run: RuleRun): string {
   const { scenario } = run.session.session;
   const replicas = typeof scenario === 'string' ? prepared?.replicas : scenario.protocol.replicas;
-  return replicas === protocol.replicas
+  return replicas === protocol.replicas || prepared?.needs
     ? ''
     : ` with ${replicas} replicas instead of your ${protocol.replicas}`;
 }
