@@ -156,6 +156,8 @@ export interface DescribeContext {
   readonly options: ProtocolOptions;
   /** The planted bugs. Only the ring, the board, the Inspector and `waitingFor` are told of them. */
   readonly bugs?: ReadonlySet<string>;
+  /** Only the board of a liar has it: the last message of a type that the liar really sent. */
+  readonly lastSent?: (type: string) => Message | undefined;
 }
 
 /** What the Inspector shows of a replica. */

@@ -182,10 +182,13 @@ function whyUnpaid(
   { letter }: BoardValue,
   lines: readonly ReplicaCells[],
   refusals: readonly RefusedSlot[],
-): Pick<BoardValue, 'refused' | 'skipped'> {
+): Pick<BoardValue, 'refused' | 'refusedAt' | 'skipped'> {
   const own = refusals.filter(({ digest }) => letterOf(source, digest) === letter);
   const refused = own.find(({ reason }) => reason !== null)?.reason;
-  if (refused) return { refused };
+  const refusedAt = lines.map(({ id }) => id).filter((id) => own.some(({ replica }) => replica === id));
+  const hasPaid = ({ id, entries, executed }: ReplicaCells): boolean =>
+    !refusedAt.includes(id) && entries.some(({ slot, value }) => slot <= executed && value === own[0]?.digest);
+  if (refused) return lines.some(hasPaid) ? { refused, refusedAt } : { refused };
   const isRepeat = ({ replica, slot, digest }: RefusedSlot): boolean =>
     lines.some(
       ({ id, entries }) => id === replica && entries.some((at) => at.slot < slot && at.value === digest),

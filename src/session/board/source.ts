@@ -2,6 +2,7 @@
 
 import type { Snapshot } from '../../core/kernel/application.ts';
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { Message } from '../../core/kernel/message.ts';
 import type { DescribeContext, ReplicaGlyph } from '../../core/kernel/present.ts';
 import type { Board } from '../frames/board.ts';
 import type { Frame } from '../frames/frame.ts';
@@ -34,16 +35,30 @@ export interface HeldState {
   readonly glyph: ReplicaGlyph;
 }
 
+/** The search for a liar's last message goes back this many events. */
+const MAX_EVENTS = 2000;
+
 export function createBoardSource(run: PageRun, frame: Frame): BoardSource {
   const { cursor, viewer } = frame;
   const { replicas, faults, options } = run.assembly.plan;
   const bugs = new Set(run.assembly.plan.bugs);
   const shown = frame.replicas.filter(({ id }) => viewer === undefined || id === viewer);
-  const holders = shown.map(({ id, status, glyph: inMemory, onDisk }): Holder => {
+  const holders = shown.map(({ id, status, behaviour, glyph: inMemory, onDisk }): Holder => {
     const state = status === 'crashed' ? stateOnDisk(run, id, cursor) : run.recording.stateAt(id, cursor);
     const glyph = inMemory ?? onDisk;
     const held = state && glyph && { protocol: state.protocol, application: state.application, glyph };
-    return { id, ctx: { self: id, replicas, faults, options, bugs }, held: held ?? null };
+    const lastSent = (type: string): Message | undefined => findLastSent(run, cursor, id, type);
+    const ctx = { self: id, replicas, faults, options, bugs, ...(behaviour !== 'honest' && { lastSent }) };
+    return { id, ctx, held: held ?? null };
   });
   return { run, frame, holders, smallLetters: new Map(Object.entries(frame.smallLetters ?? {})) };
+}
+
+function findLastSent(run: PageRun, cursor: number, sender: ReplicaId, type: string): Message | undefined {
+  for (let index = cursor - 1; index >= Math.max(0, cursor - MAX_EVENTS); index--) {
+    const sent = run.recording.event(index)?.sent ?? [];
+    const found = sent.find(({ from, message }) => from === sender && message.type === type);
+    if (found !== undefined) return found.message;
+  }
+  return undefined;
 }

@@ -85,6 +85,8 @@ export interface BoardValue {
   readonly skipped?: 'repeated' | 'outdated';
   /** Why the ledger has refused it: "not enough balance". */
   readonly refused?: string;
+  /** The replicas that have refused it, if others have paid it. */
+  readonly refusedAt?: readonly ReplicaId[];
 }
 
 /** Logs and tables: a cell for each row and column. */

@@ -53,7 +53,8 @@ export function describeCell(cell: BoardCell, drawn: readonly string[] = []): st
 }
 
 /** "25 USD to account 2, now lost" */
-export function describeValue({ words, isLost, skipped, refused }: BoardValue): string {
+export function describeValue({ words, isLost, skipped, refused, refusedAt }: BoardValue): string {
+  if (refusedAt !== undefined) return `${words}, refused only by ${endpointNames(refusedAt)}`;
   if (refused !== undefined) return `${words}, refused: ${refused}`;
   if (skipped === 'repeated') return `${words}, executed only once`;
   if (skipped) return `${words}, skipped where its client’s next request came first`;

@@ -119,7 +119,7 @@ function compare(slot: Slot, commit: Decided, installed: InstalledView): Violati
   if (found === commit.digest) return null;
   const facts = stated(
     'R{first} decided {value} at slot {slot} in view {view}; ' +
-      'R{second} installed view {later}, which proposes {other} there.',
+      'R{second} installed view {later}, whose NEW-VIEW has {other} there.',
     {
       first: commit.replica,
       value: valueSaid(commit.digest),

@@ -8,7 +8,7 @@ import {
   type ReplicaId,
   votesFor,
 } from '../../kit/index.ts';
-import { nullDigest } from '../messages.ts';
+import { nullDigest, type ViewChange } from '../messages.ts';
 import { entriesOf, isActive, type PbftState, type SlotState } from '../state.ts';
 import { type Cluster, clusterOf, commitsNeeded, preparesNeeded, viewChangesNeeded } from '../turn.ts';
 import { changesFor } from '../view-change/change.ts';
@@ -24,7 +24,7 @@ export const board: BoardView<PbftState> = {
 function variables(state: PbftState, ctx: DescribeContext): readonly BoardVariable[] {
   const { view } = state;
   const isChanging = !isActive(state);
-  const reported = isChanging ? (state.changes[ctx.self]?.prepared ?? []) : [];
+  const reported = isChanging ? (ownReport(state, ctx)?.prepared ?? []) : [];
   const carried = reported.map(({ proposal }) => proposal.digest).filter((digest) => digest !== nullDigest);
   return [
     {
@@ -46,6 +46,13 @@ function variables(state: PbftState, ctx: DescribeContext): readonly BoardVariab
       isIdle: !isChanging,
     },
   ];
+}
+
+/** A liar may have sent another VIEW-CHANGE than the one that it holds. */
+function ownReport(state: PbftState, ctx: DescribeContext): ViewChange | null | undefined {
+  // The cast holds because the message was found by its type.
+  const sent = ctx.lastSent?.('VIEW-CHANGE') as ViewChange | undefined;
+  return sent?.view === state.view ? sent : state.changes[ctx.self];
 }
 
 /** A prepared certificate stays when a view ends, so its value is held until a new proposal comes. */

@@ -135,7 +135,7 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
     'a NEW-VIEW without what was decided',
     [...backed, at(1, [commitEffect(1, 0, A)]), at(2, took, forgetting)],
     [1, 2],
-    'installed view 1, which proposes nothing there',
+    'installed view 1, whose NEW-VIEW has nothing there',
   ],
   [
     'pbft/newview-preserves',
@@ -149,14 +149,14 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
     'decided in the old view after the new one forgot it',
     [...backed, at(2, took, nulling), at(3, [commitEffect(1, 0, A)])],
     [3, 2],
-    'which proposes null there',
+    'whose NEW-VIEW has null there',
   ],
   [
     'pbft/newview-preserves',
     'forgotten behind a checkpoint that nothing proves',
     [...backed, at(1, [commitEffect(1, 0, A)]), at(2, took, claiming(1, []))],
     [1, 2],
-    'which proposes nothing there',
+    'whose NEW-VIEW has nothing there',
   ],
   [
     'pbft/newview-preserves',
@@ -167,7 +167,7 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
       at(2, took, claiming(1, Array(3).fill(checkpointProof(4, A)[0]))),
     ],
     [1, 2],
-    'which proposes nothing there',
+    'whose NEW-VIEW has nothing there',
   ],
   [
     'pbft/newview-preserves',
@@ -178,14 +178,14 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
       at(2, [{ kind: 'refuse', why: 'duplicate', because: {}, kept: commit(1, proposal(1, 1, B)) }], nulling),
     ],
     [1, 2],
-    'which proposes null there',
+    'whose NEW-VIEW has null there',
   ],
   [
     'pbft/newview-preserves',
     'forgotten by the first of two NEW-VIEWs for one view',
     [...backed, at(2, took, nulling), at(0, took, keeping), at(3, [commitEffect(1, 0, A)])],
     [3, 2],
-    'which proposes null there',
+    'whose NEW-VIEW has null there',
   ],
   [
     'pbft/commit-backed',
