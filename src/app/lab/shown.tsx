@@ -68,7 +68,8 @@ function WithoutRing({ card, children }: WithoutRingProps): ReactNode {
 
 /** A phone shows the ring or the board. The focus chooses, until the learner switches. */
 function OneAtATime({ board, card, ...ring }: RingPictureProps & Pick<WithoutRingProps, 'card'>): ReactNode {
-  const focus = useUi((state) => state.focus);
+  // A focus that points at nothing leaves the learner's choice alone.
+  const focus = useUi(({ focus }) => (focus?.words || focus?.part ? focus : null));
   const [choice, setChoice] = useState<{ readonly focus: typeof focus; readonly isBoard: boolean }>();
   const isBoard = choice?.focus === focus ? choice.isBoard : focus?.part === 'board' && !ring.editable;
   return (

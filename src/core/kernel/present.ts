@@ -2,7 +2,7 @@
 
 import type { Digest, ReplicaId, Slot, View } from './ids.ts';
 import type { Weighed } from './members.ts';
-import type { MessageHeader, Request } from './message.ts';
+import type { Message, MessageHeader, Request } from './message.ts';
 import type { Text } from './message-template.ts';
 import type { ProtocolOptions } from './options.ts';
 import type { TreeEpochs } from './shown/epochs.ts';

@@ -185,9 +185,12 @@ function whyUnpaid(
 ): Pick<BoardValue, 'refused' | 'refusedAt' | 'skipped'> {
   const own = refusals.filter(({ digest }) => letterOf(source, digest) === letter);
   const refused = own.find(({ reason }) => reason !== null)?.reason;
-  const refusedAt = lines.map(({ id }) => id).filter((id) => own.some(({ replica }) => replica === id));
+  const refusedAt = lines
+    .map(({ id }) => id)
+    .filter((id) => own.some(({ replica, reason }) => replica === id && reason !== null));
   const hasPaid = ({ id, entries, executed }: ReplicaCells): boolean =>
-    !refusedAt.includes(id) && entries.some(({ slot, value }) => slot <= executed && value === own[0]?.digest);
+    !refusedAt.includes(id) &&
+    entries.some(({ slot, value }) => slot <= executed && value === own[0]?.digest);
   if (refused) return lines.some(hasPaid) ? { refused, refusedAt } : { refused };
   const isRepeat = ({ replica, slot, digest }: RefusedSlot): boolean =>
     lines.some(

@@ -75,7 +75,7 @@ test(
     'a try fails, and the next one is solved with a hint, handed in and shown on its card': async (page) => {
       await pressTurns(page, ['Wait', 'Wait']);
       await expectOutcome(page, 'failed');
-      await pressTurns(page, ['Next try']);
+      await pressTurns(page, ['Start again']);
       await button(page, 'Hint (+1 move)').dblclick({ delay: 50 });
       await expect(page.getByText('Hint 1 of')).toBeVisible();
       await tell(page, 0, 3, 'B');

@@ -5,8 +5,6 @@ import type { PlayerTurn } from './challenge-state.ts';
 export interface Presentation {
   /** The picture after the last turn. */
   readonly shot: Shot;
-  /** The line that gives the accounts their names. */
-  readonly owners: string | undefined;
   /** Describes the last turn if it was a move with several effects. Otherwise it is empty. */
   readonly move: string;
   /** Says who has the money after a win. Otherwise it is empty. */

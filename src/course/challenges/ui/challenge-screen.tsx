@@ -2,7 +2,6 @@
 
 import { Lightbulb, RotateCcw, Undo2 } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { Shown } from '../../../app/lab/shown.tsx';
 import { useHasSeen } from '../../../app/player/clip-controls.tsx';
 import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import { isEmbedded } from '../../../app/routes/embed.ts';
@@ -33,7 +32,10 @@ import { savedProgress } from './challenge-progress.ts';
 import { Evidence } from './evidence.tsx';
 import {
   type GameView,
+  isJudged,
   openGame,
+  playOn,
+  replaceTurns,
   runToEnd,
   scoreWithHints,
   startAgain,
@@ -48,6 +50,7 @@ import { Head, timeWords } from './head.tsx';
 import { LieControls, listOtherOffers } from './lie-controls.tsx';
 import { openLies } from './lying.ts';
 import { NameForm, playWith, useNaming } from './name-form.tsx';
+import { GamePicture } from './picture.tsx';
 import { bestSolution, player as student } from './student.ts';
 import { asksPrediction, Narration, ownAnnouncement, Task } from './task.tsx';
 import './challenge.css';
@@ -96,6 +99,7 @@ interface PlayedProps extends Pick<PlayState<GameView>, 'busy' | 'change'> {
 
 function Played({ game: played, course, busy, change }: PlayedProps) {
   const services = usePage();
+  const named = useNamed();
   const player = getClipPlayer(services);
   const isSeen = useHasSeen(played.clip, played.clip.to);
   const game = isSeen ? played : withoutLastOutcome(played);
@@ -107,7 +111,7 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
   const press = (turn: PlayerTurn) => {
     setMenu(null);
     // A faster player first sees that the try is over.
-    if (played.standing.outcome !== null) void player.finish();
+    if (isJudged(played)) void player.finish();
     else change((page, now) => takeTurn(page, now, turn));
   };
   // An act happens at the end of the last turn, so its menu belongs to that picture.
@@ -129,8 +133,10 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
     });
   };
   const wait = { label: `${WAIT} ${timeWords(challenge.waitMs)}`, act: () => press(WAIT) };
-  const main =
-    outcome === null ? { label: DELIVER, act: () => press(DELIVER) } : onwards(game, course, change, next);
+  const main = isJudged(game)
+    ? onwards(game, course, change, next)
+    : { label: DELIVER, act: () => press(DELIVER) };
+  const second = isJudged(game) ? { label: 'Play on', act: () => change(playOn) } : wait;
   const afterName = (button: Press): Press => (naming.isAsked ? { ...button, act: null } : button);
   return (
     <Frame
@@ -172,13 +178,13 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
         </Task>
       }
       buttons={listButtons(game, change).map(afterName)}
-      second={outcome === null ? afterName(wait) : undefined}
-      main={afterName(main)}
+      second={outcome === null ? afterName(second) : undefined}
+      main={afterName({ ...main, label: game.answer ? named(main.label) : main.label })}
       busy={busy}
     >
       <Table
         game={game}
-        menu={busy || outcome !== null ? null : menu}
+        menu={busy || isJudged(game) ? null : menu}
         setMenu={openMenu}
         onReplica={openReplica}
         press={press}
@@ -258,7 +264,20 @@ function listButtons({ challenge, standing, turns, hints }: GameView, change: Ch
 }
 
 /** The main button at the end of a try. */
-function onwards({ standing }: GameView, course: InCourse | null, change: Change, next: Press): Press {
+function onwards(
+  { standing, answer }: GameView,
+  course: InCourse | null,
+  change: Change,
+  next: Press,
+): Press {
+  // Going back would give up a try that counts.
+  if (answer?.event && standing.outcome !== 'tried') {
+    const { name, turns } = answer.event;
+    return {
+      label: `Back to before ${name}`,
+      act: () => change((page, now) => replaceTurns(page, now, turns)),
+    };
+  }
   if (standing.outcome !== 'solved') return { label: NEXT_TRY, act: () => change(startAgain) };
   if (course !== null) return { label: course.next.label, act: () => location.assign(course.next.hash) };
   if (isEmbedded()) return { label: 'Play again', act: () => change(startAgain) };
@@ -279,18 +298,17 @@ interface TableProps {
 function Table({ game, menu, setMenu, onReplica, press, isInert }: TableProps) {
   const { store } = usePage();
   const replicas = useUi((state) => state.info?.replicas ?? 0);
-  const { show, evidence, outcome, liars } = game.standing;
+  const { evidence, outcome } = game.standing;
   const look = (replica: number) => {
     setMenu(null);
     void store.getState().actions.setLocalView(replica);
   };
   return (
     <div className={evidence === null ? 'challenge-table' : 'challenge-table has-evidence'} inert={isInert}>
-      <Shown
-        name={evidence === null ? show : 'ring'}
-        onReplica={onReplica && ((replica, anchor) => outcome === null && onReplica({ replica, anchor }))}
+      <GamePicture
+        game={game}
+        onReplica={onReplica && ((replica, anchor) => !isJudged(game) && onReplica({ replica, anchor }))}
         marked={menu === null ? [] : [menu.replica]}
-        yours={liars}
       />
       {evidence !== null && <Evidence {...evidence} replicas={replicas} isOpen={outcome === null} />}
       {menu !== null && (

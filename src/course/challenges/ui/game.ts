@@ -16,12 +16,13 @@ import type { Challenge } from '../model/challenge.ts';
 import { type ChallengeState, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
 import type { HandIn } from '../model/hand-in.ts';
 import type { MenuLie } from '../model/menu-lie.ts';
+import type { Presentation } from '../model/presentation.ts';
 import { compareScores, type Score, withHints } from '../model/score.ts';
 import { isSimilarTitle, likeliestFirst, rulesId } from '../model/versions.ts';
 import { challengeProgress, noteGame, type SavedGame, savedProgress } from './challenge-progress.ts';
 import { bestSolution, fitsName, ownSeed, player, titleOfSeed } from './student.ts';
 
-export interface GameView extends SavedGame {
+export interface GameView extends SavedGame, Presentation {
   readonly challenge: Challenge;
   readonly standing: ChallengeState;
   /** The last turn as the picture plays it, and the game before it. Without a turn, the clip is empty. */
@@ -31,6 +32,8 @@ export interface GameView extends SavedGame {
   readonly aside?: { readonly hint: number } | Problem;
   /** The lies that are open on the ring. Any other turn closes them. */
   readonly lying?: Lying | undefined;
+  /** True if the player wants to go on with a try that can no longer succeed. */
+  readonly playsOn?: boolean | undefined;
 }
 
 export interface Lying {
@@ -47,7 +50,7 @@ const MAX_REPLAYS = 10;
 /** A player waits many times, so a long wait hurries. In ms. */
 const TURN_MS = 4000;
 
-type Unplayed = Omit<GameView, 'standing' | 'clip' | 'before' | 'aside' | 'seed'> & {
+type Unplayed = Omit<GameView, 'standing' | 'clip' | 'before' | 'aside' | 'seed' | keyof Presentation> & {
   readonly seed: number | undefined;
 };
 
@@ -111,7 +114,11 @@ export function replaceTurns(
   game: GameView,
   turns: readonly PlayerTurn[],
 ): Promise<GameView | Problem> {
-  return shown(page, { ...game, turns: [...turns] });
+  return shown(page, { ...game, turns: [...turns], playsOn: false });
+}
+
+export function playOn(page: PageServices, game: GameView): Promise<GameView | Problem> {
+  return shown(page, { ...game, playsOn: true });
 }
 
 export function undo(page: PageServices, game: GameView): Promise<GameView | Problem> {
@@ -123,7 +130,7 @@ export function startAgain(page: PageServices, game: GameView): Promise<GameView
   const { challenge, seed, turns, standing } = game;
   if (standing.outcome === 'solved') return shown(page, { challenge, seed, turns: [], hints: 0 });
   const kept = turns.slice(0, standing.counted.turns);
-  return shown(page, { ...game, turns: kept.length === 0 ? [] : [...kept, NEXT_TRY] });
+  return replaceTurns(page, game, kept.length === 0 ? [] : [...kept, NEXT_TRY]);
 }
 
 /** The next hint. After the last one, those that were paid for come again. */
@@ -193,17 +200,28 @@ export async function showGame(
   game: Unplayed,
   before?: ChallengeState,
 ): Promise<GameView | Problem> {
-  const { challenge, turns, hints, possible } = game;
+  const { challenge, turns, hints, possible, playsOn } = game;
   const standing = await page.engine.playChallenge(challenge.text, game.seed, turns);
   if ('problem' in standing) return standing;
-  const { session, cursor, seed, evidence, outcome } = standing;
+  const { seed, evidence, outcome } = standing;
+  const presented = await page.engine.presentChallenge(challenge.text, seed, turns);
+  if ('problem' in presented) return presented;
+  const answer = playsOn && outcome === null ? null : presented.answer;
+  const { shot } = answer ?? presented;
   const isHidden = evidence !== null && outcome !== 'solved';
   if (evidence !== null && !isHidden) queueCaughtLiar(challenge.text, seed, turns);
   const start = before === undefined || turns.at(-1) === NEXT_TRY ? standing : before;
   const viewer = isHidden ? (page.store.getState().frame?.viewer ?? 1) : undefined;
-  const clip = { session, from: Math.min(start.cursor, cursor), to: cursor, viewer, maxMs: TURN_MS };
+  const from = Math.min(start.cursor, shot.from);
+  const clip = { session: shot.session, from, to: shot.to, viewer, maxMs: TURN_MS };
   const problem = await getClipPlayer(page).start(clip);
-  return problem ?? { challenge, seed, turns, hints, possible, standing, clip, before: start };
+  const played = { challenge, seed, turns, hints, possible, playsOn };
+  return problem ?? { ...played, ...presented, answer, shot, standing, clip, before: start };
+}
+
+/** True at the end of a try, and while the page explains why it can no longer succeed. */
+export function isJudged({ standing, answer }: GameView): boolean {
+  return standing.outcome !== null || Boolean(answer);
 }
 
 /** The game without the outcome of its last turn. The page shows it while that turn still plays. */
@@ -213,6 +231,7 @@ export function withoutLastOutcome(game: GameView): GameView {
   const offers = standing.outcome === null ? standing.offers : before.offers;
   return {
     ...game,
+    answer: null,
     standing: { ...standing, checklist, outcome, says, language, comment, counted, ms, offers },
   };
 }

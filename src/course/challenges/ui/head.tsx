@@ -7,6 +7,7 @@ import { routes } from '../../../app/routes/routes.ts';
 import { useNamed } from '../../../app/widgets/names.ts';
 import { groupDigits } from '../../../core/text/names.ts';
 import { Feedback } from '../../frame/ui/answers.tsx';
+import { Prose } from '../../lessons/ui/prose.tsx';
 import { lessonHeadings } from '../../path/ui/headings.ts';
 import type { Challenge } from '../model/challenge.ts';
 import type { TryOutcome } from '../model/challenge-state.ts';
@@ -20,24 +21,42 @@ interface HeadProps {
   readonly children: ReactNode;
 }
 
+type Verdict = TryOutcome | 'hopeless';
+
+/** The task stays above the scrolling text if it leaves this many pixels for it. */
+const MIN_NEWS_HEIGHT = 60;
+
 /** It scrolls by itself, so that the actions below it stay in sight. */
 export function Head({ game, scores, children }: HeadProps): ReactNode {
   const named = useNamed();
   const { words, checklist, outcome, counted, ms } = game.standing;
   const { tries, endMs, language } = game.challenge;
   const isCounted = outcome === 'solved' || outcome === 'tried';
+  const verdict = outcome ?? (game.answer ? 'hopeless' : null);
+  const task = useRef<HTMLDivElement>(null);
   const box = useRef<HTMLElement>(null);
   const news = useRef<HTMLDivElement>(null);
   const [played, aside] = [game.turns.length, game.aside];
   // biome-ignore lint/correctness/useExhaustiveDependencies: the end of a turn brings new text.
   useLayoutEffect(() => {
-    box.current?.scrollTo({ top: played > 0 || aside ? (news.current?.offsetTop ?? 0) : 0 });
-  }, [played, aside, outcome, ms]);
+    if (!box.current || !task.current || !news.current) return;
+    const isPinned = box.current.clientHeight - task.current.offsetHeight >= MIN_NEWS_HEIGHT;
+    task.current.toggleAttribute('data-pinned', isPinned);
+    const top = news.current.offsetTop - (isPinned ? task.current.offsetHeight : 0);
+    box.current.scrollTo({ top: played > 0 || aside ? top : 0 });
+  }, [played, aside, verdict, ms]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
     <section className="challenge-head flex-column scroll-shade" aria-label="Goal" tabIndex={0} ref={box}>
       <Subject {...game.challenge} />
-      <h1 lang={language}>{named(words.task)}</h1>
+      <div className="challenge-task" ref={task}>
+        <h1 lang={language}>{named(words.task)}</h1>
+        {words.note !== '' && (
+          <p className="hint" lang={language}>
+            {named(words.note)}
+          </p>
+        )}
+      </div>
       <div className="challenge-goal">
         <ul aria-label="Checklist">
           {checklist.map(({ text, state }) => {
@@ -57,8 +76,8 @@ export function Head({ game, scores, children }: HeadProps): ReactNode {
         </p>
       </div>
       <div className="challenge-news" ref={news}>
-        <div role="status" aria-label="Judgement" data-outcome={outcome}>
-          {outcome !== null && <Judgement game={game} outcome={outcome} />}
+        <div role="status" aria-label="Judgement" data-outcome={verdict}>
+          {verdict !== null && <Judgement game={game} verdict={verdict} />}
         </div>
         {children}
       </div>
@@ -79,16 +98,26 @@ function Subject({ protocol, lesson: id }: Challenge): ReactNode {
   );
 }
 
-function Judgement({ game, outcome }: { readonly game: GameView; readonly outcome: TryOutcome }): ReactNode {
+function Judgement({ game, verdict }: { readonly game: GameView; readonly verdict: Verdict }): ReactNode {
   const named = useNamed();
-  const [title, rest] = verdicts[outcome](game);
-  const lesson = lessonHeadings.find(({ id }) => id === game.challenge.lesson);
+  const { standing, answer, balances, challenge } = game;
+  const [title, rest] = verdicts[verdict](game);
+  const lesson = lessonHeadings.find(({ id }) => id === challenge.lesson);
   return (
-    <Feedback isRight={outcome === 'solved' || outcome === 'tried'} title={named(title)}>
-      <p lang={game.standing.says ? game.standing.language : undefined}>
-        {named(game.standing.says ?? rest)}
-      </p>
-      {outcome === 'failed' && lesson && (
+    <Feedback isRight={verdict === 'solved' || verdict === 'tried'} title={title}>
+      {balances && <p data-balances>{named(balances)}</p>}
+      {answer ? (
+        <p lang={challenge.language}>
+          <Prose text={answer.shot.caption} />
+        </p>
+      ) : (
+        <p lang={standing.says ? standing.language : undefined}>{named(standing.says ?? rest)}</p>
+      )}
+      {answer?.event && (
+        <p className="hint">{`The picture shows that moment, ${timeWords(answer.event.ms)} into your try.`}</p>
+      )}
+      {answer && verdict === 'tried' && <p>{rest}</p>}
+      {(verdict === 'failed' || verdict === 'hopeless') && lesson && (
         <a href={routes.lesson.hash({ lesson: lesson.id })}>Lesson: {lesson.title}</a>
       )}
     </Feedback>
@@ -101,13 +130,14 @@ export function timeWords(ms: number): string {
   return ms < 120_000 ? `${groupDigits(Math.floor(ms / 10) / 100)} s` : `${Math.round(ms / 60_000)} min`;
 }
 
-const verdicts: Readonly<Record<TryOutcome, (game: GameView) => readonly [string, string]>> = {
+const verdicts: Readonly<Record<Verdict, (game: GameView) => readonly [string, string]>> = {
   solved: (game) => {
     const against = compareScores(scoreWithHints(game), game.challenge.par);
     const rank = against === 0 ? ' at par' : against < 0 ? ' below par' : '';
     return [`Solved${rank}, with ${scoreWords(scoreWithHints(game))}`, ''];
   },
-  failed: () => ['This try did not reach the goal', 'Undo a few turns, or try again.'],
+  failed: () => ['This try has failed', 'Undo a few turns, or try again.'],
+  hopeless: () => ['This try can no longer succeed', ''],
   tried: ({ standing }) => [`Try ${standing.counted.tries} counts`, 'Now try a different approach.'],
   again: () => ['This try does not count', 'You used the same actions in an earlier try.'],
 };

@@ -4,7 +4,7 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { ChoiceAnswer } from '../../../session/frames/liar-choice.ts';
 import { applySelection } from '../model/menu-lie.ts';
-import { type GameView, type Lying, replaceTurns } from './game.ts';
+import { type GameView, isJudged, type Lying, replaceTurns } from './game.ts';
 
 /** The game has no `lying` afterwards if nothing in this replica's menu can be chosen on the ring. */
 export function openLies(page: PageServices, game: GameView, liar: ReplicaId): Promise<GameView> {
@@ -22,7 +22,7 @@ export async function selectLie(
   const made = applySelection(lie, turns.slice(lying.since), hears);
   const next = await replaceTurns(page, game, [...turns.slice(0, lying.since), ...made]);
   if ('problem' in next) return { ...game, aside: { problem: wholeSentence(next.problem) } };
-  return next.standing.outcome === null ? withLies(page, next, lying) : next;
+  return isJudged(next) ? next : withLies(page, next, lying);
 }
 
 export function showLie(game: GameView, shown: number): GameView {

@@ -7,7 +7,7 @@ import { useNamed } from '../../../app/widgets/names.ts';
 import { shuffle, streamKey } from '../../../core/kernel/random.ts';
 import { AnswerButton } from '../../frame/ui/answers.tsx';
 import { isPreview } from '../../path/ui/preview.ts';
-import { type GameView, isPredictionRight } from './game.ts';
+import { type GameView, isJudged, isPredictionRight } from './game.ts';
 import { HandInForm, useSiteMessage } from './hand-in-form.tsx';
 import { isPractice, type Naming } from './name-form.tsx';
 import { player } from './student.ts';
@@ -29,7 +29,7 @@ export function Task({ game, naming, onPredict, onRunToEnd, children }: TaskProp
   const siteMessage = useSiteMessage(game);
   if (standing.outcome === 'solved')
     return siteMessage === null ? <HandInForm game={game} /> : <p>{siteMessage}</p>;
-  if (naming.isAsked) return null;
+  if (naming.isAsked || isJudged(game)) return null;
   const needsEnd = game.challenge.goal.some(({ claim }) => claim.key === 'at the end');
   return (
     <>
@@ -53,9 +53,7 @@ export function Task({ game, naming, onPredict, onRunToEnd, children }: TaskProp
       )}
       <div className="challenge-acts">
         {children}
-        {needsEnd && turns.length > 0 && standing.outcome === null && (
-          <Button onClick={onRunToEnd}>Run to the end</Button>
-        )}
+        {needsEnd && turns.length > 0 && <Button onClick={onRunToEnd}>Run to the end</Button>}
       </div>
     </>
   );
@@ -69,27 +67,34 @@ export function asksPrediction({ turns, standing }: GameView): boolean {
 export function Narration({ game, naming }: Pick<TaskProps, 'game' | 'naming'>): ReactNode {
   const named = useNamed();
   const { turns, standing, challenge } = game;
-  const { note } = standing.words;
+  const { how } = standing.words;
   if (standing.outcome === 'solved') return <Prediction game={game} />;
   const isStart = turns.length === 0 && !naming.isAsked;
   return (
     <>
       <Words game={game} />
       {isStart && challenge.seed === 'by name' && <RunNote game={game} naming={naming} />}
-      {isStart && note !== '' && (
-        <p className="hint" lang={challenge.language}>
-          {named(note)}
-        </p>
+      {turns.length > 0 && how !== '' && standing.evidence === null && (
+        <details className="hint">
+          <summary>How to play</summary>
+          <p lang={challenge.language}>{named(how)}</p>
+        </details>
       )}
     </>
   );
 }
 
 /** The challenge's own words about the last turn, if they are new. A judgement is announced by itself. */
-export function ownAnnouncement({ standing, before }: GameView): string | undefined {
-  if (standing.outcome !== null) return '';
-  const told = standing.says ?? standing.comment;
+export function ownAnnouncement(game: GameView): string | undefined {
+  if (isJudged(game)) return '';
+  const { before } = game;
+  const told = describeTurn(game);
   return told === null || told === (before.says ?? before.comment) ? undefined : told;
+}
+
+/** Null leaves the word to the run's own caption. */
+function describeTurn({ standing: { says, comment }, move }: GameView): string | null {
+  return says ?? ([move, comment].filter(Boolean).join(' ') || null);
 }
 
 function Prediction({ game }: Pick<TaskProps, 'game'>) {
@@ -122,10 +127,11 @@ function RunNote({ game, naming }: Pick<TaskProps, 'game' | 'naming'>) {
   );
 }
 
-function Words({ game: { aside, challenge, standing, turns } }: { readonly game: GameView }) {
+function Words({ game }: Pick<TaskProps, 'game'>) {
   const named = useNamed();
-  const { words, says, comment, outcome, evidence } = standing;
-  const told = says ?? comment;
+  const { aside, challenge, standing, turns } = game;
+  const { words, evidence } = standing;
+  const told = describeTurn(game);
   if (aside !== undefined && 'problem' in aside) return <p role="alert">{aside.problem}</p>;
   if (aside !== undefined)
     return (
@@ -134,7 +140,7 @@ function Words({ game: { aside, challenge, standing, turns } }: { readonly game:
         <span lang={challenge.language}>{named(words.hints[aside.hint])}</span>
       </p>
     );
-  if (outcome !== null) return null;
+  if (isJudged(game)) return null;
   if (told !== null) return <p lang={standing.language}>{named(told)}</p>;
   return evidence !== null || turns.length === 0 ? (
     <p lang={challenge.language}>{named(words.how)}</p>

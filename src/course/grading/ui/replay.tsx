@@ -3,7 +3,6 @@
  */
 
 import type { ReactNode } from 'react';
-import { Shown } from '../../../app/lab/shown.tsx';
 import { Caption } from '../../../app/picture/caption.tsx';
 import type { ChallengeState } from '../../challenges/model/challenge-state.ts';
 import type { Grade } from '../../challenges/model/grade.ts';
@@ -11,6 +10,7 @@ import { scoreWords } from '../../challenges/model/score.ts';
 import { challenges } from '../../challenges/ui/built-in.ts';
 import { type GameView, scoreWithHints, showGame } from '../../challenges/ui/game.ts';
 import { Head } from '../../challenges/ui/head.tsx';
+import { GamePicture } from '../../challenges/ui/picture.tsx';
 import { Frame, NotOpen } from '../../frame/ui/frame.tsx';
 import { usePlay } from '../../frame/ui/use-play.ts';
 import { HOMEWORK } from '../../path/model/ready-class.ts';
@@ -91,12 +91,12 @@ function GameReplay({ whole, title, summary, exit }: GameReplayProps): ReactNode
     problem,
     busy,
     change,
-  } = usePlay<GameView>(key, (page) => showGame(page, whole), 'replay');
+  } = usePlay<GameView>(key, (page) => showGame(page, { ...whole, playsOn: true }), 'replay');
   if (game === null) return <NotOpen navPage="teach" what="submission" problem={problem} />;
-  const [at, { show, liars }] = [game.turns.length, game.standing];
+  const at = game.turns.length;
   const next = turns[at];
   const goTo = (count: number, before?: ChallengeState) => () =>
-    change((page) => showGame(page, { ...whole, turns: turns.slice(0, count) }, before));
+    change((page) => showGame(page, { ...whole, turns: turns.slice(0, count), playsOn: true }, before));
   const onwards = goTo(at + 1, game.standing);
   return (
     <Frame
@@ -119,7 +119,7 @@ function GameReplay({ whole, title, summary, exit }: GameReplayProps): ReactNode
       busy={busy}
     >
       <div className="challenge-table">
-        <Shown name={show} yours={liars} />
+        <GamePicture game={game} />
       </div>
     </Frame>
   );

@@ -8,7 +8,7 @@ import {
   type ReplicaId,
   votesFor,
 } from '../../kit/index.ts';
-import { nullDigest, type ViewChange } from '../messages.ts';
+import { messages, nullDigest, type ViewChange } from '../messages.ts';
 import { entriesOf, isActive, type PbftState, type SlotState } from '../state.ts';
 import { type Cluster, clusterOf, commitsNeeded, preparesNeeded, viewChangesNeeded } from '../turn.ts';
 import { changesFor } from '../view-change/change.ts';
@@ -50,9 +50,9 @@ function variables(state: PbftState, ctx: DescribeContext): readonly BoardVariab
 
 /** A liar may have sent another VIEW-CHANGE than the one that it holds. */
 function ownReport(state: PbftState, ctx: DescribeContext): ViewChange | null | undefined {
-  // The cast holds because the message was found by its type.
-  const sent = ctx.lastSent?.('VIEW-CHANGE') as ViewChange | undefined;
-  return sent?.view === state.view ? sent : state.changes[ctx.self];
+  const sent = ctx.lastSent?.('VIEW-CHANGE');
+  if (messages.isWellFormed(sent) && sent.type === 'VIEW-CHANGE' && sent.view === state.view) return sent;
+  return state.changes[ctx.self];
 }
 
 /** A prepared certificate stays when a view ends, so its value is held until a new proposal comes. */

@@ -14,15 +14,17 @@ export function describeMove(before: GameState, game: GameState): string {
   const commands = game.scene.run.session.interventions.slice(before.scene.run.session.interventions.length);
   if (commands.length < 2) return '';
   if (commands.every((command) => command.do === 'drop')) return describeDrops(commands, before);
-  if (commands.every((command) => isPlainFault(command, commands)))
-    return `You ${joinClauses(listFaults(commands))}.`;
+  // A cut or a rule also takes the messages that are on their way.
+  const isLasting = commands.some((command) => ['cut', 'drop-all', 'delay-all'].includes(command.do));
+  const faults = isLasting ? commands.filter(({ message }) => message === undefined) : commands;
+  if (faults.every((fault) => isPlainFault(fault, faults))) return `You ${joinClauses(listFaults(faults))}.`;
   return `You made the move “${move}”.`;
 }
 
 /** True if the lessons' words for this fault say all that it does. */
-function isPlainFault({ do: name, from, to }: Intervention, all: readonly Intervention[]): boolean {
+function isPlainFault({ do: name, from, to, view }: Intervention, all: readonly Intervention[]): boolean {
   if (name === 'cut') return all.some((other) => other.from === to && other.to === from);
-  return ['crash', 'pause', 'expire', 'drop', 'drop-all'].includes(name);
+  return ['crash', 'pause', 'expire', 'drop-all', 'delay-all'].includes(name) && view === undefined;
 }
 
 function describeDrops(commands: readonly Intervention[], { scene }: GameState): string {

@@ -14,7 +14,6 @@ export async function presentGame(game: GameState, history: readonly GameState[]
   const isEnglish = game.challenge.language === undefined;
   return {
     shot: await playingShot(game),
-    owners: game.scene.owners,
     move: isEnglish && before ? describeMove(before, game) : '',
     balances: isEnglish && game.outcome === 'solved' ? describeBalances(game.scene) : '',
     answer: await answerTry(game, earlier),

@@ -1,11 +1,16 @@
 /** Gives a game the pictures of a lesson, which leave out the details that its words do not mention. */
+
+import type { SessionFile } from '../../../../core/scenario/types.ts';
 import { PICTURES } from '../../../../session/frames/step-focus.ts';
+import { type PageSession, readSession } from '../../../../session/run/page-session.ts';
 import { sessionFile } from '../../../../session/run/session-data.ts';
 import type { Shot } from '../../../lessons/model/played.ts';
 import { computeFocus } from '../../../lessons/service/focus/focus.ts';
+import { readNames } from '../../../script/model/accounts.ts';
 import { type ScriptLine, singleLine } from '../../../script/model/lines.ts';
 import { unlessMistake } from '../../../script/model/mistake.ts';
-import type { ScriptState } from '../../../script/service/script-state.ts';
+import { frameAt } from '../../../script/service/reading.ts';
+import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import type { GameState } from '../state.ts';
 
 /** All that the player can read about the task. */
@@ -32,7 +37,12 @@ export async function playingShot(game: GameState): Promise<Shot> {
   if (focus === null) return shot;
   // The player may act on any slot and any replica.
   const { slots: _slots, ...forAllSlots } = focus;
-  return { ...shot, focus: { ...forAllSlots, marks: {}, words: '', part: null } };
+  // After a fork, a client may hold a refusal of a payment that other replicas have made.
+  const { clients, broken } = frameAt(stretchOf(scene));
+  const isOutdated =
+    game.outcome === 'solved' && broken && clients.some(({ request }) => request?.state === 'rejected');
+  const unused = isOutdated ? [...focus.unused, 'clients'] : focus.unused;
+  return { ...shot, focus: { ...forAllSlots, unused, marks: {}, words: '', part: null } };
 }
 
 /** The moment of an explanation. A point or a focus that this run does not bear out is left out. */
@@ -54,7 +64,7 @@ export async function explainedShot(
 
 function stillOf({ run, cursor, show, shownSince, owners, hasAccounts }: ScriptState): Shot {
   return {
-    session: sessionFile(run.session),
+    session: nameAccounts(run.session, owners),
     from: cursor,
     to: cursor,
     show,
@@ -71,4 +81,13 @@ function stillOf({ run, cursor, show, shownSince, owners, hasAccounts }: ScriptS
     slot: null,
     note: null,
   };
+}
+
+/** The names go into the scenario, so that captions, clients and the sandbox have them too. */
+function nameAccounts(session: PageSession, owners: string | undefined): SessionFile {
+  if (owners === undefined) return sessionFile(session);
+  const scenario = { ...session.scenario, names: { ...session.scenario.names, ...readNames(owners) } };
+  const named = sessionFile({ ...session, scenario, fromCatalogue: false });
+  // A scenario has stricter rules for names than `show:` has.
+  return 'problem' in readSession({ kind: 'json', value: named }) ? sessionFile(session) : named;
 }

@@ -1,0 +1,29 @@
+/**
+ * Draws a game as a lesson would: without unused details, and with its explanation's point.
+ */
+import { type ReactNode, useLayoutEffect } from 'react';
+import { useActions } from '../../../app/store/hooks/use-store.ts';
+import type { RunPictureProps } from '../../lessons/ui/run-picture.tsx';
+import { StepPicture } from '../../lessons/ui/step-picture.tsx';
+import type { GameView } from './game.ts';
+
+interface GamePictureProps extends Omit<RunPictureProps, 'shot'> {
+  readonly game: GameView;
+}
+
+export function GamePicture({ game: { shot, standing }, ...gestures }: GamePictureProps): ReactNode {
+  const { showLessonStep } = useActions();
+  const { focus } = shot;
+  useLayoutEffect(() => {
+    showLessonStep({ isAsking: false, pinnedSlot: null, focus });
+    return () => showLessonStep({ isAsking: false, pinnedSlot: null, focus: null });
+  }, [showLessonStep, focus]);
+  return (
+    <StepPicture
+      {...gestures}
+      shot={standing.evidence === null ? shot : { ...shot, show: 'ring' }}
+      yours={standing.liars}
+      playsLiars={standing.liars.length > 0}
+    />
+  );
+}
