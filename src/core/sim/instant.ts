@@ -14,6 +14,7 @@ import {
   type TimerName,
   type TimeUs,
 } from '../kernel/ids.ts';
+import { roundTimer } from '../kernel/spec.ts';
 import type { Envelope } from '../kernel/trace.ts';
 import type { HostInput } from './host.ts';
 
@@ -111,6 +112,10 @@ export function isEnvelope(item: AgendaItem): item is Envelope {
   return (item as Envelope).message !== undefined;
 }
 
+function endsRound(item: AgendaItem): item is TimerItem {
+  return 'timer' in item && item.timer === roundTimer;
+}
+
 /** Converts a pending item to the host's input. */
 export function toInput(pending: Pending): HostInput {
   if (isEnvelope(pending)) return { kind: 'message', from: pending.from, message: pending.message };
@@ -160,7 +165,20 @@ export class Instant {
 
   /** Adds an item that a command caused, at its place in the order. */
   add(item: AgendaItem): void {
-    sortBySender(this.append(item));
+    const queue = this.append(item);
+    sortBySender(queue);
+    if (queue.some(endsRound))
+      queue.sort((a, b) => Number(this.isOfNextRound(a)) - Number(this.isOfNextRound(b)));
+  }
+
+  /**
+   * In lock-step, a round ends for all at once, although their timers fire in turn. So a message of the next
+   * round must not overtake its receiver's timer, however early it is delivered.
+   */
+  private isOfNextRound(item: AgendaItem): boolean {
+    if (!isEnvelope(item) || item.sentAt < this.at || typeof item.from !== 'number') return false;
+    const timers = this.replicas.all().flat().filter(endsRound);
+    return !timers.some(({ replica }) => replica === item.from);
   }
 
   /** The first waiting envelope that `wanted` accepts. */

@@ -154,3 +154,19 @@ it('a wrong decision violates validity beyond m too', async () => {
   expect(tolerance?.beyond).toEqual([{ kind: 'crashes', replicas: [2, 3] }]);
   expect(open.filter(({ because }) => because.includes('..'))).toEqual([]);
 });
+
+it('a RELAY that is delivered at once waits until its receiver’s round has ended too', async () => {
+  const down = { atMs: 0, do: 'crash', replica: 2 };
+  const early = { atMs: 100, do: 'deliver', message: 'r1>3#1', after: 2 };
+  const { decided, refused, events } = await inRounds({ id, replicas: 4 }, [down, early]);
+  const steps = events.filter(({ at, replica }) => at === 100_000 && replica === 3);
+  expect(steps.map(({ input }) => input.kind)).toEqual(['timer', 'message']);
+  expect([decided, refused]).toEqual([{ 1: 'attack', 3: 'attack' }, []]);
+});
+
+it('an ORDER that is delivered as its round ends still counts', async () => {
+  const late = { atMs: 100, do: 'deliver', message: 'r0>3#1', after: 2 };
+  const delay = { atMs: 1, do: 'delay', message: 'r0>3#1', byMs: 60 };
+  const { refused, report } = await inRounds({ id, replicas: 4 }, [delay, late]);
+  expect([refused, report.refusals]).toEqual([[], []]);
+});
