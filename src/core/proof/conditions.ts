@@ -122,8 +122,17 @@ export function requireHonestMember(
 /** A threshold, and the beginning of a sentence about what waits for it: "A decision". */
 export type Wait = readonly [amount: Amount, subject: string];
 
+type Cluster = Pick<ConditionSetting, 'replicas' | 'faults' | 'liars'>;
+
+/** The end of the reason of a condition that counts more crashes than f. Otherwise it is empty. */
+export function explainCrashes({ faults, liars = faults }: Cluster, crashes: number): string {
+  if (crashes <= Math.max(faults, liars)) return '';
+  return ` Although f is ${faults}, the paper’s quorum survives ${formatCount(crashes, 'crash', 'crashes')}.`;
+}
+
 /** No threshold may need a faulty replica. The condition names the first that does, or else the largest. */
-export function requireProgress(replicas: number, faults: number, waits: readonly Wait[]): Condition {
+export function requireProgress(cluster: Cluster, faults: number, waits: readonly Wait[]): Condition {
+  const { replicas } = cluster;
   const left = surelyCorrect(replicas, faults);
   const largest = waits.reduce((most, wait) => (wait[0].size > most[0].size ? wait : most));
   const [amount, subject] = waits.find(([{ size }]) => size > left) ?? largest;
@@ -140,7 +149,7 @@ export function requireProgress(replicas: number, faults: number, waits: readonl
     inequality: `${amount.size} ${holds ? '≤' : '>'} ${replicas} − ${faults}`,
     reason:
       `${subject} needs ${amount.label}, ${holds ? 'and' : 'but only'} ` +
-      `${formatCount(left, 'replica')} can answer${crashes}.`,
+      `${formatCount(left, 'replica')} can answer${crashes}.${explainCrashes(cluster, faults)}`,
     thresholds: [amount.name],
     groups: arrangeAbsent(replicas, Array<Seat>(faults).fill('down'), needed, answering),
   };

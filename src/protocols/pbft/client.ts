@@ -49,12 +49,15 @@ export function tentativeNeeded(cluster: Cluster): number {
   return commitQuorum || replyThreshold ? Math.max(needed, finalRepliesNeeded(cluster)) : needed;
 }
 
-/** At least one honest replica has reached the (f + 1)th highest view. Its primary is asked next. */
+/**
+ * At least one honest replica has reached the (f + 1)th highest view. Its primary is asked next. A client
+ * that believes fewer replies takes the lowest of their views.
+ */
 function acceptedResult(equal: readonly Reply[], { replicas, faults }: PropertyConfig): AcceptedResult {
   const views = equal.map((reply) => reply.view).sort((a, b) => b - a);
   return {
     result: equal[0]?.result ?? '',
-    leader: primaryOf(views[faults] ?? 0, replicas),
+    leader: primaryOf(views[faults] ?? views.at(-1) ?? 0, replicas),
     voters: equal.map((reply) => reply.replica).sort((a, b) => a - b),
   };
 }

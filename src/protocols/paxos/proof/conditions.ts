@@ -4,7 +4,7 @@ import { majority } from '../../kit/index.ts';
 
 export const argument: Argument<'promises' | 'acceptances'> = {
   units: { promises: ['promise'], acceptances: ['acceptance'] },
-  listConditions: ({ promises, acceptances }, { replicas }) => [
+  listConditions: ({ promises, acceptances }, { replicas, faults }) => [
     requireOverlap(replicas, 0, {
       id: 'decision-survives',
       sentence: 'A chosen value reaches every later proposer.',
@@ -17,7 +17,7 @@ export const argument: Argument<'promises' | 'acceptances'> = {
       basis: 'proved',
     }),
     // A larger quorum lowers the run's f, which would hide its cost. So this counts the paper's crashes.
-    requireProgress(replicas, replicas - majority(replicas), [
+    requireProgress({ replicas, faults }, replicas - majority(replicas), [
       [acceptances, 'A decision'],
       [promises, 'A new proposer'],
     ]),

@@ -6,6 +6,7 @@ import {
   type Condition,
   type ConditionSetting,
   createAmount,
+  explainCrashes,
   requireHonestMember,
   requireOverlap,
   requireProgress,
@@ -30,6 +31,7 @@ export const argument: Argument<keyof typeof units> = {
     const { replicas, options, liars = setting.faults } = setting;
     // A larger quorum lowers the run's f, which would hide its cost. So progress counts the paper's crashes.
     const crashes = replicas - byzantineCluster.quorum(replicas, byzantineCluster.faultsOf(replicas));
+    const silent = Math.max(liars, crashes);
     const checkpoints = createAmount('quorum', quorumOf(setting), 'CHECKPOINT');
     const waits: readonly Wait[] = [
       [prepareQuorum, 'To become prepared, a replica'],
@@ -67,7 +69,7 @@ export const argument: Argument<keyof typeof units> = {
         basis: 'unproved',
       }),
       ...(options.tentative ? [requireTentativeKept(viewChangeQuorum, setting, liars)] : []),
-      requireProgress(replicas, Math.max(liars, crashes), waits),
+      requireProgress(setting, silent, waits),
       requireHonestMember(replicas, liars, {
         id: 'honest-join',
         sentence: 'Liars cannot force a view change.',
@@ -76,7 +78,7 @@ export const argument: Argument<keyof typeof units> = {
         risk: 'forced-view-change',
         basis: 'unproved',
       }),
-      requireJoining(joinThreshold, replicas, liars),
+      requireJoining(joinThreshold, setting, silent),
     ];
   },
 };
@@ -111,22 +113,32 @@ function requireTentativeKept(viewChanges: Amount, setting: ConditionSetting, li
 }
 
 /** A leader can serve f honest replicas, which are too few for the client, and whose timers then stop. */
-function requireJoining(calls: Amount, replicas: number, liars: number): Condition {
+function requireJoining(calls: Amount, setting: ConditionSetting, silent: number): Condition {
+  const { replicas, liars = setting.faults } = setting;
   // Only the calls of others count, so even without liars the replica that should join is missing.
   const served = replicas > 1 ? Math.max(1, liars) : 0;
-  const absent = [...Array<Seat>(served).fill('A'), ...Array<Seat>(liars).fill('liar')];
+  const absent = [
+    ...Array<Seat>(served).fill('A'),
+    ...Array<Seat>(liars).fill('liar'),
+    ...Array<Seat>(silent - liars).fill('down'),
+  ];
+  const quiet = silent > liars ? 'a faulty replica' : 'a liar';
   const calling = Math.max(0, replicas - absent.length);
   const holds = calls.size <= calling;
   const needed = { ...calls, label: `${calls.label} needed` };
   return {
     id: 'join-reached',
-    sentence: liars > 0 ? 'Liars cannot block a view change.' : 'The others can make a replica change views.',
+    sentence:
+      liars > 0 && silent === liars
+        ? 'Liars cannot block a view change.'
+        : 'The others can make a replica change views.',
     holds,
     inequality: `${calls.size} ${holds ? '≤' : '>'} ${replicas} − ${absent.length}`,
     reason:
       'A replica that has executed A sees no reason to leave' +
-      `${liars > 0 ? ', and a liar keeps quiet' : ''}. ` +
-      `The rest ${holds ? 'are enough' : 'may now be too few'} to make it join their view change.`,
+      `${silent > 0 ? `, and ${quiet} keeps quiet` : ''}. ` +
+      `The rest ${holds ? 'are enough' : 'may now be too few'} to make it join their view change.` +
+      explainCrashes(setting, silent),
     thresholds: [calls.name],
     risk: 'stall',
     basis: 'unproved',

@@ -29,7 +29,7 @@ export const argument: Argument<'electionQuorum' | 'replicationQuorum'> = {
       risk: 'fork',
       basis: 'paper',
     }),
-    requireProgress(replicas, faults, [
+    requireProgress({ replicas, faults }, faults, [
       [copies, 'To commit an entry, the leader'],
       [votes, 'A new leader'],
     ]),

@@ -40,7 +40,7 @@ export const argument: Argument<'prevoteQuorum' | 'precommitQuorum'> = {
       basis: 'proved',
     }),
     // The paper's quorum survives these crashes even if the run has a lower f.
-    requireProgress(replicas, Math.max(liars, replicas - moreThanTwoThirds(replicas)), [
+    requireProgress({ replicas, faults, liars }, Math.max(liars, replicas - moreThanTwoThirds(replicas)), [
       [prevoteQuorum, 'A lock'],
       [precommitQuorum, 'A decision'],
     ]),

@@ -1,0 +1,33 @@
+/** What the thresholds for joining and for replies do to progress. */
+import { expect, it } from 'vitest';
+import { crashes, run } from '../../../../../test/support/runs/alarms.ts';
+import { createAmount } from '../../../../core/proof/conditions.ts';
+import { pbft } from '../../index.ts';
+import { argument } from '../../proof/conditions.ts';
+
+it.each([
+  [3, [], 1],
+  [4, ['join-reached'], 0],
+])('if %i of six replicas must call, the conditions %j fail', async (joinThreshold, failing, accepted) => {
+  const options = { own: { joinThreshold } };
+  const setting = { replicas: 6, faults: 1, options, bugs: new Set() };
+  const amounts = Object.entries(pbft.thresholds(setting)).map(([name, { value }]) => [
+    name,
+    createAmount(name, value, 'vote'),
+  ]);
+  const conditions = argument.listConditions(Object.fromEntries(amounts), setting);
+  expect(conditions.filter(({ holds }) => !holds).map(({ id }) => id)).toEqual(failing);
+  const beyondF = conditions.filter(({ reason }) => reason.includes('f is 1'));
+  expect(beyondF.map(({ id }) => id)).toEqual(['progress', 'join-reached']);
+
+  const pause = { atMs: 0, do: 'pause', replica: 0 };
+  const commands = [...crashes(0, 4, 2), pause, { ...pause, atMs: 1000, do: 'resume' }];
+  const report = await run({ id: 'pbft', replicas: 6, options }, commands, { until: { ms: 4000 } });
+  expect(report.clients.accepted).toBe(accepted);
+});
+
+it.each([1, 2])('a client that believes %i replies learns of the new leader', async (replyThreshold) => {
+  const protocol = { id: 'pbft', replicas: 4, options: { own: { replyThreshold } } };
+  const report = await run(protocol, crashes(0, 0, 1), { network: { delayMs: 10 }, workload: { count: 3 } });
+  expect(report.clients.latencyMs.p50).toBe(50);
+});
