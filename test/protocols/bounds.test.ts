@@ -23,6 +23,7 @@ const notBounds: Readonly<Record<string, readonly string[]>> = {
   'what is told': ['usualStep', 'stalledSpan', 'explanations', 'outcomeCharacters'],
   times: [
     'idleTicks',
+    'idleTimeouts',
     'ticksBeforeResend',
     'maxDoublings',
     'patienceEpochs',

@@ -113,6 +113,7 @@ describe('damaged disks', () => {
     const { report } = await runWith(replicas);
     expect([report.faulty, report.guarantees.liveness.applies]).toEqual([replicas, false]);
     expect(causesIn(report)).toEqual([{ kind: 'damaged', replicas, disk: true }]);
+    expect(report.guarantees).toMatchObject({ safety: { applies: true }, agreement: { applies: true } });
   });
 
   it('share the blame with the crash of the last good replica', async () => {
@@ -126,7 +127,7 @@ describe('damaged disks', () => {
     expect(run.report).toMatchObject({
       clients: { accepted: 5 },
       faulty: [],
-      tolerance: { repaired: [0, 1, 2] },
+      tolerance: { tolerated: true },
     });
   });
 });
@@ -142,4 +143,58 @@ it.each([125, 135, 145])('damage at %i ms outlasts a tentative execution', async
   const workload = { count: 3, everyMs: 100 };
   const { report } = await runSource(scenario([corrupt(atMs, 1)], { protocol, workload }));
   expect(report.replicas[1].stateRoot).not.toBe(report.replicas[0].stateRoot);
+});
+
+it.each(logIds)('%s counts the replica that executes first as repaired, but only if it is', async (id) => {
+  const protocol = { id, replicas: 4, options: { checkpointInterval: 2 } };
+  const before = await runSource(scenario([], { protocol, workload: { count: 1 } }));
+  const first = before.events.find(({ applied }) => applied?.length > 0).replica;
+  const atMs = Math.ceil(before.report.simulatedMs);
+  const payment = { atMs, do: 'submit', row: { kind: 'deposit', account: 1, asset: 'USD', amount: '5' } };
+  async function faultyAfter(delta) {
+    const commands = [corrupt(atMs, first, { delta: 7 }), corrupt(atMs, first, { delta }), payment];
+    return (await runSource(scenario(commands, { protocol, workload: { count: 1 } }))).report.faulty;
+  }
+  expect(await faultyAfter(-7)).toEqual([]);
+  // A certified checkpoint repairs any state.
+  if (!protocols[id].checkpoint) expect(await faultyAfter(-6)).toEqual([first]);
+});
+
+describe.each(logIds.filter((id) => ['simplex', 'tendermint', 'mysticeti'].includes(id)))('%s', (id) => {
+  async function readAt(atMs) {
+    const damage = (at, sign) => [0, 1].map((one) => corrupt(at, one, { delta: sign * (one + 1) }));
+    const row = { kind: 'deposit', account: 2, asset: 'USD', amount: '5' };
+    const commands = [
+      { atMs: 0, do: 'crash', replica: 2 },
+      ...damage(4000, 1),
+      ...damage(6000, -1),
+      { atMs: 6001, do: 'submit', row, client: 1 },
+      { ...read(atMs), client: 0 },
+    ];
+    const more = { protocol: { id, replicas: 4 }, workload: { count: 2, clients: 2 } };
+    return (await runSource(scenario(commands, more))).report;
+  }
+
+  it('blames a stall on the wrong replies that repaired replicas have stored', async () => {
+    const { verdicts, probableMistake } = await readAt(4001);
+    const { causes } = verdicts.find(({ property }) => property === 'progress').stall;
+    expect(causes).toContainEqual({ kind: 'damaged', replicas: [0, 1], reply: true });
+    expect(probableMistake).toBeUndefined();
+    expect(await readAt(6002)).toMatchObject({ faulty: [2], clients: { accepted: 4 } });
+  });
+});
+
+it('a conviction names the repair that caused it, unless the replica is a liar', async () => {
+  async function convict(...lies) {
+    const lost = { atMs: 0, do: 'drop-all', type: 'CHECKPOINT' };
+    const protocol = { id: 'pbft', replicas: 4, options: { checkpointInterval: 2 } };
+    const more = { protocol, workload: { count: 2 }, until: { ms: 3000, quiet: false } };
+    const commands = [lost, corrupt(1, 2), ...lies, ...restart(1000, 2), { ...lost, atMs: 1000, do: 'lift' }];
+    const { report } = await runSource(scenario(commands, more));
+    return report.accused.map(({ replica, because }) => [replica, because.includes('repaired')]);
+  }
+  expect(await convict()).toEqual([[2, true]]);
+  expect(await convict({ atMs: 900, do: 'behave', replica: 2, as: 'withhold', types: ['REPLY'] })).toEqual([
+    [2, false],
+  ]);
 });

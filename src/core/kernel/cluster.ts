@@ -61,6 +61,8 @@ export interface ClusterRules {
   readonly timely?: true;
   /** True if even tolerated liars can prevent progress, with the right timing. */
   readonly liarsCanStall?: true;
+  /** The rule that a replica cites when it tries to become the leader. Only rivals then count as bad luck. */
+  readonly campaignRule?: RuleId;
   /** Present if replicas count by their work. Their number and f then say nothing. */
   readonly work?: WorkRules;
   /** True if replicas read a common clock. Their timers then cannot fire in any order. */

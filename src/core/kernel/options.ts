@@ -189,6 +189,11 @@ export function withShortestTimes(options: ProtocolOptions, replica?: ReplicaId)
   return { ...options, requestTimeout, own: { ...options.own, ...own } };
 }
 
+/** The time from T, for a `share` of 0, to 2 T, for a share of 1. */
+export function spreadTime(time: TimeUs, share: number): TimeUs {
+  return Math.round(time * (1 + share));
+}
+
 /**
  * The length of a random timeout at this replica. `share` goes from 0 for the shortest to 1 for the longest.
  * If the scenario gives a single time T, the range is T to 2 T.
@@ -200,6 +205,6 @@ export function randomTime(
 ): TimeUs {
   const ranges = options.ranges?.[name];
   const range = ranges?.[self % ranges.length];
-  if (range === undefined) return Math.round(Number(options.own?.[name]) * (1 + share));
+  if (range === undefined) return spreadTime(Number(options.own?.[name]), share);
   return Math.round(range.min + share * (range.max - range.min));
 }

@@ -166,8 +166,11 @@ export interface Manifest<S = unknown> {
   rounds?(run: { readonly faults: number; readonly bugs: ReadonlySet<string> }): number;
   /** Which draws can make that time too short, in a clause: "votes can split". Null or absent: none. */
   badLuck?(options: ProtocolOptions): string | null;
-  /** False if no luck could make one of these replicas the leader. A stall is then not blamed on chance. */
-  canElect?(replicas: readonly { readonly state: S; readonly ctx: DescribeContext }[]): boolean;
+  /** False if no luck could make these replicas elect the candidate, or by default any one of them. */
+  canElect?(
+    replicas: readonly { readonly state: S; readonly ctx: DescribeContext }[],
+    candidate?: ReplicaId,
+  ): boolean;
   /** The order of the leaders, if it is fixed and a commit needs several in a row. It explains stalls. */
   rotation?(config: PropertyConfig): Rotation | null;
   /** Present if a leader stays while the others hear its heartbeats. It explains stalls. */
@@ -209,8 +212,10 @@ export interface PropertyConfig {
 export interface WaitConfig extends PropertyConfig, WaitConditions {
   /** The number of requests from other clients that may be served first. */
   readonly ahead: number;
-  /** The number of slots that the replica must learn first, when the wait is for it to catch up. */
+  /** The number of slots that a replica must learn first, to catch up or to help with the request. */
   readonly missed: number;
+  /** True if the wait is for the answer to a request. */
+  readonly hasRequest?: true;
 }
 
 /** The conditions that are fixed when the wait begins. */

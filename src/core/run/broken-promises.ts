@@ -23,8 +23,8 @@ const limitations: readonly Cause['kind'][] = [
   'fixed-timeouts',
 ];
 
-/** Luck alone can delay the next block, or let another branch overtake a confirmed one. */
-const probableWithMiners = ['agreement', 'prefix', 'total-order', 'decide-stable', 'progress'];
+/** Luck alone can let another branch overtake a confirmed one. */
+const probableWithMiners = ['agreement', 'prefix', 'total-order', 'decide-stable'];
 
 /** The violated verdicts that were promised, in their order. A planted bug excuses none of them. */
 export function findBrokenPromises(run: JudgedRun): readonly Verdict[] {

@@ -17,7 +17,9 @@ import { describeThreshold } from './thresholds.ts';
 /** The sentences name this many ends in a list, and this many bundles of links. The data has them all. */
 const named = { ends: 8, bundles: 3 } as const;
 
-const FAULTS: Readonly<Record<FaultyReplicas['kind'] | 'damaged-disk', readonly [string, string]>> = {
+type Fault = FaultyReplicas['kind'] | 'damaged-disk' | 'wrong-reply';
+
+const FAULTS: Readonly<Record<Fault, readonly [string, string]>> = {
   crashed: ['is down', 'are down'],
   paused: ['is paused', 'are paused'],
   lied: ['is a liar', 'are liars'],
@@ -28,6 +30,10 @@ const FAULTS: Readonly<Record<FaultyReplicas['kind'] | 'damaged-disk', readonly 
   'lost-disk': ['has lost its disk', 'have lost their disks'],
   damaged: ['has a damaged state', 'have damaged states'],
   'damaged-disk': ['has a damaged disk', 'have damaged disks'],
+  'wrong-reply': [
+    'repeats a wrong reply that it stored before its repair',
+    'repeat wrong replies that they stored before their repair',
+  ],
 };
 
 export function causeWords(causes: readonly Cause[], viewWord: string): readonly string[] {
@@ -101,7 +107,8 @@ function describeCause(cause: Exclude<Cause, BadLinks>, viewWord: string): reado
     case 'chance':
       return [`The time limit holds only with high probability, because ${cause.luck}.`];
     default: {
-      const forms = FAULTS[cause.disk ? 'damaged-disk' : cause.kind];
+      const fault = cause.reply ? 'wrong-reply' : cause.kind;
+      const forms = FAULTS[cause.disk ? 'damaged-disk' : fault];
       return [`${formatEndpoints(cause.replicas)} ${plural(cause.replicas.length, ...forms)}.`];
     }
   }

@@ -12,7 +12,7 @@ import {
 import { validatorChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { maxPayload, messages } from './messages.ts';
-import { blocksPerAnswer, leaderOf, ownOptions, slotLength, slotsPerEpoch } from './options.ts';
+import { blocksPerAnswer, leaderOf, ownOptions, slotLength, slotsPerEpoch, thirdOfSlot } from './options.ts';
 import { rules } from './rules.ts';
 import { nothingSigned } from './state.ts';
 import { steps } from './steps.ts';
@@ -22,7 +22,7 @@ import { describeReplica, glyphOf, waitingFor } from './view.ts';
 /** Finality needs a few epochs in a row whose first leader does no harm. So the bound is generous. */
 function bound(config: WaitConfig): TimeUs {
   const { options, longestDelay, ahead, missed, liars } = config;
-  if (3 * longestDelay > slotLength(config)) return Number.POSITIVE_INFINITY;
+  if (longestDelay > thirdOfSlot(config)) return Number.POSITIVE_INFINITY;
   const blocks = Math.ceil(ahead / quotaOf(options, maxPayload));
   const answers = Math.ceil(missed / blocksPerAnswer(config));
   const epochs = (liars > 0 ? 80 : 20) + blocks + answers;

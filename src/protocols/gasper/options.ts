@@ -67,9 +67,14 @@ export function slotAt(ctx: WithOptions, now: TimeUs): number {
   return Math.floor(now / slotLength(ctx)) + 1;
 }
 
+/** A validator waits this long for the block of a slot. */
+export function thirdOfSlot(ctx: WithOptions): TimeUs {
+  return Math.ceil(slotLength(ctx) / 3);
+}
+
 /** The time until a third of the slot is over. It is negative afterwards. */
 export function leftOfThird(ctx: StepContext): TimeUs {
-  return Math.ceil(slotLength(ctx) / 3) - (ctx.now % slotLength(ctx));
+  return thirdOfSlot(ctx) - (ctx.now % slotLength(ctx));
 }
 
 export function epochOf(slot: number): number {

@@ -120,8 +120,11 @@ export interface ProtocolDefinition<M extends Message, State, Recheck> {
    * that have drawn are waiting, and no other cause is known. Default: it cannot.
    */
   badLuck?(options: ProtocolOptions): string | null;
-  /** False if no luck could make one of these replicas the leader. A stall is then not blamed on chance. */
-  canElect?(replicas: readonly { readonly state: State; readonly ctx: DescribeContext }[]): boolean;
+  /** False if no luck could make these replicas elect the candidate, or by default any one of them. */
+  canElect?(
+    replicas: readonly { readonly state: State; readonly ctx: DescribeContext }[],
+    candidate?: ReplicaId,
+  ): boolean;
   /**
    * If leaders take turns: `leaderOf(view)`, the `period` of that order, and how many good leaders `inRow` a
    * commit needs. A verdict then says when the order never has this many.

@@ -26,7 +26,7 @@ export {
   type View,
 } from '../../core/kernel/ids.ts';
 export type { OwnOption, OwnOptions, ProtocolOptions } from '../../core/kernel/options.ts';
-export { ownValues, quotaOf, randomTime, waitingTime } from '../../core/kernel/options.ts';
+export { ownValues, quotaOf, randomTime, spreadTime, waitingTime } from '../../core/kernel/options.ts';
 export type { Manifest, PropertyConfig, WaitConfig } from '../../core/kernel/protocol.ts';
 export {
   majority,

@@ -6,6 +6,9 @@ export interface Times {
   readonly timeout: TimeUs;
 }
 
+/** The timeouts between two STATUS messages of a replica that waits for nothing. */
+export const idleTimeouts = 8;
+
 export const roundChart = createChart(
   setup({
     types: {
@@ -17,7 +20,7 @@ export const roundChart = createChart(
       timeout: ({ context }) => context.timeout,
       resend: ({ context }) => Math.ceil(context.timeout / 2),
       fetch: ({ context }) => Math.ceil(context.timeout / 6),
-      'idle-status': ({ context }) => 8 * context.timeout,
+      'idle-status': ({ context }) => idleTimeouts * context.timeout,
     },
   }).createMachine({
     id: 'replica',

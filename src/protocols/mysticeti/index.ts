@@ -9,9 +9,10 @@ import {
   type WaitConfig,
 } from '../kit/index.ts';
 import { buildGraphView } from './board.ts';
-import { roundChart } from './charts.ts';
+import { idleTimeouts, roundChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
+import { handOver, patience } from './propose.ts';
 import { rules } from './rules.ts';
 import { batchSize, ownOptions, timeoutOption } from './state.ts';
 import { steps } from './steps.ts';
@@ -27,8 +28,10 @@ function bound(config: WaitConfig): TimeUs {
   const timeout = timeoutOption(config);
   // The timer does not grow, and a leader's block may need a FETCH before it counts.
   if (5 * longestDelay > timeout) return Number.POSITIVE_INFINITY;
-  const rounds = 5 * replicas + 18 + Math.ceil(ahead / batchSize(config));
-  return 2 * options.clientRetry + (10 + missed + 2 * rounds) * timeout;
+  const untilCarried = handOver * replicas + patience;
+  const untilCommitted = 2 * (replicas + 3);
+  const rounds = untilCarried + untilCommitted + Math.ceil(ahead / batchSize(config));
+  return 2 * options.clientRetry + (idleTimeouts + 2 + missed + 2 * rounds) * timeout;
 }
 
 export const mysticeti = defineProtocol({

@@ -16,8 +16,8 @@ import { citeProposal, type Lack } from './reasons.ts';
 import { batchSize, chart, committeeOf, type MysticetiState, type Turn } from './state.ts';
 
 /** In rounds: from one replica that may carry a request to the next, and the wait for a block that has it. */
-const handOver = 3;
-const patience = 12;
+export const handOver = 3;
+export const patience = 12;
 
 /** A late replica makes a block for every round. If replicas jumped, a round could lack its votes. */
 export function advance(turn: Turn): Done {

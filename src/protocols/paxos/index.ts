@@ -2,12 +2,13 @@
 import {
   defineProtocol,
   firstReply,
-  quotaOf,
   requestDigest,
+  spreadTime,
   type TimeUs,
   type WaitConfig,
 } from '../kit/index.ts';
 import { roleChart } from './charts.ts';
+import { slotsPerAnswer } from './learner.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
 import { answersNeeded, cluster, ownOptions, thresholds } from './options.ts';
@@ -22,8 +23,8 @@ function bound({ replicas, options, longestDelay, missed, ahead }: WaitConfig): 
   const exchange = time('heartbeat') + 2 * longestDelay;
   if (exchange >= time('election') || 4 * longestDelay >= time('backoff')) return Number.POSITIVE_INFINITY;
   // Each replica may try once with an old ballot or an old log, and luck may spoil twenty ballots.
-  const ballots = (replicas + 20) * 2 * Math.max(time('election'), time('backoff'));
-  const answers = 4 + Math.ceil((missed + ahead) / quotaOf(options, options.windowSlots));
+  const ballots = (replicas + 20) * spreadTime(Math.max(time('election'), time('backoff')), 1);
+  const answers = 4 + Math.ceil((missed + ahead) / slotsPerAnswer(options));
   return 2 * options.clientRetry + ballots + answers * exchange;
 }
 

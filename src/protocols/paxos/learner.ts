@@ -8,6 +8,7 @@ import {
   commitOne,
   type Done,
   finish,
+  type ProtocolOptions,
   quotaOf,
   type ReplicaId,
   recheck,
@@ -51,7 +52,7 @@ export function onFetch(turn: Turn, { first }: PaxosMessageOf<'FETCH'>, from: Re
   if (needsState) sendSnapshot(turn, from);
   const next = needsState ? (state.saved?.slot ?? 0) + 1 : first;
   const lacking = Object.values(state.learned).filter(({ slot }) => slot >= next);
-  for (const proposal of lacking.slice(0, quotaOf(ctx.options, ctx.options.windowSlots)))
+  for (const proposal of lacking.slice(0, slotsPerAnswer(ctx.options)))
     send<PaxosMessageOf<'DECIDE'>>(turn, from, { type: 'DECIDE', ...proposal }, true);
 }
 
@@ -74,4 +75,8 @@ export function onApplied(turn: Turn, answer: Applied): Done {
   const request = state.learned[slot]?.request;
   if (request) finish(turn, request, receipts[0], roleOf(state) === 'leader' ? state.promised : null);
   takeSnapshotIfDue(turn, answer);
+}
+
+export function slotsPerAnswer(options: ProtocolOptions): number {
+  return quotaOf(options, options.windowSlots);
 }

@@ -94,6 +94,7 @@ export function thresholds(ctx: Omit<DescribeContext, 'self'>): Readonly<Record<
 
 const majorities: ClusterRules = {
   ...crashCluster,
+  campaignRule: 'paxos/prepare',
   conditions: { liveness: 'One proposer must hear a quorum and be left alone for both phases.' },
 };
 

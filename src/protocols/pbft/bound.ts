@@ -4,8 +4,10 @@
  * ahead. The bound is generous: a correct PBFT always answers within it.
  */
 import { quotaOf, type TimeUs, type WaitConfig } from '../kit/index.ts';
-import { idleTicks, limits } from './limits.ts';
+import { idleTicks, limits, ticksBeforeResend } from './limits.ts';
 import { configuredQuorum } from './options.ts';
+import { tickLength } from './recovery/status.ts';
+import { backedOff } from './view-change/mode.ts';
 
 /** Message delays of one view: VIEW-CHANGE, NEW-VIEW, PRE-PREPARE, PREPARE, COMMIT, and a fetched body. */
 const viewDelays = 8;
@@ -14,7 +16,9 @@ const windowDelays = 4;
 
 export function progressBound(config: WaitConfig): TimeUs {
   const { replicas, options, longestTimer, longestDelay } = config;
-  const tick = options.requestTimeout / 2;
+  const longestTimeout = backedOff(options.requestTimeout, Number.POSITIVE_INFINITY);
+  if (viewDelays * longestDelay > longestTimeout) return Number.POSITIVE_INFINITY;
+  const tick = tickLength(config);
   const timeout = Math.max(longestTimer, options.requestTimeout);
   const start = options.clientRetry + longestDelay + idleTicks * tick + resendTime(config);
   /** The replica that executes the request may have to fetch a state first. */
@@ -27,7 +31,7 @@ export function progressBound(config: WaitConfig): TimeUs {
 
 /** A resend waits for the tick that finds a full tick elapsed, on both sides. */
 function resendTime({ options, longestDelay }: WaitConfig): TimeUs {
-  return 3 * options.requestTimeout + 4 * longestDelay;
+  return 2 * (ticksBeforeResend + 1) * tickLength({ options }) + 4 * longestDelay;
 }
 
 /**
@@ -67,5 +71,5 @@ function queueTime(config: WaitConfig, timeout: TimeUs): TimeUs {
 function missedTime({ options, missed, longestDelay }: WaitConfig): TimeUs {
   const perAnswer = quotaOf(options, limits.statusCertificates);
   const answers = Math.ceil(Math.min(missed, options.windowSlots) / perAnswer);
-  return answers * ((idleTicks * options.requestTimeout) / 2 + 2 * longestDelay);
+  return answers * (idleTicks * tickLength({ options }) + 2 * longestDelay);
 }

@@ -6,6 +6,7 @@ import {
   firstReply,
   type OwnOptions,
   requestDigest,
+  spreadTime,
   type TimeUs,
   thresholdOption,
   type WaitConfig,
@@ -85,24 +86,24 @@ export const ownOptions = {
 
 /**
  * This many elections all fail less than once in a billion times, by an estimate. An election succeeds if no
- * other timer runs out within one delay before or after the first. A timer runs for 1.5 T on average.
+ * other timer runs out within one delay before or after the first.
  */
 function electionsNeeded(replicas: number, delay: TimeUs, election: TimeUs): number {
   let success = 1;
-  for (let others = 1; others < replicas; others++) success *= 1 - (2 * delay) / (1.5 * election);
+  for (let others = 1; others < replicas; others++) success *= 1 - (2 * delay) / spreadTime(election, 0.5);
   // (1 − p)^k < e^−21 for this k, since −ln(1 − p) > 2p / (2 − p).
   return Math.max(20, Math.ceil((21 * (2 - success)) / (2 * success)));
 }
 
-function bound({ replicas, options, longestDelay, missed }: WaitConfig): TimeUs {
+function bound({ replicas, options, longestDelay, missed, hasRequest }: WaitConfig): TimeUs {
   const { election = 0, heartbeat = 0 } = (options.own ?? {}) as Readonly<Record<string, number>>;
   // Otherwise followers give up on a leader that is well, or votes come too late.
   if (heartbeat + 2 * longestDelay >= election) return Number.POSITIVE_INFINITY;
   // A new leader learns only with its first entry what is committed.
-  if (options.own?.noOp === false && missed > 0) return Number.POSITIVE_INFINITY;
-  const elections = electionsNeeded(replicas, longestDelay, election);
+  if (options.own?.noOp === false && missed > 0 && !hasRequest) return Number.POSITIVE_INFINITY;
+  const electing = electionsNeeded(replicas, longestDelay, election) * spreadTime(election, 1);
   const answers = 4 + Math.ceil(missed / maxEntries(options));
-  return 2 * options.clientRetry + elections * 2 * election + answers * (heartbeat + 2 * longestDelay);
+  return 2 * options.clientRetry + electing + answers * (heartbeat + 2 * longestDelay);
 }
 
 export const raft = defineProtocol({
@@ -132,6 +133,7 @@ export const raft = defineProtocol({
   options: ownOptions,
   cluster: {
     ...crashCluster,
+    campaignRule: 'raft/campaign',
     members: memberRules,
     conditions: {
       liveness:

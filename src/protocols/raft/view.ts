@@ -161,9 +161,10 @@ export function waitingFor(state: RaftState, config: DescribeContext, goal?: Goa
 }
 
 /** True if one of these servers may campaign, and its log would get it a majority among them. */
-export function canElect(servers: readonly Server[]): boolean {
+export function canElect(servers: readonly Server[], only?: ReplicaId): boolean {
   const lastOf = ({ state }: Server): Place => ({ slot: lastLogIndex(state), term: lastLogTerm(state) });
-  return servers.filter(mayLead).some((candidate) => {
+  const candidates = servers.filter(({ ctx }) => only === undefined || ctx.self === only);
+  return candidates.filter(mayLead).some((candidate) => {
     const voters = servers.filter((voter) => isUpToDate(lastOf(candidate), lastOf(voter)));
     const votes = voters.map(({ ctx }) => ctx.self);
     return isQuorum(candidate, 'electionQuorum', votes);

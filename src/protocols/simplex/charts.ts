@@ -9,6 +9,9 @@ export interface Times {
   readonly delta: TimeUs;
 }
 
+/** The lengths of the timers, in multiples of Δ. */
+export const deltas = { timeout: 3, resend: 8, idleStatus: 20 } as const;
+
 export const heightChart = createChart(
   setup({
     types: {
@@ -17,9 +20,9 @@ export const heightChart = createChart(
     },
     actions: { sendSkip: () => {}, sendFinalize: () => {}, sendAgain: () => {}, sendStatus: () => {} },
     delays: {
-      timeout: ({ context }) => 3 * context.delta,
-      resend: ({ context }) => 8 * context.delta,
-      'idle-status': ({ context }) => 20 * context.delta,
+      timeout: ({ context }) => deltas.timeout * context.delta,
+      resend: ({ context }) => deltas.resend * context.delta,
+      'idle-status': ({ context }) => deltas.idleStatus * context.delta,
     },
   }).createMachine({
     id: 'height',

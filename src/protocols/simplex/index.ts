@@ -8,7 +8,7 @@ import {
   twoThirds,
   type WaitConfig,
 } from '../kit/index.ts';
-import { heightChart } from './charts.ts';
+import { deltas, heightChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
 import { rules } from './rules.ts';
@@ -27,9 +27,9 @@ function bound(config: WaitConfig): TimeUs {
   const delta = deltaOf(config);
   // The timer does not grow, so Simplex promises nothing while messages take longer than Δ.
   if (longestDelay > delta) return Number.POSITIVE_INFINITY;
-  const catchUp = 22 * delta * (2 + Math.ceil((2 * missed) / windowOf(config)));
+  const catchUp = (deltas.idleStatus + 2) * delta * (2 + Math.ceil((2 * missed) / windowOf(config)));
   const turns = 2 + Math.ceil(ahead / batchSize(config));
-  return 2 * options.clientRetry + catchUp + turns * replicas * (3 * delta + longestDelay);
+  return 2 * options.clientRetry + catchUp + turns * replicas * (deltas.timeout * delta + longestDelay);
 }
 
 export const simplex = defineProtocol({

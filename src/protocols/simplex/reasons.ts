@@ -20,6 +20,7 @@ import {
   votesFor,
   withLeftBehind,
 } from '../kit/index.ts';
+import { deltas } from './charts.ts';
 import { blockDigest, type Counted, genesisDigest, type Height, type Propose } from './messages.ts';
 import { cite } from './rules.ts';
 import { type Block, deltaOf, leaderOf, type Turn, votesAt, votesNeeded } from './state.ts';
@@ -93,7 +94,7 @@ export function timesOut(turn: Turn): Reason {
   const { state, ctx } = turn;
   const { height, tree } = state;
   const [block] = blocksOf(tree, height);
-  const waited = 3 * deltaOf(ctx);
+  const waited = deltas.timeout * deltaOf(ctx);
   const outcome = `votes to skip height ${height}`;
   if (block === undefined) {
     const leader = leaderOf(height, ctx);

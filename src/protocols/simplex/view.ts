@@ -26,6 +26,7 @@ import {
   type Waiting,
 } from '../kit/index.ts';
 import { certificateOf, notarisationOf, whatIsMissing } from './certificates.ts';
+import { deltas } from './charts.ts';
 import { type Counted, genesisDigest, type Height } from './messages.ts';
 import { type Block, deltaOf, leaderOf, quorumOf, type SimplexState, votesAt } from './state.ts';
 import { buildTree, phaseOf } from './tree.ts';
@@ -107,7 +108,11 @@ export const describeReplica: Describe<SimplexState> = (state, ctx) => {
     chart: chartPath(state.mode.phase),
     variables: variables(
       ['h', height, `its height, which R${leaderOf(height, ctx)} leads`],
-      ['timer', clock, `${(3 * deltaOf(ctx)) / 1_000} ms; once it has fired, this height gets no FINALIZE`],
+      [
+        'timer',
+        clock,
+        `${(deltas.timeout * deltaOf(ctx)) / 1_000} ms; once it has fired, this height gets no FINALIZE`,
+      ],
       ['vote', vote, 'one VOTE in each height'],
       ['notarised', tip.view, 'the height of the last block of its notarised chain'],
       ['final', final.view, 'the height of its last final block'],

@@ -22,7 +22,7 @@ import { evidence, lostDisk, streamletProperties } from './verdicts.ts';
 import { describeReplica, glyphOf, waitingFor } from './view.ts';
 
 /** Epochs until all replicas have caught up: STATUS, its answers, and the longest gap between the two. */
-const catchUpEpochs = 24;
+const catchUpEpochs = 2 * (statusEvery.idle + statusEvery.busy);
 /**
  * Rounds in which each replica leads once. With n ≥ 3f + 1 leaders in turn, every round has three honest
  * leaders in a row. A liar that sends its votes late can spoil some of them, and a hash takes longer to

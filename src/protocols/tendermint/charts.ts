@@ -4,7 +4,7 @@
  * new round leaves all states, so no timeout of an old round can fire (L58, L62, L66).
  */
 import { createChart, setup } from '../kit/index.ts';
-import type { Timeouts } from './timeouts.ts';
+import { idleStatusTime, type Timeouts } from './timeouts.ts';
 
 const machine = setup({
   types: {
@@ -18,7 +18,7 @@ const machine = setup({
     timeoutPrevote: ({ context }) => context.votes,
     timeoutPrecommit: ({ context }) => context.votes,
     status: ({ context }) => context.status,
-    'idle-status': ({ context }) => 5 * context.status,
+    'idle-status': ({ context }) => idleStatusTime(context),
   },
 }).createMachine({
   id: 'round',

@@ -27,6 +27,7 @@ import {
 import type { Relay, Status, Vote } from './messages.ts';
 import { cite } from './rules.ts';
 import { type Laggard, logOf, type TendermintState, type Turn } from './state.ts';
+import { idleStatusTime, timeoutsOf } from './timeouts.ts';
 import { validatorsOf } from './validators.ts';
 
 /** The most answers to one STATUS. */
@@ -104,7 +105,7 @@ export function askIfStillBehind(turn: Turn): Done {
   }
   if (state.askAt !== null && ctx.now < state.askAt) return;
   if (state.askAt !== null) broadcast(turn, statusMessage(state));
-  turn.state = { ...state, askAt: ctx.now + 5 * ctx.options.requestTimeout };
+  turn.state = { ...state, askAt: ctx.now + idleStatusTime(timeoutsOf(state.round, ctx)) };
 }
 
 /**

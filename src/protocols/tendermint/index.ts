@@ -19,7 +19,7 @@ import { messages, nil } from './messages.ts';
 import { quorumOptions, thresholds } from './quorums.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
-import { ownOptions, timeoutsOf } from './timeouts.ts';
+import { idleStatusTime, ownOptions, timeoutsOf } from './timeouts.ts';
 import { validators } from './validators.ts';
 import { evidence, lostDisk, tendermintProperties } from './verdicts.ts';
 import { describeReplica, glyphOf, waitingFor } from './view.ts';
@@ -47,7 +47,8 @@ function bound(config: WaitConfig): TimeUs {
   const last = firstGood + 2 * Math.max(replicas, leaderCycle);
   // The durations form an arithmetic series.
   const perSlot = ((last + 1) * (durationOf(0) + durationOf(last))) / 2;
-  const catchUp = 5 * options.requestTimeout * (2 + Math.ceil(missed / quotaOf(options, maxAnswers)));
+  const answers = 2 + Math.ceil(missed / quotaOf(options, maxAnswers));
+  const catchUp = answers * idleStatusTime(timeoutsOf(0, config));
   return 2 * options.clientRetry + 3 * longestTimer + catchUp + (1 + ahead) * perSlot;
 }
 

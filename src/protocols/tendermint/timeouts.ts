@@ -33,6 +33,11 @@ export interface Timeouts {
   readonly status: TimeUs;
 }
 
+/** The time between two STATUS messages while no request waits. */
+export function idleStatusTime({ status }: Timeouts): TimeUs {
+  return 5 * status;
+}
+
 /** The paper's timeoutX(r) = initTimeoutX + r · timeoutDelta. */
 export function timeoutsOf(round: View, { options }: Pick<StepContext, 'options'>): Timeouts {
   const { timeoutPropose, timeoutVotes, timeoutDelta } = options.own ?? ownValues(ownOptions);

@@ -24,7 +24,7 @@ export function Misbehaviour() {
       <h3>Proof of misbehaviour</h3>
       <p className="hint">
         The proof consists of signed statements that correct replicas hold. Anybody can check them without
-        knowing who lies. A replica that lost its disk may contradict itself in good faith.
+        knowing who lies. A replica that lost its disk or was repaired may contradict itself in good faith.
       </p>
       {[...byReplica].map(([replica, proofs]) => (
         <Proofs key={replica} replica={replica} proofs={proofs} />

@@ -52,7 +52,7 @@ export const edition7: Edition = {
 };
 
 /** Whether something fails, or the network can leave a replica behind the others or let it time out. */
-function canLag(run: Scenario): boolean {
+export function canLag(run: Scenario): boolean {
   const { delayMs, regions } = run.network;
   const isUneven = delayMs.max > 2 * delayMs.min || regions !== undefined || hasBandwidth(run);
   const isSlow = 4 * delayMs.max >= Math.min(...[run.protocol.options.requestTimeoutMs].flat());

@@ -1,9 +1,29 @@
 /** What edition 8 changed in the catalogue and in the rules. */
-import type { Edition } from './concerns.ts';
+import { CLASSICS, type Edition, isCommand } from './concerns.ts';
+import { canLag } from './edition-7.ts';
 
 export const edition8: Edition = {
   before: {},
   added: ({ id }) => ['hotstuff-endless', 'tendermint-endless', 'paxos-endless'].includes(id),
   changed: [],
-  corrected: [],
+  corrected: [
+    {
+      what: 'that a message never arrives before its round',
+      concerns: ({ protocol, commands }) =>
+        ['generals', 'dolev-strong'].includes(protocol.id) &&
+        commands.some(isCommand('deliver', 'delay', 'say')),
+    },
+    {
+      what: 'the time allowed for a laggard or a growing timeout, and when a stall counts as bad luck',
+      concerns: (run) => !CLASSICS.includes(run.protocol.id) && canLag(run),
+    },
+    {
+      what: 'when a damaged replica counts as repaired, and what its damage is blamed for',
+      concerns: ({ commands }) => commands.some(isCommand('corrupt', 'operator')),
+    },
+    {
+      what: 'which leader a client asks if it believes only a few replies',
+      concerns: (run) => Boolean(run.protocol.options.own?.replyThreshold) && canLag(run),
+    },
+  ],
 };

@@ -52,6 +52,8 @@ export interface FaultyReplicas {
   readonly replicas: readonly ReplicaId[];
   /** For `damaged`: they have all refused the state on their disks, and have no other. */
   readonly disk?: true;
+  /** For `damaged`: their ledgers are all repaired, but they repeat wrong replies that they have stored. */
+  readonly reply?: true;
 }
 
 /**

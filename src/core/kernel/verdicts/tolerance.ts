@@ -25,9 +25,11 @@ export interface Faults {
   readonly damaged: readonly ReplicaId[];
   /** Those of them that have refused the damaged state on their disk, and have no other. Absent: none. */
   readonly badDisks?: readonly ReplicaId[];
+  /** Those of them in which only the stored reply to a waiting client is still wrong. Absent: none. */
+  readonly wrongReplies?: readonly ReplicaId[];
   /** They lost their disk, and what they forgot still matters. */
   readonly diskless: readonly ReplicaId[];
-  /** The same two faults at any time in the run. Safety counts these. Absent: there were none. */
+  /** The same two faults at any time, except for refused disks. Safety counts these. Absent: none. */
   readonly ever?: Pick<Faults, 'damaged' | 'diskless'>;
   /** The liars that follow the protocol again. Absent: none. */
   readonly formerLiars?: readonly ReplicaId[];

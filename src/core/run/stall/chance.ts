@@ -5,6 +5,7 @@ import type { ReplicaId, TimeUs, View } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
 import { nameInCode } from '../../kernel/options.ts';
 import type { Chance, EqualTimeouts, FixedTimeouts } from '../../kernel/verdicts/stall.ts';
+import { hadRival } from '../../sim/world/campaigns.ts';
 import { everyone, findOutsiders } from '../../sim/world/connected.ts';
 import { membersNow } from '../../sim/world/membership.ts';
 import type { StallContext } from './context.ts';
@@ -23,17 +24,35 @@ export function explainByChance(moment: StallContext): Chance | FixedTimeouts | 
   const draws = (id: ReplicaId): boolean =>
     Object.keys(stateOf(id)?.draws ?? {}).length > 0 && exactTimeout(id, 0, moment) === null;
   const waits = wait.replicas.some((id) => (hasCoin || draws(id)) && waitingOf(id) !== null);
-  if (waits) return { kind: 'chance', luck };
+  if (waits) return wait.limit === 'ahead' || showsBadLuck(moment) ? { kind: 'chance', luck } : null;
   const areFixed = manifest.heartbeats !== undefined && !wait.replicas.some(draws);
   return areFixed && wait.limit === 'passed' ? { kind: 'fixed-timeouts', replicas: wait.replicas } : null;
 }
 
-function couldElect({ manifest, config, wait, stateOf }: StallContext): boolean {
+/** A time limit allows for at least twenty elections, so fewer contested campaigns do not explain a stall. */
+const minContested = 10;
+/** Without a rival, a replica may still fail with an old view or an old log, or be awaiting its votes. */
+const maxUncontested = 3;
+
+/** True if the wait passed its limit because those who could have won met a rival again and again. */
+function showsBadLuck(moment: StallContext): boolean {
+  const { wait, world } = moment;
+  // The limit of miners already allows for their luck. Other draws we cannot see, so we believe the protocol.
+  if (world.cluster.campaignRule === undefined) return world.cluster.work === undefined;
+  const all = world.campaigns().filter(({ replica }) => wait.replicas.includes(replica));
+  const campaigns = all.filter(({ at }) => at >= (wait.measuredFrom ?? 0));
+  const uncontested = campaigns.filter((campaign) => !hadRival(campaign, all, world.longestDelay()));
+  const failsAlone = (id: ReplicaId): boolean =>
+    uncontested.filter(({ replica }) => replica === id).length > maxUncontested && couldElect(moment, id);
+  return campaigns.length - uncontested.length >= minContested && !wait.replicas.some(failsAlone);
+}
+
+function couldElect({ manifest, config, wait, stateOf }: StallContext, candidate?: ReplicaId): boolean {
   const replicas = wait.replicas.flatMap((self) => {
     const state = stateOf(self);
     return state === null ? [] : [{ state: state.protocol, ctx: { ...config, self } }];
   });
-  return manifest.canElect?.(replicas) ?? true;
+  return manifest.canElect?.(replicas, candidate) ?? true;
 }
 
 interface Candidate {

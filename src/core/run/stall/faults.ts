@@ -40,7 +40,15 @@ export function workingReplicas(world: TraceWorld): ReplicaGroup {
 
 /** Each replica stands under the first kind that fits it. */
 function faultyReplicas(replicas: ReplicaGroup, { world }: StallContext): readonly FaultyReplicas[] {
-  const { down, lied, restarted = [], diskless, damaged, badDisks = [] } = world.faultsNow();
+  const {
+    down,
+    lied,
+    restarted = [],
+    diskless,
+    damaged,
+    badDisks = [],
+    wrongReplies = [],
+  } = world.faultsNow();
   const kinds = [
     ['crashed', down.filter((id) => !world.isPaused(id))],
     ['paused', down],
@@ -54,8 +62,9 @@ function faultyReplicas(replicas: ReplicaGroup, { world }: StallContext): readon
     .map(([kind]) => ({ kind, replicas: replicas.filter((id) => kindOf(id) === kind) }))
     .filter((cause) => cause.replicas.length > 0)
     .map((cause): FaultyReplicas => {
-      const isOnDisk = cause.kind === 'damaged' && cause.replicas.every((id) => badDisks.includes(id));
-      return isOnDisk ? { ...cause, disk: true } : cause;
+      if (cause.kind !== 'damaged') return cause;
+      if (cause.replicas.every((id) => badDisks.includes(id))) return { ...cause, disk: true };
+      return cause.replicas.every((id) => wrongReplies.includes(id)) ? { ...cause, reply: true } : cause;
     });
 }
 

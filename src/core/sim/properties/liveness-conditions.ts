@@ -1,7 +1,7 @@
 /** How long an `eventually` property waits before it reports a violation, and how it explains the wait. */
 
 import { type Electorate, liarsTolerated } from '../../kernel/cluster.ts';
-import type { ClientId, TimeUs } from '../../kernel/ids.ts';
+import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
 import { areEqual, weightOf } from '../../kernel/members.ts';
 import type { PropertyConfig, WaitConditions, WaitConfig } from '../../kernel/protocol.ts';
 import { everyone, findOutsiders, isJoined, type Outsider, type ReplicaGroup } from '../world/connected.ts';
@@ -137,6 +137,27 @@ export function waitConditions(world: TraceWorld, groups: readonly ReplicaGroup[
     connected: sizeOfLargest(groups),
     executed: Math.max(...everyone(world).map(world.executedSlot)),
   };
+}
+
+/**
+ * The slots that a replica must fetch before one of these groups can answer the client. A laggard counts only
+ * if the others need it. The newest slot does not count, because some replica always executes it first.
+ */
+export function countMissedSlots(
+  world: TraceWorld,
+  groups: readonly ReplicaGroup[],
+  client: ClientId,
+): number {
+  const counts = groups.map((group) => {
+    const newest = Math.max(...group.map(world.executedSlot));
+    const missedBy = (id: ReplicaId): number => Math.max(0, newest - 1 - world.executedSlot(id));
+    const isEnough = (missed: number): boolean => {
+      const ready = group.filter((id) => missedBy(id) <= missed);
+      return ready.length === group.length || whyProgressNotPromised(world, ready, client) === null;
+    };
+    return [...new Set(group.map(missedBy))].sort((a, b) => a - b).find(isEnough) ?? 0;
+  });
+  return counts.length === 0 ? 0 : Math.min(...counts);
 }
 
 export function sizeOfLargest(groups: readonly ReplicaGroup[]): number {

@@ -3,7 +3,7 @@
  * measured wait begins when enough correct replicas are up and connected, without loss, with each other and
  * with the client. It starts again when too few of them are left. PROGRESS is violated if it exceeds the
  * protocol's bound. That is fixed when the wait begins. Only waiting requests of other clients extend it, and
- * so do new liars, and miners or heavy members that leave.
+ * so do new liars, and the loss of miners, of heavy members, or of replicas that a laggard must replace.
  */
 
 import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
@@ -18,6 +18,7 @@ import { leaderCycleOf } from '../world/membership.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
 import { findLastingGroups, restartsWait } from './lasting-wait.ts';
 import {
+  countMissedSlots,
   sizeOfLargest,
   type WaitPolicy,
   waitConditions,
@@ -45,7 +46,7 @@ interface OpenRequest {
   readonly groups: readonly ReplicaGroup[];
   /** When the measured wait began, and the conditions at that time. */
   readonly from: TimeUs;
-  readonly conditions: WaitConditions;
+  readonly conditions: WaitConditions & { readonly missed: number };
   /** Why nothing is promised; null if an answer is. */
   readonly whyNotPromised: UnmetCondition | null;
   /** The most requests of other clients that waited at the same time. Each of them may be served first. */
@@ -135,7 +136,14 @@ function reconsider(waitPolicy: WaitPolicy, memory: Memory, at: TimeUs, world: T
     if (groups.length === 0) return begun(waitPolicy, memory, request, ahead, at, world);
     const leaderCycle = Math.max(request.conditions.leaderCycle ?? 0, leaderCycleOf(groups, world));
     const liars = Math.max(request.conditions.liars, waitConditions(world, groups).liars);
-    const conditions = { ...request.conditions, liars, connected: sizeOfLargest(groups), leaderCycle };
+    const missed = Math.max(request.conditions.missed, countMissedSlots(world, groups, request.client));
+    const conditions = {
+      ...request.conditions,
+      liars,
+      missed,
+      connected: sizeOfLargest(groups),
+      leaderCycle,
+    };
     return withAhead(waitPolicy, { ...request, groups, conditions }, request.ahead);
   });
 }
@@ -178,7 +186,11 @@ function begun(
     groups,
     from,
     whyNotPromised,
-    conditions: { ...waitConditions(world, groups), leaderCycle: leaderCycleOf(groups, world) },
+    conditions: {
+      ...waitConditions(world, groups),
+      leaderCycle: leaderCycleOf(groups, world),
+      missed: countMissedSlots(world, enough, client),
+    },
   };
   return withAhead(waitPolicy, request, ahead);
 }
@@ -191,7 +203,7 @@ function withAhead(
   const { client, timestamp, sentAt, to, groups, from, whyNotPromised, conditions } = request;
   const until =
     whyNotPromised === null
-      ? from + waitPolicy.bound({ ahead, missed: 0, ...conditions })
+      ? from + waitPolicy.bound({ ahead, hasRequest: true, ...conditions })
       : Number.POSITIVE_INFINITY;
   return { client, timestamp, sentAt, to, groups, from, whyNotPromised, conditions, ahead, until };
 }
@@ -210,6 +222,7 @@ function toOpenWait(request: OpenRequest, limit: OpenWait['limit']): OpenWait {
     goal,
     client,
     since: sentAt,
+    measuredFrom: request.from,
     limit,
     unmet: whyNotPromised ?? undefined,
   };

@@ -13,6 +13,8 @@ export interface OpenWait {
   readonly client?: ClientId;
   /** When the wait began. Absent: at the start of the run. */
   readonly since?: TimeUs;
+  /** When the time limit began to run. Absent: at the start of the run. */
+  readonly measuredFrom?: TimeUs;
   /** The time limit. With too many faults there is `none`, and a network can be too `slow` for one. */
   readonly limit: 'ahead' | 'passed' | 'none' | 'slow';
   /** Why the limit is `none`. Absent while a replica only catches up. */

@@ -17,8 +17,8 @@ export interface FaultStatus {
   readonly damaged: ReadonlyMap<Slot, Digest> | null;
   /** True if a state on its disk was damaged. That matters only when a new process reads it. */
   readonly hasBadDisk?: boolean;
-  /** Set when a new process refuses that state. It is `mended` once the replica has another one. */
-  readonly refusedDisk?: 'waiting' | 'mended';
+  /** True if a new process has refused that state, and has no other one yet. */
+  readonly refusedDisk?: boolean;
   /** These two stay true after a repair. */
   readonly wasDamaged?: true;
   readonly hasLostDisk?: true;
@@ -72,12 +72,12 @@ export function afterDamage(standing: FaultStatus): FaultStatus {
 
 /** The replica believes nothing false, so all verdicts go on judging it. */
 export function afterRefusedDisk(standing: FaultStatus): FaultStatus {
-  return { ...afterRecovery(standing), refusedDisk: 'waiting' };
+  return { ...afterRecovery(standing), refusedDisk: true };
 }
 
 /** The replica has restored a state or executed a slot. */
 export function afterNewState(standing: FaultStatus): FaultStatus {
-  return standing.refusedDisk === 'waiting' ? { ...standing, refusedDisk: 'mended' } : standing;
+  return standing.refusedDisk ? { ...standing, refusedDisk: false } : standing;
 }
 
 /**

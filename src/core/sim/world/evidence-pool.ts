@@ -45,7 +45,8 @@ interface StatementList {
 
 export interface EvidenceReader {
   readonly rules: EvidenceRules;
-  readonly world: Pick<TraceWorld, 'membersAt' | 'signed' | 'hasLied'>;
+  readonly world: Pick<TraceWorld, 'membersAt' | 'signed' | 'hasLied'> &
+    Partial<Pick<TraceWorld, 'mayShowDamage'>>;
   verify(signer: Endpoint, digest: Digest, signature: unknown): boolean;
 }
 
@@ -76,8 +77,11 @@ export function addStatement(
   if (!reader.verify(statement.signer, digest, signature)) return;
   if (before !== undefined) {
     const because = `signed two ${statement.phase}s with different contents ${reader.rules.place(statement)}`;
-    if (proof) accuse(pool, event, because, [proof, statement]);
-    else accuse(pool, event, `${because}, of which the first is too old to be shown`, [statement]);
+    const cause = reader.world.mayShowDamage?.(statement)
+      ? ', but only because it executed that slot with a damaged state and with a repaired one'
+      : '';
+    if (proof) accuse(pool, event, because + cause, [proof, statement]);
+    else accuse(pool, event, `${because}, of which the first is too old to be shown${cause}`, [statement]);
     return;
   }
   if (isVote(statement)) signed.addProof(statement);

@@ -16,6 +16,7 @@ import type { LostDiskRule } from '../../kernel/verdicts/lost-disk.ts';
 import type { World } from '../../kernel/verdicts/property.ts';
 import type { Beyond, Faults } from '../../kernel/verdicts/tolerance.ts';
 import type { Gst, NetworkConfig } from '../network/network-config.ts';
+import type { Campaign } from './campaigns.ts';
 import type { Assumed, Conduct } from './conduct.ts';
 import type { Membership } from './membership.ts';
 import type { LogEntry } from './reference-log.ts';
@@ -128,6 +129,10 @@ export interface TraceWorld extends World {
   ruleHits(): readonly RuleHit[];
   /** The time of the last command that took effect; −1 before the first. Adding a rule does not count. */
   lastCommandAt(): TimeUs;
+  /** The latest attempts to become the leader, if the protocol names its `campaignRule`. */
+  campaigns(): readonly Campaign[];
+  /** True for a vote about the state of an honest signer, if that state was ever damaged. */
+  mayShowDamage(vote: Pick<Vote, 'signer' | 'phase'>): boolean;
   /** True once a command may have brought back a replica or a link. */
   hasRepairs(): boolean;
   isPaused(replica: ReplicaId): boolean;

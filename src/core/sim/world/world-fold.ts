@@ -12,6 +12,7 @@ import { membersAt, newest, weightOf } from '../../kernel/members.ts';
 import type { Message } from '../../kernel/message.ts';
 import type { ReplicaEvent, TraceEvent } from '../../kernel/trace.ts';
 import { sign } from '../event-flags.ts';
+import { withCampaign } from './campaigns.ts';
 import { countSupport } from './certificate.ts';
 import {
   afterApplied,
@@ -101,7 +102,7 @@ export function finishEvent(config: WorldConfig, state: WorldState, judged: Judg
   if (!judged.settles || event.kind !== 'replica') return;
   const { replica, effects, applied } = event;
   const sound = isStateCorrect(state.standings[replica]);
-  if (sound) for (const { slot, root } of judged.applied) recordRoot(state, replica, slot, root);
+  if (sound) for (const result of judged.applied) recordRoot(config, state, replica, result);
   updateFaultStatus(state, replica, (standing) => afterApplied(standing, applied));
   if (
     !sound &&
@@ -114,7 +115,7 @@ export function finishEvent(config: WorldConfig, state: WorldState, judged: Judg
       updateFaultStatus(state, replica, (standing) => afterDecision(standing, effect, config.lostDisk));
     }
     if (effect.kind !== 'stable') continue;
-    if (sound) recordRoot(state, replica, effect.slot, effect.root);
+    if (sound) recordRoot(config, state, replica, effect);
     const certified = certify(config, state, replica, effect);
     updateFaultStatus(state, replica, (standing) =>
       afterStable(standing, effect, certified, config.lostDisk),
@@ -132,7 +133,7 @@ function beginReplica(config: WorldConfig, state: WorldState, judged: Judged, ev
     updateFaultStatus(state, replica, (standing) => afterReadingDisk(standing, state, event));
     signs |= sign.moved;
   }
-  for (const effect of event.effects) signs |= foldEffect(config, state, judged, replica, effect);
+  for (const effect of event.effects) signs |= foldEffect(config, state, judged, event, effect);
   for (const { commit } of judged.decided) {
     if (commit.execute.length === 0) continue;
     state.answered = Math.max(state.answered, commit.slot);
@@ -179,7 +180,7 @@ function foldEffect(
   config: WorldConfig,
   state: WorldState,
   judged: Judged,
-  replica: ReplicaId,
+  { replica, at }: ReplicaEvent,
   effect: Effect,
 ): number {
   switch (effect.kind) {
@@ -202,6 +203,8 @@ function foldEffect(
       judged.settles = true;
       return isStateCorrect(state.standings[replica]) ? sign.stable : 0;
     case 'cite':
+      if (effect.rule === config.cluster.campaignRule)
+        state.campaigns = withCampaign(state.campaigns, { replica, at });
       state.hasLeaked ||= effect.rule === config.cluster.leakRule && isHonest(state.standings[replica]);
       return 0;
     case 'arm':
@@ -265,9 +268,19 @@ function certify(
   return { signed, root: lookUp(state.roots, slot)?.root };
 }
 
-function recordRoot(state: WorldState, replica: ReplicaId, slot: number, root: string): void {
+function recordRoot(
+  config: WorldConfig,
+  state: WorldState,
+  replica: ReplicaId,
+  { slot, root }: Pick<Applied, 'slot' | 'root'>,
+): void {
   if (lookUp(state.roots, slot) !== undefined) return;
   state.roots = withEntry(state.roots, slot, { root, replica }, state.owner);
+  if (config.checkpointPhase !== null) return;
+  // A repaired replica may have got here first, as a leader always does.
+  state.standings.forEach(({ damaged }, other) => {
+    if (damaged?.get(slot) === root) updateFaultStatus(state, other, afterEqualState);
+  });
 }
 
 /** True if an undamaged replica had the same state at the same slot. */

@@ -11,6 +11,7 @@ import { type ClientEvent, parseMessageEnds, type TraceEvent } from '../../kerne
 import type { Beyond } from '../../kernel/verdicts/tolerance.ts';
 import type { NetworkGuarantees } from '../network/guarantees.ts';
 import { type Gst, latestArrival } from '../network/network-config.ts';
+import type { Campaign } from './campaigns.ts';
 import type { Conduct } from './conduct.ts';
 import {
   afterDamage,
@@ -20,6 +21,7 @@ import {
   honest,
   isCorrect,
   isHonest,
+  isStateCorrect,
 } from './correct.ts';
 import { createLinks, type Links, linksAfter } from './links.ts';
 import { afterAsking, type Membership } from './membership.ts';
@@ -76,6 +78,7 @@ export interface WorldState extends ClientHistory {
   readonly votes: VoteRecord;
   readonly replyLogs: ReplyLogs;
   timers: TimerDurations;
+  campaigns: readonly Campaign[];
   roots: IntMap<ReachedRoot> | undefined;
 }
 
@@ -111,6 +114,7 @@ export function newWorldState({ replicas, network, members }: WorldConfig): Worl
     votes: new VoteRecord(replicas),
     replyLogs: new Map(),
     timers: noTimers(replicas),
+    campaigns: [],
     roots: undefined,
     results: undefined,
     entries: undefined,
@@ -206,6 +210,17 @@ export function noteFalseReply(state: WorldState, { client, action }: ClientEven
   if (resultsOf(state.results, client, timestamp).some(({ receipt }) => receipt === result)) return;
   const liars = voters.filter((id) => state.standings[id]?.lied);
   state.believedLiars = [...new Set([...state.believedLiars, ...liars])].sort((a, b) => a - b);
+}
+
+/** True if the replica's state is repaired, but its last reply to a client that still waits was wrong. */
+export function holdsWrongReply({ standings, replyLogs, results }: WorldState, replica: ReplicaId): boolean {
+  const standing = standings[replica];
+  if (!standing?.wasDamaged || !isStateCorrect(standing)) return false;
+  return [...replyLogs].some(([client, [log]]) => {
+    const reply = log?.received.find(({ from }) => from === replica);
+    if (log === undefined || reply === undefined || log.accepted !== null) return false;
+    return !resultsOf(results, client, log.timestamp).some(({ receipt }) => receipt === reply.result);
+  });
 }
 
 /** Sets a replica's fault status, and counts the change if it affects whether the replica is correct. */

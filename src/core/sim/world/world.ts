@@ -32,6 +32,7 @@ import {
   applyRuleHits,
   copyWorldState,
   delayAmongReplicas,
+  holdsWrongReply,
   longestLinkDelay,
   newWorldState,
   type WorldState,
@@ -123,6 +124,7 @@ function createWorldView(config: WorldConfig, state: WorldState, judgeRoutes?: J
     longestDelay: () => Math.max(longestLinkDelay(state, gst), state.promises?.longestDelay ?? 0),
     measuredDelay: () => Math.max(longestLinkDelay(state, gst), state.promises?.measuredDelay ?? 0),
     ruleHits: () => state.links.hits,
+    campaigns: () => state.campaigns,
     lastCommandAt: () => state.lastCommandAt,
     hasRepairs: () => state.hasRepairs,
     isPaused: (replica) => state.paused[replica] === true,
@@ -135,6 +137,8 @@ function createWorldView(config: WorldConfig, state: WorldState, judgeRoutes?: J
     executedSlot: (replica) => executedSlot(state.timeline, replica),
     longestTimer: () => longestTimer(state, world),
     wasFaulty: (replica) => wasFaulty(standingOf(replica)),
+    mayShowDamage: ({ signer, phase }) =>
+      phase === config.checkpointPhase && standingOf(signer)?.wasDamaged === true && !world.hasLied(signer),
     hasLied: (replica) => standingOf(replica)?.lied === true,
     resultsOf: (client, timestamp) => resultsOf(state.results, client, timestamp),
     replyLog: (client) => state.replyLogs.get(client)?.[0],
@@ -213,15 +217,18 @@ function summariseFaults(
   const earlyDelay = Math.min(longestLinkDelay(state), latestArrival(network.gst, 0));
   const restarted = ids.filter((id) => world.isUp(id) && hasMissed(world, id));
   const formerLiars = ids.filter((id) => world.hasLied(id) && state.lies[id]?.at(-1)?.as === 'honest');
-  const badDisks = ids.filter((id) => standings[id]?.refusedDisk === 'waiting');
+  const badDisks = ids.filter((id) => standings[id]?.refusedDisk);
+  const wrongReplies = ids.filter((id) => holdsWrongReply(state, id));
+  const unrepaired = [...badDisks, ...wrongReplies];
   const ever = {
-    damaged: ids.filter((id) => standings[id]?.wasDamaged ?? standings[id]?.refusedDisk),
+    damaged: ids.filter((id) => standings[id]?.wasDamaged),
     diskless: ids.filter((id) => standings[id]?.hasLostDisk),
   };
   const faults: Faults = {
     ...(formerLiars.length > 0 && { formerLiars }),
     ...(badDisks.length > 0 && { badDisks }),
-    ...(ever.damaged.length + ever.diskless.length > 0 && { ever }),
+    ...(wrongReplies.length > 0 && { wrongReplies }),
+    ...(ever.damaged.length + ever.diskless.length + badDisks.length > 0 && { ever }),
     ...(lapses.length > 0 && { lapses }),
     ...(restarted.length > 0 && { restarted }),
     ...(state.believedLiars.length > 0 && { believedLiars: state.believedLiars }),
@@ -230,7 +237,7 @@ function summariseFaults(
     ...(isTooSlow?.(delayAmongReplicas(state, network.gst)) && { isTooSlow: true }),
     down: ids.filter((id) => !world.isUp(id)),
     lied: ids.filter(world.hasLied),
-    damaged: ids.filter((id) => standings[id]?.damaged !== null || badDisks.includes(id)),
+    damaged: ids.filter((id) => standings[id]?.damaged !== null || unrepaired.includes(id)),
     diskless: ids.filter((id) => standings[id]?.forgotten !== null),
     speeds,
     wasCut,

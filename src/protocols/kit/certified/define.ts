@@ -133,13 +133,20 @@ function leaderPeriod(config: PropertyConfig): number {
 
 /**
  * Once all are in one view, a round of all leaders has enough honest ones in a row for a commit. The bound
- * allows two rounds to get there, and one for each block of the requests ahead.
+ * allows two rounds to get there, and one for each block of the requests ahead. Before that, the timeout
+ * may have to grow. Nothing is promised if a view needs more than the longest timeout.
  */
 function bound(config: WaitConfig): TimeUs {
   const { options, longestTimer, longestDelay, ahead, missed, executed } = config;
   const round = leaderPeriod(config);
-  const view = timeoutAfter(round, Math.max(longestTimer, options.requestTimeout, 4 * longestDelay));
+  const needed = 4 * longestDelay;
+  if (needed > timeoutAfter(Number.POSITIVE_INFINITY, options.requestTimeout))
+    return Number.POSITIVE_INFINITY;
+  const view = timeoutAfter(round, Math.max(longestTimer, options.requestTimeout, needed));
+  let growing = 0;
+  for (let inVain = 0; timeoutAfter(inVain, options.requestTimeout) < needed; inVain++)
+    growing += timeoutAfter(inVain, options.requestTimeout) + longestDelay;
   const fetching = 2 * longestDelay * (missed + executed);
   const blocks = Math.floor(ahead / quotaOf(options, maxPayload));
-  return 2 * options.clientRetry + fetching + (3 + blocks) * round * view;
+  return 2 * options.clientRetry + growing + fetching + (3 + blocks) * round * view;
 }

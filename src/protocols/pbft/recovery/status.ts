@@ -24,7 +24,7 @@ import { askAllForBodies } from '../view-change/fetch-body.ts';
 export const statusTimer = 'status';
 
 /** Two ticks per request timeout, without jitter. */
-export function tickLength({ options }: StepContext): TimeUs {
+export function tickLength({ options }: Pick<StepContext, 'options'>): TimeUs {
   return Math.max(1, Math.floor(options.requestTimeout / 2));
 }
 

@@ -5,14 +5,14 @@ import { modeChart } from '../charts.ts';
 import { isPlanted } from '../rules.ts';
 import { type Done, isPrimary, type Turn, update } from '../turn.ts';
 
-/** The highest number of doublings. 1,024 times the base exceeds any delay that a scenario may set. */
+/** The highest number of doublings. On a network that needs more, nothing is promised. */
 const maxDoublings = 10;
 
 /**
  * The timeout after `failures` consecutive failures: the base for 0 and 1, then twice the previous one. So it
  * exceeds any real delay in time (OSDI'99 §4.5.2).
  */
-function backedOff(base: TimeUs, failures: number): TimeUs {
+export function backedOff(base: TimeUs, failures: number): TimeUs {
   return base * 2 ** Math.min(maxDoublings, Math.max(0, failures - 1));
 }
 
