@@ -1,10 +1,12 @@
 /** The words of one line of a listing, with its phrases to strike out and its numbers to change. */
+
 import { Minus, Plus } from 'lucide-react';
 import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
 import type { Threshold } from '../../core/kernel/shown/listing.ts';
 import type { LinePart, LineWords, Phrase } from '../../core/text/listing.ts';
 import { fieldName } from '../../core/text/names.ts';
 import { IconButton } from '../widgets/button.tsx';
+import { Named } from '../widgets/names.ts';
 import './listing.css';
 
 /** The rules as they are set, and the ways to change them. What has no handler is plain text. */
@@ -45,7 +47,7 @@ export function LineText({ line, settings }: LineTextProps): ReactNode {
 function showPart(part: LinePart, settings: RuleSettings): ReactNode {
   if (part.kind === 'phrase') return showPhrase(part, settings);
   if (part.kind === 'threshold') return showThreshold(part.name, settings);
-  return part.kind === 'code' ? <code>{part.text}</code> : part.text;
+  return part.kind === 'code' ? <code>{part.text}</code> : <Named text={part.text} />;
 }
 
 function showPhrase({ text, bug }: Phrase, { dropped, onStrike, canStrike }: RuleSettings): ReactNode {

@@ -1,4 +1,5 @@
 /** The listing of the open run. It marks where a replica stands, and each line can take the run onwards. */
+
 import { Hourglass, Play, StepForward } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Listing, type ListingLine, listLines } from '../../core/text/listing.ts';
@@ -14,6 +15,7 @@ import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { selectCursor } from '../store/state/state.ts';
 import { selectSubjectReplica } from '../store/state/subject.ts';
 import { Button } from '../widgets/button.tsx';
+import { useNamed } from '../widgets/names.ts';
 import type { RuleSettings } from './line-text.tsx';
 import { type LineExtras, ListingView } from './listing-view.tsx';
 import { findWaitingLine, listFiringRules, listUses, preferCore, type RuleUse } from './marks.ts';
@@ -25,6 +27,7 @@ interface RunningListingProps extends Pick<RuleSettings, 'onStrike' | 'steppers'
 }
 
 export function RunningListing({ listing, hidesMarks, ...controls }: RunningListingProps): ReactNode {
+  const named = useNamed();
   const info = useUi((state) => state.info);
   const frame = useUi((state) => state.landed);
   const subject = useUi(selectSubjectReplica);
@@ -49,7 +52,7 @@ export function RunningListing({ listing, hidesMarks, ...controls }: RunningList
     const waiter = line === waitingLine ? replica : undefined;
     const needs = waiter && needsSentence(waiter, { nameOf, places: mapPlaces(frame?.board) });
     const who = use?.who ?? waiter?.id;
-    const name = who === undefined ? '' : endpointName(who);
+    const name = who === undefined ? '' : named(endpointName(who));
     const isMain = use !== undefined && use === mainUse;
     const mark = waiter && !isMain ? 'waits' : use && 'used';
     const Icon = mark ? ICONS[mark] : StepForward;

@@ -2,7 +2,6 @@
  * Saves the figures on the page as SVG or PNG files in print colours, with a caption and the trace hash up to
  * that moment.
  */
-
 import { useEffect, useId, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { applyNames } from '../../core/text/display-names.ts';
@@ -17,7 +16,6 @@ import { Button } from '../widgets/button.tsx';
 import { download, fileName } from '../widgets/download.ts';
 import { Checkbox } from '../widgets/fields/checkbox.tsx';
 import { Select } from '../widgets/fields/select.tsx';
-import { useNamed } from '../widgets/names.ts';
 import { describeMoment } from './moment.ts';
 import { type FigureCaption, figureTitle, renderColumnSvg, renderSheetSvg } from './sheet.ts';
 
@@ -30,7 +28,6 @@ type Format = 'svg' | 'png';
 const FINENESS = { sheet: 2, column: 6 } as const;
 
 export function FigureButtons() {
-  const named = useNamed();
   const { store, engine } = usePage();
   const figures = useFigures();
   const [chosen, setChosen] = useState(0);
@@ -57,7 +54,7 @@ export function FigureButtons() {
         <Select
           id={id}
           value={figures[chosen] === undefined ? 0 : chosen}
-          options={figures.map(({ name }, index) => [index, named(name)])}
+          options={figures.map(({ name }, index) => [index, name])}
           onChange={setChosen}
         />
         {(['svg', 'png'] as const).map((format) => (

@@ -1,8 +1,10 @@
 /** A button below the ring that continues the story of a fault. */
+
 import type { LucideIcon } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { STAGE_ID } from '../parts/skip-to-stage.tsx';
 import { Button } from '../widgets/button.tsx';
+import { useNamed } from '../widgets/names.ts';
 import './foot-button.css';
 
 interface FootButtonProps {
@@ -14,6 +16,7 @@ interface FootButtonProps {
 }
 
 export function FootButton({ icon: Icon, label, shortLabel, onPress }: FootButtonProps): ReactNode {
+  const named = useNamed();
   const [isBusy, setBusy] = useState(false);
   const press = async (): Promise<void> => {
     if (isBusy) return;
@@ -24,8 +27,8 @@ export function FootButton({ icon: Icon, label, shortLabel, onPress }: FootButto
   return (
     <Button ref={keepFocus} look="foot-button" aria-busy={isBusy} onClick={() => void press()}>
       <Icon size={14} />
-      <span className="foot-button-label">{label}</span>
-      <span className="foot-button-short-label">{shortLabel}</span>
+      <span className="foot-button-label">{named(label)}</span>
+      <span className="foot-button-short-label">{named(shortLabel)}</span>
     </Button>
   );
 }

@@ -1,4 +1,5 @@
 /** The two items of a replica's menu that are not faults: an early timeout, and a request for it alone. */
+
 import type { ReactElement } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
@@ -6,6 +7,7 @@ import { focusTimer } from '../../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 interface ReplicaActionsProps {
   readonly frame: Frame;
@@ -15,6 +17,7 @@ interface ReplicaActionsProps {
 }
 
 export function ReplicaActions({ frame, info, replica, onDone }: ReplicaActionsProps): ReactElement | null {
+  const named = useNamed();
   const { intervene, move } = useActions();
   const target = frame.replicas[replica];
   if (target === undefined) return null;
@@ -32,7 +35,7 @@ export function ReplicaActions({ frame, info, replica, onDone }: ReplicaActionsP
       onClick={() => typeof action !== 'string' && void perform(action)}
     >
       <span>{label}</span>
-      {typeof action === 'string' && <span className="hint">{action}</span>}
+      {typeof action === 'string' && <span className="hint">{named(action)}</span>}
     </button>
   );
   return (

@@ -8,6 +8,7 @@ import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { formatCount } from '../../format/names.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { createScenarioFilter } from './scenario-filter.ts';
 import { byOwner, groupCatalogue, type ScenarioGroup, shortTitle } from './sections.ts';
 import './scenario-list.css';
@@ -96,6 +97,7 @@ interface EntriesProps {
 }
 
 function Entries({ id, groups, current, active, onChoose }: EntriesProps) {
+  const named = useNamed();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (active !== undefined)
@@ -118,8 +120,8 @@ function Entries({ id, groups, current, active, onChoose }: EntriesProps) {
               data-highlighted={entry === active ? '' : undefined}
               onClick={() => onChoose(entry)}
             >
-              <strong>{shortTitle(entry.title, entry.protocolTitle)}</strong>{' '}
-              <span className="hint">{entry.story[0]}</span>
+              <strong>{named(shortTitle(entry.title, entry.protocolTitle))}</strong>{' '}
+              <span className="hint">{named(entry.story[0])}</span>
             </div>
           ))}
         </div>

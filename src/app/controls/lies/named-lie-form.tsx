@@ -148,7 +148,7 @@ function SideQuestion({ replica, parameters, info, values, sides, onChange }: Si
       />
       {sides.map((side) => (
         <p key={side} className="hint">
-          <strong>{side.toUpperCase()}</strong> {parameters[side]?.says}
+          <strong>{side.toUpperCase()}</strong> {named(parameters[side]?.says)}
         </p>
       ))}
       {leaders.length > 0 && !leaders.includes(replica) && (
@@ -169,13 +169,14 @@ interface QuestionProps {
 }
 
 function Question({ parameter, ...control }: QuestionProps) {
+  const named = useNamed();
   const id = useId();
   switch (parameter.kind) {
     case 'replicas':
     case 'types':
       return (
         <fieldset className="lie-subset flex-wrap">
-          <legend className="field">{parameter.says}</legend>
+          <legend className="field">{named(parameter.says)}</legend>
           <SomeOf {...control} />
         </fieldset>
       );
@@ -183,7 +184,7 @@ function Question({ parameter, ...control }: QuestionProps) {
     case 'ms':
       return (
         <label className="field" htmlFor={id}>
-          {parameter.says}
+          {named(parameter.says)}
           <NumberChoice id={id} {...parameter} {...control} isWhole={parameter.kind === 'count'} />
           {parameter.kind === 'ms' && 'ms'}
         </label>
@@ -192,7 +193,7 @@ function Question({ parameter, ...control }: QuestionProps) {
     case 'choice':
       return (
         <label className="field" htmlFor={id}>
-          {parameter.says}
+          {named(parameter.says)}
           <OneOf id={id} {...control} />
         </label>
       );

@@ -5,7 +5,7 @@ import type { OperationField, RowValue } from '../../../core/kernel/operation.ts
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
 import { NumberInput } from '../../widgets/fields/number-field.tsx';
-import { useNames } from '../../widgets/names.ts';
+import { useNamed, useNames } from '../../widgets/names.ts';
 import { type FormValues, findAssetField } from './operation-fields.ts';
 
 interface OperationControlsProps {
@@ -18,11 +18,12 @@ interface OperationControlsProps {
 }
 
 export function OperationControls({ fields, info, values, problems, onChange }: OperationControlsProps) {
+  const named = useNamed();
   const assets = new Set(fields.map((field) => findAssetField(field, fields)));
   const id = useId();
-  const controlOf = (field: OperationField, named: LabelProps) => (
+  const controlOf = (field: OperationField, labelling: LabelProps) => (
     <Control
-      {...{ field, info, named }}
+      {...{ field, info, labelling }}
       value={values[field.name] ?? ''}
       onChange={(value) => onChange({ ...values, [field.name]: value })}
     />
@@ -35,7 +36,7 @@ export function OperationControls({ fields, info, values, problems, onChange }: 
       const problem = problems[field.name] ?? null;
       return (
         <div key={field.name} className="ctl-cells">
-          <label className="field" htmlFor={own} title={field.says}>
+          <label className="field" htmlFor={own} title={named(field.says)}>
             {field.label}
           </label>
           <div className="ctl-row">
@@ -62,12 +63,12 @@ interface LabelProps {
 interface ControlProps {
   readonly field: OperationField;
   readonly info: OperationControlsProps['info'];
-  readonly named: LabelProps;
+  readonly labelling: LabelProps;
   readonly value: RowValue;
   readonly onChange: (value: RowValue) => void;
 }
 
-function Control({ field, info, named: { problem, ...named }, value, onChange }: ControlProps) {
+function Control({ field, info, labelling: { problem, ...labelling }, value, onChange }: ControlProps) {
   const names = useNames();
   const choices = listChoices(field, info).map((choice) => {
     const owner = typeof choice === 'number' ? names?.accounts?.[choice] : undefined;
@@ -76,9 +77,9 @@ function Control({ field, info, named: { problem, ...named }, value, onChange }:
   if (field.kind === 'accounts')
     return <SomeOf {...{ choices, value }} onChange={(some) => onChange(some.map(Number))} />;
   if (choices.length > 0)
-    return <OneOf {...{ ...named, choices, value }} onChange={(choice) => onChange(choice ?? '')} />;
+    return <OneOf {...{ ...labelling, choices, value }} onChange={(choice) => onChange(choice ?? '')} />;
   const input = {
-    id: named.id,
+    id: labelling.id,
     value: String(value),
     'aria-invalid': problem !== undefined,
     'aria-describedby': problem,

@@ -8,6 +8,7 @@ import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { selectCursor } from '../../store/state/state.ts';
 import { OneOf } from '../../widgets/fields/choices.tsx';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { OperationControls } from './operation-controls.tsx';
 import {
@@ -46,6 +47,7 @@ interface FormProps extends OperationFormProps {
 }
 
 function Form({ info, preset, row, send, onSent }: FormProps) {
+  const named = useNamed();
   const { intervene } = useActions();
   const offered = operationsToSend(info);
   const [operation, setOperation] = useState(offered.find(({ name }) => name === row?.kind) ?? offered[0]);
@@ -76,7 +78,7 @@ function Form({ info, preset, row, send, onSent }: FormProps) {
             value={operation.name}
             onChange={(chosen) => setOperation(offered.find(({ name }) => name === chosen))}
           />
-          <p className="hint">{operation.says}</p>
+          <p className="hint">{named(operation.says)}</p>
         </div>
       )}
       <OperationControls {...{ fields, info, values, problems }} onChange={setChanged} />

@@ -1,6 +1,8 @@
 /** One line of Settings: a label, and a number or a range with its unit. A problem appears below it. */
+
 import { Fragment, type ReactElement, useId } from 'react';
 import { NumberInput } from '../../widgets/fields/number-field.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 export interface SettingInput {
   /** The name for screen readers. Default: the label of the row. */
@@ -20,10 +22,11 @@ interface SettingRowProps {
 }
 
 export function SettingRow({ label, title, unit, inputs }: SettingRowProps): ReactElement {
+  const named = useNamed();
   const id = useId();
   const firstProblem = inputs.find(({ problem }) => problem !== undefined)?.problem;
   return (
-    <div className="settings-row flex-row" title={title}>
+    <div className="settings-row flex-row" title={named(title)}>
       <label htmlFor={`${id}0`}>{label}</label>
       {inputs.map(({ name = label, problem, ...input }, index) => (
         <Fragment key={name}>

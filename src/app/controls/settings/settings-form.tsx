@@ -12,6 +12,7 @@ import { LinkButton } from '../../widgets/button.tsx';
 import { bounds } from '../../widgets/fields/bounds.ts';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { readTyped } from '../../widgets/fields/typed.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { type FieldName, type FieldTexts, fieldTexts, readCounts, readFields } from './fields.ts';
 import { whyNoEffect, whyNoGst, withGst, withoutGst } from './gst.ts';
@@ -163,6 +164,7 @@ function RunFields(group: GroupProps<FieldTexts>): ReactElement {
 }
 
 function ProtocolFields({ info, values, problems, onChange }: GroupProps<OwnFields>): ReactElement | null {
+  const named = useNamed();
   const { counts = [], switches = [] } = info;
   if (counts.length + switches.length === 0) return null;
   return (
@@ -180,7 +182,7 @@ function ProtocolFields({ info, values, problems, onChange }: GroupProps<OwnFiel
       {switches.map(({ name, label, says, isOn }) => (
         <Checkbox
           key={name}
-          label={<span title={says}>{label}</span>}
+          label={<span title={named(says)}>{label}</span>}
           checked={values.switches[name] ?? isOn}
           onChange={(checked) => onChange({ ...values, switches: { ...values.switches, [name]: checked } })}
         />

@@ -7,6 +7,7 @@ import type { PlayheadMove } from '../../../session/playback/move.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectCursor } from '../../store/state/state.ts';
 import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
 
 interface MoveButtonProps {
   readonly move: PlayheadMove;
@@ -46,12 +47,13 @@ const BUTTON_NAMES: Partial<Record<ActionKind, string>> = { resumption: 'Resume'
 
 /** Undo or redo of the visitor's acts. The button's name says which act. */
 export function UndoButton({ of }: { readonly of: keyof typeof WAYS }) {
+  const named = useNamed();
   const actions = useActions();
   const act = useUi((state) => state.info?.[`${of}es`] ?? null);
   const kind = useUi((state) => (of === 'undo' ? state.info?.undoKind : undefined));
   const { word, keys, Icon } = WAYS[of];
   const text = kind === undefined ? word : `${word} ${BUTTON_NAMES[kind] ?? `the ${kind}`}`;
-  const name = act === null ? `Nothing to ${of}` : `${text}: ${act}`;
+  const name = act === null ? `Nothing to ${of}` : `${text}: ${named(act)}`;
   return (
     <Button
       look={of === 'undo' ? 'quiet transport-undo' : ''}

@@ -9,6 +9,7 @@ import { selectCursor } from '../../store/state/state.ts';
 import { LinkButton } from '../../widgets/button.tsx';
 import { download, fileName } from '../../widgets/download.ts';
 import { retryLater } from '../../widgets/load-failure.ts';
+import { useNamed } from '../../widgets/names.ts';
 
 interface CsvButtonProps {
   /** Name of the plot or table. */
@@ -17,6 +18,7 @@ interface CsvButtonProps {
 }
 
 export function CsvButton({ name, data }: CsvButtonProps) {
+  const named = useNamed();
   const { store } = usePage();
   const save = (): void => {
     const { columns, rows } = data();
@@ -31,7 +33,7 @@ export function CsvButton({ name, data }: CsvButtonProps) {
   return (
     <LinkButton
       look="save-csv"
-      aria-label={`Save as CSV: ${name}`}
+      aria-label={`Save as CSV: ${named(name)}`}
       title="Save these numbers as CSV"
       onClick={save}
     >

@@ -39,7 +39,7 @@ export function RingKey(): ReactNode {
       <p className="ring-key">
         {slots.map((name) => (
           <b key={name} {...mark(markKey.key(name))}>
-            {name}
+            {named(name)}
           </b>
         ))}
         {values.map(({ letter, words }) => (

@@ -41,7 +41,7 @@ export function Votes({ namesLiars = false }: VotesProps): ReactNode {
             <th scope="col">{named(title)}</th>
             {camps.map(({ letter, name }) => (
               <th key={letter} scope="col">
-                <ValueChip name={letter} /> <span>{name}</span>
+                <ValueChip name={letter} /> <span>{named(name)}</span>
               </th>
             ))}
           </tr>

@@ -20,6 +20,7 @@ import { labEntries } from '../../routes/lab-entries.ts';
 import type { ProtocolPlace } from '../../routes/protocol-place.ts';
 import { abouts } from '../../routes/protocols.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { Idea, Model } from './explanation.tsx';
 
@@ -151,6 +152,7 @@ function Assumptions(): ReactNode {
 
 /** Each plays at the top of the page. The heading above the list says what "Lie:" or "Bug:" would. */
 function Runs({ runs }: { readonly runs: readonly CatalogueEntry[] }) {
+  const named = useNamed();
   return (
     <ul className="cards large">
       {runs.map(({ id, protocol, protocolTitle, title, story }) => (
@@ -158,7 +160,7 @@ function Runs({ runs }: { readonly runs: readonly CatalogueEntry[] }) {
           <a href={`#/${protocol}?run=${id}`} onClick={() => show('run')}>
             {sentenceCase(title.replace(new RegExp(`^(Lie|Bug|${protocolTitle}):\\s`), ''))}
           </a>
-          <p className="muted">{story[0]}</p>
+          <p className="muted">{named(story[0])}</p>
         </li>
       ))}
     </ul>
@@ -199,6 +201,7 @@ function Paper({ protocol, url }: { readonly protocol: RunInfo['protocol']; read
 
 /** A protocol among the others: a table of all of its kind, and its own sentences about its neighbours. */
 function Differences({ id, about }: { readonly id: string; readonly about: About }) {
+  const named = useNamed();
   const columns = [
     ['faults', 'Faults tolerated'],
     ['leader', 'The leader'],
@@ -226,7 +229,7 @@ function Differences({ id, about }: { readonly id: string; readonly about: About
       </table>
       <ul className="protocol-list">
         {about.differs.map((sentence) => (
-          <li key={sentence}>{sentence}</li>
+          <li key={sentence}>{named(sentence)}</li>
         ))}
         {labEntries.map(
           ({ chapter, hash, name }) =>

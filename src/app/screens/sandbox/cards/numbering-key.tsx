@@ -2,9 +2,10 @@
 import type { ReactNode } from 'react';
 import { viewWordOf } from '../../../../session/frames/focus.ts';
 import { useUi } from '../../../store/hooks/use-store.ts';
-import { useNames } from '../../../widgets/names.ts';
+import { useNamed, useNames } from '../../../widgets/names.ts';
 
 export function NumberingKey(): ReactNode {
+  const named = useNamed();
   const { slotOffset, viewOffset, viewDecimals } = useNames() ?? {};
   const viewWord = useUi(({ frame }) => frame && viewWordOf(frame));
   // Like all text, these get the user's numbers when they are rendered.
@@ -13,7 +14,7 @@ export function NumberingKey(): ReactNode {
   return (
     <p className="side-key hint" role="note">
       Variables, fields and files keep the simulator’s own numbers, in which 1 stands for{' '}
-      {meanings.join(' or ')}.
+      {named(meanings.join(' or '))}.
     </p>
   );
 }

@@ -2,12 +2,14 @@
  * The picture `accounts`: the payments, and below them a card for each replica. In a task, the learner picks
  * a payment and then a replica, or drags the payment there.
  */
+
 import { type ReactNode, useState } from 'react';
 import { useValueColours, ValueChip } from '../../../../app/parts/value-chip.tsx';
 import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
 import { useUi } from '../../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../../app/store/state/state.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
+import { useNamed } from '../../../../app/widgets/names.ts';
 import { ownerOf } from '../../../script/model/accounts.ts';
 import type { Delivery } from '../../model/accounts.ts';
 import { ReplicaCard } from './replica-card.tsx';
@@ -22,6 +24,7 @@ interface AccountsProps {
 }
 
 export function AccountsPicture({ show, onDeliver }: AccountsProps): ReactNode {
+  const named = useNamed();
   const cursor = useUi(selectCursor);
   const { value, problem, loading } = useAsk(`${useRunKey()} ${cursor}`, (engine) =>
     engine.lessonAccounts(cursor),
@@ -41,7 +44,7 @@ export function AccountsPicture({ show, onDeliver }: AccountsProps): ReactNode {
             {payments.map(({ letter, payee, amount }) => {
               const face = (
                 <>
-                  <ValueChip name={letter} /> <span>{`Pay ${ownerOf(payee, show)} ${amount}`}</span>
+                  <ValueChip name={letter} /> <span>{named(`Pay ${ownerOf(payee, show)} ${amount}`)}</span>
                 </>
               );
               return (

@@ -91,12 +91,13 @@ function Role({ role, proposed }: ReplicaAccounts): ReactNode {
 }
 
 function BalanceRow({ balance, owner }: { readonly balance: Balance; readonly owner: string }): ReactNode {
+  const named = useNamed();
   const { before, now } = balance;
   const [amount, asset] = now.split(/\s/);
   const isChanged = before !== now;
   return (
     <div data-changed={isChanged}>
-      <dt>{owner}</dt>
+      <dt>{named(owner)}</dt>
       <dd>
         {isChanged && <del aria-hidden>{`${before.split(/\s/)[0]} →`}</del>} <b>{amount}</b>{' '}
         <span>{asset}</span>

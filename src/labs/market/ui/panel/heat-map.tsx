@@ -22,8 +22,8 @@ const shades = [10, 18, 28, 38, 78, 89, 100];
 
 export function HeatMap({ risk, chosen, onChoose }: HeatMapProps) {
   const named = useNamed();
-  const trader = named(traderName(account));
   const { account, outcomes, worst } = risk;
+  const trader = named(traderName(account));
   const prices = [...new Set(outcomes.map(({ price }) => price))].sort((a, b) => a - b);
   const shade = scaleQuantize([0, max(outcomes, lossOf) || 1], shades);
   return (
