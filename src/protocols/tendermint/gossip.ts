@@ -73,9 +73,23 @@ export function onStatus(turn: Turn, status: Status, from: ReplicaId): Done {
   const lacksRequest =
     isSameRound && state.waiting.length === 0 && hasSigned(state, from) && !hasSigned(state, ctx.self);
   const isFull = slot + quota <= state.h;
-  if (slot > state.h || isFull || lacksRequest) send(turn, from, statusMessage(state));
+  if (isFull || lacksRequest) send(turn, from, statusMessage(state));
+  if (slot > state.h) askBack(turn, from, state.h + quota <= slot);
   if (slot + quota < state.h && !state.laggards.some(({ replica }) => replica === from))
     turn.state = { ...turn.state, laggards: [...state.laggards, { replica: from, next: slot + quota }] };
+}
+
+/**
+ * A full answer comes with a STATUS, which leads here again. So a replica that is far behind asks again only
+ * if it has advanced, and otherwise waits for its timer. Else each timeout would start an endless exchange.
+ */
+function askBack(turn: Turn, to: ReplicaId, isFarBehind: boolean): Done {
+  const { state } = turn;
+  if (isFarBehind) {
+    if (state.askedBack[to] === state.h) return;
+    turn.state = { ...state, askedBack: { ...state.askedBack, [to]: state.h } };
+  }
+  send(turn, to, statusMessage(state));
 }
 
 /**

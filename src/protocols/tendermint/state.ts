@@ -51,6 +51,8 @@ export interface TendermintState extends ClientRecords {
   readonly laggards: readonly Laggard[];
   /** When this replica sends a STATUS if it is still behind. Null if it is not behind. */
   readonly askAt: TimeUs | null;
+  /** By replica: the height at which this one last answered its STATUS with a question. */
+  readonly askedBack: Readonly<Record<ReplicaId, Slot>>;
   /** The validators of each height. They follow from the decisions, so they need no record on disk. */
   readonly members: MemberHistory;
   /** The sizes that the scenario gives to the quorums, where 0 is the paper's. Absent: it sets neither. */
@@ -122,6 +124,7 @@ export function initialState(ctx: StepContext): TendermintState {
     evidence: [],
     laggards: [],
     askAt: null,
+    askedBack: {},
     members: [firstMembers(ctx)],
     ...(PREVOTE + PRECOMMIT > 0 && { quorums: { PREVOTE, PRECOMMIT } }),
     executing: false,

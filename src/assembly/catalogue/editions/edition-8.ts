@@ -8,6 +8,10 @@ export const edition8: Edition = {
   changed: [],
   corrected: [
     {
+      what: 'that a replica that is far behind asks again only if it has advanced',
+      concerns: (run) => run.protocol.id === 'tendermint' && canLag(run),
+    },
+    {
       what: 'that a message never arrives before its round',
       concerns: ({ protocol, commands }) =>
         ['generals', 'dolev-strong'].includes(protocol.id) &&
