@@ -6,7 +6,7 @@
 import { runDeepBatch } from '../../explore/deep/batch.ts';
 import { runBatch, type SeedOutcome } from '../../explore/swarm/swarm.ts';
 import type { Arguments } from '../arguments.ts';
-import { badInput, type Cli, createProgress, exit } from '../cli.ts';
+import { badInput, type Cli, createProgress, exit, warn } from '../cli.ts';
 import type { Command } from '../command.ts';
 import { isHangProblem } from '../threads/errors.ts';
 import { coresFlag, memoryOfEach, openThreads } from '../threads/threads.ts';
@@ -97,6 +97,7 @@ async function runSwarm(cli: Cli, given: Arguments): Promise<number> {
   const progress = createProgress(cli);
   const tally = new SwarmTotals();
   const { violated, stalled } = tally;
+  const warned = new Set<string>();
   const print = (): void => {
     const last = whole.first + tally.runs - 1;
     const done = last === whole.last ? seeds : `${whole.first}..${last}`;
@@ -106,6 +107,11 @@ async function runSwarm(cli: Cli, given: Arguments): Promise<number> {
   try {
     for await (const outcome of runBatches(cli, plan.value)) {
       tally.add(outcome);
+      const { seed, warning } = outcome;
+      if (warning && !warned.has(warning.property)) {
+        warned.add(warning.property);
+        warn(cli, `${warning.because} This first happened with seed ${seed}.`);
+      }
       const [failure] = outcome.violated;
       const isFirstOfKind =
         stalled[0] === outcome.seed ||

@@ -11,9 +11,12 @@ import {
   type SwarmBatch,
 } from '../swarm/swarm.ts';
 import { type DeepProgress, runDeep } from './run.ts';
+import type { Focus } from './setting.ts';
+
+type DeepBatch = SwarmBatch & { readonly focus?: Focus };
 
 export function runDeepBatch(
-  batch: SwarmBatch,
+  batch: DeepBatch,
   onProgress?: (progress: DeepProgress) => void,
 ): Promise<SeedOutcome[]> {
   const reach = new Reach();
@@ -21,13 +24,17 @@ export function runDeepBatch(
 }
 
 async function runSeed(
-  { protocol }: SwarmBatch,
+  { protocol, focus }: DeepBatch,
   seed: number,
   reach: Reach,
   onProgress?: (progress: DeepProgress) => void,
 ): Promise<SeedOutcome> {
   const before = reach.reached;
-  const { report, failure, events, ending } = await runDeep(protocol, seed, { reach, onProgress });
+  const { report, failure, warning, events, ending } = await runDeep(protocol, seed, {
+    reach,
+    focus,
+    onProgress,
+  });
   const { reached } = reach;
   const isStalled = failure === null && ending === 'stalled' && report?.guarantees?.liveness.applies === true;
   return {
@@ -41,6 +48,7 @@ async function runSeed(
     lapsed: listLapses(report?.guarantees),
     events,
     ...(failure && { beyond: failure.because }),
+    ...(warning && { warning }),
     ...(!isSameData(reached, before) && { reached }),
   };
 }

@@ -25,15 +25,20 @@ export function healExcept(situation: DeepSituation, down: readonly ReplicaId[])
   return [{ do: 'heal' }, ...(rules.length > 0 ? [{ do: 'lift' } as const] : []), ...repairs];
 }
 
-/** As many sound replicas as liveness can do without. Those that are down already are the likeliest. */
-export function drawSpare(situation: DeepSituation): readonly ReplicaId[] {
+/**
+ * As many sound replicas as liveness can do without. Those that are down already are the likeliest.
+ * @param kept stays up, so that the others need it for their quorum
+ */
+export function drawSpare(situation: DeepSituation, kept?: ReplicaId): readonly ReplicaId[] {
   const { rng, harness, question, setting } = situation;
   const { world } = harness.engine.state.monitor;
+  // One miner would suffice, but it would have nobody to agree with.
+  if (kept !== undefined && world.cluster.work) return [];
   const sound = rng
     .shuffled('spare', question.replicas)
     .filter((replica) => !setting.liars.includes(replica))
     .filter((replica) => world.isCorrect(replica) && world.isStateCorrect(replica));
-  const staysDown = !world.spec.restarts || rng.chance('stays-down', 0.5);
+  const staysDown = kept !== undefined || !world.spec.restarts || rng.chance('stays-down', 0.5);
   if (staysDown) sound.sort((a, b) => Number(isUp(situation, a)) - Number(isUp(situation, b)));
   let needed = sound;
   for (const replica of sound) {
@@ -42,7 +47,7 @@ export function drawSpare(situation: DeepSituation): readonly ReplicaId[] {
       const { faulty } = faultLimits(world.cluster, members, world.spec).liveness;
       return weightOf(members, rest) >= members.total - faulty;
     });
-    if (isEnough) needed = rest;
+    if (isEnough && replica !== kept) needed = rest;
   }
   return sound.filter((replica) => !needed.includes(replica));
 }

@@ -1,4 +1,7 @@
-/** Judges a deep run by its verdicts and by the proof's model. A run also fails if the program throws. */
+/**
+ * Judges a deep run by its verdicts, by the proof's model, and by some demands that no verdict makes. A run
+ * also fails if the program throws.
+ */
 
 import { loaded } from '../../assembly/loaded.ts';
 import { checkRun } from '../../assembly/proof.ts';
@@ -11,10 +14,12 @@ import type { Scenario } from '../../core/scenario/types.ts';
 import type { RunReport } from '../../core/sim/report-types.ts';
 import { Harness } from '../attack/harness.ts';
 import type { Reach } from '../covered/reach.ts';
+import { watchMiners } from './demands/miners.ts';
+import { watchRisingTraffic } from './demands/traffic.ts';
 import { limits } from './limits.ts';
 
 export interface Failure {
-  /** The name of a verdict, `model/` and the guard that rejects a step, or `error`. */
+  /** The name of a verdict or a demand, `model/` and the guard that rejects a step, or `error`. */
   readonly property: string;
   readonly event: number | null;
   readonly because: string;
@@ -25,6 +30,8 @@ export interface Judgement {
   /** Null after an error. */
   readonly report: RunReport | null;
   readonly failure: Failure | null;
+  /** A user's protocol has not promised to meet the demands, so it only gets a warning. */
+  readonly warning: Failure | null;
 }
 
 /** Opens the scenario, lets `run` advance it, and judges how far it got. */
@@ -34,23 +41,41 @@ export async function judge(
   reach?: Reach,
 ): Promise<Judgement> {
   const trace: TraceEvent[] = [];
-  const harness = await Harness.openScenario(scenario, reach, (event) => {
+  const demands = Object.entries({ traffic: watchRisingTraffic(), convergence: watchMiners() });
+  let missed: Failure | null = null;
+  const harness: Harness = await Harness.openScenario(scenario, reach, (event) => {
     if (trace.length < limits.modelEvents) trace.push(event);
+    for (const [property, check] of demands) {
+      const because = check(event, harness.engine.state);
+      if (because !== null) missed ??= { property, event: event.index, because };
+    }
   });
   try {
     await run(harness, trace);
     const report = reportSoFar({ ...harness.parts, engine: harness.engine });
     const broken = findBrokenPromises(report)[0] ?? findWrongEvidence(report);
     const violation = broken && { property: broken.property, event: broken.event, because: broken.because };
-    return { harness, report, failure: violation ?? (await checkModel(harness, trace)) };
+    missed ??= findSilence(harness, report);
+    const failure = violation ?? (await checkModel(harness, trace));
+    if (loaded.customIds.includes(scenario.protocol.id)) return { harness, report, failure, warning: missed };
+    return { harness, report, failure: failure ?? missed, warning: null };
   } catch (error) {
     const because = error instanceof Error ? error.message : String(error);
     return {
       harness,
       report: null,
+      warning: null,
       failure: { property: 'error', event: harness.engine.state.events, because },
     };
   }
+}
+
+/** Without a message or a timer, time stands still, so the time limit of a verdict would never pass. */
+function findSilence({ engine }: Harness, { guarantees }: RunReport): Failure | null {
+  const isOwed = engine.state.monitor.isWaiting() && guarantees?.liveness.applies === true;
+  if (engine.ended !== 'quiet' || !isOwed) return null;
+  const because = 'The replicas have not recovered, but no message is on its way and no timer is running.';
+  return { property: 'silence', event: null, because };
 }
 
 /** This verdict must hold however many replicas lie. */

@@ -10,6 +10,16 @@ export const limits = {
   waitEvents: 30_000,
   /** A wait to which no verdict sets a time limit is cut short after this many. */
   unpromisedEvents: 400,
+  /** The longest that replicas drift apart, and the longest that their recovery is hindered. */
+  driftEvents: 1_000,
+  hinderedEvents: 500,
+  /** The adversary sometimes only watches the traffic, for this many µs. */
+  watchUs: 5_000_000,
+  /** Traffic keeps rising if it grows by this factor in this many seconds in a row, to this many messages. */
+  rising: { factor: 1.2, seconds: 3, messages: 400 },
+  /** The settings that are tried to find changed thresholds whose conditions hold. */
+  thresholdTries: 30,
+  earlyDeliveries: 20,
   /** Replicas that all execute this many further slots have recovered, even if they are never level. */
   idleSlots: 100,
   /** Enough requests for clients that never pause. */

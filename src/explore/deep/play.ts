@@ -3,7 +3,6 @@
  * scenario with these commands repeats the run without the adversary.
  */
 
-import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { isBusy } from '../../core/sim/clients.ts';
@@ -11,19 +10,17 @@ import type { Harness } from '../attack/harness.ts';
 import type { Acts } from '../attack/situation.ts';
 import { makeLiar } from '../attack/versions.ts';
 import type { Rng } from '../swarm/draw/rng.ts';
-import { drawSpare, healExcept, watchRecovery } from './ending.ts';
+import { advance, advanceAtMost, awaitRecovery, type Ending, scale } from './advance.ts';
+import { drawEarlyDeliveries } from './early.ts';
+import { drawSpare, healExcept } from './ending.ts';
 import { ask, changeMembers, drawFaults } from './faults.ts';
 import { drawHandovers } from './handovers.ts';
 import { drawLies } from './lies.ts';
-import { limits, scaleEvents } from './limits.ts';
+import { limits } from './limits.ts';
 import { drawFirstFaults, drawWarmUp } from './opening.ts';
+import { attackRecovery } from './recovery/play.ts';
 import type { DeepSetting } from './setting.ts';
 import { type DeepSituation, findCurrentView, listExecutedSlots, type Strategy } from './situation.ts';
-
-/**
- * `stalled`: the events for the wait ran out. `cut-short`: a verdict was violated, or none set a time limit.
- */
-export type Ending = 'recovered' | 'stalled' | 'cut-short';
 
 export async function play(
   harness: Harness,
@@ -37,6 +34,7 @@ export async function play(
   const situation: DeepSituation = { question, harness, rng, setting, trace, events: [], inFlight: [] };
   const { begin, strategies: lies } = drawLies(situation);
 
+  if (setting.focus === 'recovery') return attackRecovery(situation, begin, lies);
   if (setting.load === 'single') await failInTurn(situation);
   else {
     const returns = await warmUp(situation);
@@ -119,7 +117,7 @@ async function disturb(situation: DeepSituation, first: Acts, lies: readonly Str
     return acts;
   };
   const isOver = (): boolean => state.events >= end || (harness.engine.isQuiet && rng.chance('stops', 0.3));
-  await advance(situation, first, [makeFaults, ...lies], isOver);
+  await advance(situation, first, [makeFaults, ...lies, ...drawEarlyDeliveries(situation)], isOver);
 }
 
 /** Until the network heals, the rest often lacks a quorum, so its work stays half-finished. */
@@ -128,53 +126,7 @@ async function crashEarly(
   spare: readonly ReplicaId[],
   lies: readonly Strategy[],
 ): Promise<void> {
-  const { state } = situation.harness.engine;
-  const end = state.events + scale(situation, situation.rng.whole('last-events', 1, limits.lastEvents));
+  const events = situation.rng.whole('last-events', 1, limits.lastEvents);
   const crashes: Acts = spare.map((replica) => ({ do: 'crash', replica }));
-  await advance(situation, crashes, lies, () => state.events >= end);
-}
-
-async function awaitRecovery(
-  situation: DeepSituation,
-  first: Acts,
-  lies: readonly Strategy[],
-): Promise<Ending> {
-  const { state } = situation.harness.engine;
-  const hasRecovered = watchRecovery(situation);
-  const end = state.events + scale(situation, limits.waitEvents);
-  const patience = scale(situation, limits.unpromisedEvents);
-  let lastPromise = state.events;
-  await advance(situation, first, lies, () => {
-    if (state.monitor.isWaiting()) lastPromise = state.events;
-    return hasRecovered() || state.events >= Math.min(end, lastPromise + patience);
-  });
-  if (state.events >= end) return 'stalled';
-  return state.monitor.firstViolation() === null && hasRecovered() ? 'recovered' : 'cut-short';
-}
-
-async function advance(
-  situation: DeepSituation,
-  first: Acts,
-  strategies: readonly Strategy[],
-  isOver: () => boolean,
-): Promise<void> {
-  const { harness } = situation;
-  // New commands can revive a run that has nothing left to do.
-  if (harness.engine.ended !== null && harness.engine.ended !== 'quiet') return;
-  let events = await step(situation, first);
-  while (harness.engine.ended === null && !isOver()) {
-    const sent = events.flatMap((event) => (event.kind === 'command' ? [] : event.sent));
-    const now = { ...situation, events, inFlight: sent.filter(({ lost }) => lost === null) };
-    const mayAct = harness.commands.length < limits.commands;
-    events = await step(situation, mayAct ? strategies.flatMap((strategy) => strategy(now)) : []);
-  }
-}
-
-function step({ harness, setting }: DeepSituation, acts: Acts): Promise<readonly TraceEvent[]> {
-  if (!setting.isTimely) return harness.instant(acts);
-  return harness.instant(acts.filter((act) => !affects(act, 'links') && !hasTrait(act, 'restartsWait')));
-}
-
-function scale({ question: { replicas } }: DeepSituation, events: number): number {
-  return scaleEvents(events, replicas);
+  await advanceAtMost(situation, events, crashes, lies);
 }

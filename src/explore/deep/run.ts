@@ -8,14 +8,17 @@ import type { Harness } from '../attack/harness.ts';
 import type { Reach } from '../covered/reach.ts';
 import type { FailingCase } from '../minimise/candidates/case.ts';
 import { createRng } from '../swarm/draw/rng.ts';
+import type { Ending } from './advance.ts';
 import { type Failure, judge } from './judge.ts';
-import { type Ending, play } from './play.ts';
-import { drawSetting } from './setting.ts';
+import { play } from './play.ts';
+import { drawSetting, type Focus } from './setting.ts';
+import { changeThresholds } from './thresholds.ts';
 
 /** Its scenario and its commands repeat the run. */
 export interface DeepRun extends FailingCase {
   readonly report: RunReport | null;
   readonly failure: Failure | null;
+  readonly warning: Failure | null;
   readonly events: number;
   readonly ending: Ending;
 }
@@ -28,17 +31,19 @@ interface DeepOptions {
   readonly reach?: Reach;
   /** Planted bugs, with which a test checks the adversary. */
   readonly bugs?: readonly string[];
+  /** Absent: the seed chooses it. */
+  readonly focus?: Focus | undefined;
 }
 
 export async function runDeep(
   protocol: string,
   seed: number,
-  { reach, bugs = [], onProgress }: DeepOptions = {},
+  { reach, bugs = [], focus, onProgress }: DeepOptions = {},
 ): Promise<DeepRun> {
   const rules = known.protocols[protocol];
   invariant(rules !== undefined, `expected a known protocol, found ${protocol}`);
   const rng = createRng(seed);
-  const setting = drawSetting(rng, seed, protocol, rules);
+  const setting = await changeThresholds(rng, drawSetting(rng, seed, protocol, rules, focus));
   const scenario = { ...setting.scenario, protocol: { ...setting.scenario.protocol, bugs } };
   onProgress?.({ scenario, commands: [] });
   let ending: Ending = 'cut-short';
@@ -46,13 +51,14 @@ export async function runDeep(
     harness.onCommands = (commands) => onProgress?.({ commands });
     ending = await play(harness, trace, setting, rng);
   };
-  const { harness, report, failure } = await judge(scenario, attack, reach);
+  const { harness, report, failure, warning } = await judge(scenario, attack, reach);
   const { events, now } = harness.engine.state;
   return {
     scenario: { ...scenario, until: { ...scenario.until, ms: Math.max(1, now) / 1000 } },
     commands: harness.commands,
     report,
     failure,
+    warning,
     events,
     ending,
   };

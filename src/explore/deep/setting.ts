@@ -24,7 +24,11 @@ const tactics = ['hide', 'contradict', 'ignore', 'begin-late', 'outnumber'] as c
 
 export type LiarTactic = (typeof tactics)[number];
 
+/** A run attacks either the way in which replicas decide, or the way in which they recover. */
+export type Focus = 'decisions' | 'recovery';
+
 export interface DeepSetting {
+  readonly focus: Focus;
   /** It has no commands, because the adversary chooses them during the run. */
   readonly scenario: Scenario;
   readonly known: KnownProtocol;
@@ -42,14 +46,20 @@ export interface DeepSetting {
   readonly isTimely: boolean;
 }
 
-export function drawSetting(rng: Rng, seed: number, protocol: string, known: KnownProtocol): DeepSetting {
+export function drawSetting(
+  rng: Rng,
+  seed: number,
+  protocol: string,
+  known: KnownProtocol,
+  focus: Focus = drawFocus(rng, known),
+): DeepSetting {
   const { cluster } = known;
-  const load = rng.chance('steady', 0.03)
-    ? 'steady'
-    : rng.pick<Load>('load', ['single', 'single', 'tiny', 'tiny', 'short']);
-  const hasWeights = cluster.members !== undefined && rng.chance('weights', 0.4);
-  const hasLiars = load !== 'single' && rng.chance('lies', chanceOfLiars(known));
-  const allowsTactic = hasLiars && cluster.model === 'byzantine' && !known.spec && !hasWeights;
+  const isRecovery = focus === 'recovery';
+  const splitsMiners = isRecovery && cluster.work !== undefined;
+  const load = drawLoad(rng, focus);
+  const hasWeights = cluster.members !== undefined && rng.chance('weights', isRecovery ? 0.15 : 0.4);
+  const hasLiars = load !== 'single' && rng.chance('lies', chanceOfLiars(known, focus));
+  const allowsTactic = hasLiars && !isRecovery && cluster.model === 'byzantine' && !known.spec && !hasWeights;
   const tactic = allowsTactic && rng.chance('has-tactic', 0.2) ? rng.pick('tactic', tactics) : null;
   const hasTwoLiars = tactic === 'ignore' && !cluster.isFixed && load === 'tiny';
   const replicas = hasTwoLiars ? cluster.least + 3 : drawSize(rng, known, hasWeights);
@@ -73,16 +83,35 @@ export function drawSetting(rng: Rng, seed: number, protocol: string, known: Kno
       replicas,
       ...(members && { weights: [...members.weights] }),
       bugs: [],
-      options: drawOptions(rng, known, replicas),
+      options: { ...drawOptions(rng, known, replicas), ...(splitsMiners && { clientRetryMs: 2_000 }) },
     },
     network: drawNetwork(rng, replicas, distant),
     workload: { commands: [], opening: openingBalances(10), ...drawRequests(rng, load, tactic) },
     commands: [],
-    until: { quiet: false, ms: limits.untilMs, ...(tactic === 'outnumber' && { violated: 'agreement' }) },
+    until: {
+      quiet: false,
+      ms: limits.untilMs,
+      ...(tactic === 'outnumber' && { violated: 'agreement' }),
+      // A fork must not end the run, because the miners have to undo it.
+      ...(splitsMiners && { violated: 'catch-up' }),
+    },
     expect: { verdicts: {} },
   });
-  const isTimely = cluster.timely === true && rng.chance('timely', 0.8);
-  return { scenario, known, load, faulty, liars, tactic, distant, isTimely };
+  const isTimely = cluster.timely === true && !splitsMiners && rng.chance('timely', 0.8);
+  return { focus, scenario, known, load, faulty, liars, tactic, distant, isTimely };
+}
+
+/** Runs that attack the recovery are shorter, so there are more of them. */
+function drawFocus(rng: Rng, known: KnownProtocol): Focus {
+  const canRecover = adversaryPowers(known).restarts;
+  return canRecover && rng.chance('focus', 0.75) ? 'recovery' : 'decisions';
+}
+
+function drawLoad(rng: Rng, focus: Focus): Load {
+  if (focus === 'recovery')
+    return rng.pick<Load>('load', ['single', 'single', 'single', 'tiny', 'tiny', 'short']);
+  if (rng.chance('steady', 0.03)) return 'steady';
+  return rng.pick<Load>('load', ['single', 'single', 'tiny', 'tiny', 'short']);
 }
 
 type WrittenOptions = WrittenScenario['protocol']['options'];
@@ -90,7 +119,8 @@ type WrittenOptions = WrittenScenario['protocol']['options'];
 /**
  * A protocol for crashes promises nothing against liars, but their messages must not make it hang or throw.
  */
-function chanceOfLiars({ cluster }: KnownProtocol): number {
+function chanceOfLiars({ cluster }: KnownProtocol, focus: Focus): number {
+  if (focus === 'recovery') return cluster.model === 'byzantine' ? 0.15 : 0;
   if (cluster.model === 'byzantine') return 0.6;
   return cluster.work ? 0.3 : 0.05;
 }

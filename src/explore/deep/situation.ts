@@ -39,3 +39,7 @@ export function listTypes({ harness }: DeepSituation, hues: RegExp): readonly st
   const { types } = harness.parts.manifest.grammar;
   return types.filter(({ looks }) => hues.test(looks.hue)).map(({ type }) => type);
 }
+
+export function listOthers(situation: DeepSituation, replica: ReplicaId): readonly ReplicaId[] {
+  return allReplicas(situation).filter((other) => other !== replica);
+}

@@ -48,6 +48,8 @@ export interface SeedOutcome {
   readonly lapsed: ByGuarantee<readonly Beyond['kind'][]>;
   /** Why the guarantee that failed had lapsed, or what failed in a deep run. */
   readonly beyond?: string;
+  /** A demand of the deep swarm that a user's protocol has missed. The run does not fail by it. */
+  readonly warning?: { readonly property: string; readonly because: string };
   readonly events: number;
   /** What the deep runs of the batch have reached so far. Absent if this run added nothing. */
   readonly reached?: SearchReach;

@@ -11,9 +11,11 @@ import { toScenario } from '../../../src/explore/minimise/candidates/case.ts';
 import { listSeeds, protocolIds } from '../../support/runs/budget.ts';
 import { run } from '../../support/runs/pinned.ts';
 
+const focus = 'decisions';
+
 async function findRun(protocol, isWanted, bugs = [], firstSeed = 1) {
   for (const seed of listSeeds(500, firstSeed)) {
-    const played = await runDeep(protocol, seed, { bugs });
+    const played = await runDeep(protocol, seed, { bugs, focus });
     if (isWanted(played)) return { ...played, seed };
   }
   throw new Error('expected such a run within 500 seeds, found none');
@@ -24,7 +26,7 @@ const named = ({ commands }, name) => commands.filter((command) => command.do ==
 describe('the runs of PBFT', () => {
   const runs = [];
   beforeAll(async () => {
-    for (const seed of listSeeds(150, 1)) runs.push(await runDeep('pbft', seed));
+    for (const seed of listSeeds(150, 1)) runs.push(await runDeep('pbft', seed, { focus }));
   }, 300_000);
 
   it.each([
@@ -81,17 +83,17 @@ it.each([
   ['empty-prepared-set', /^model\//, 980],
 ])('finds the bug %s by %s, and is silent without it', async (bug, property, firstSeed = 1) => {
   const { seed } = await findRun('pbft', ({ failure }) => property.test(failure?.property), [bug], firstSeed);
-  expect((await runDeep('pbft', seed)).failure).toBeNull();
+  expect((await runDeep('pbft', seed, { focus })).failure).toBeNull();
 });
 
 it('does not count a run as recovered while a request waits', async () => {
-  const { ending, failure, report } = await runDeep('pbft', 164);
+  const { ending, failure, report } = await runDeep('pbft', 164, { focus });
   expect(report.clients.accepted).toBeLessThan(report.clients.submitted);
   expect({ ending, failure }).toEqual({ ending: 'cut-short', failure: null });
 });
 
 it('excuses a stall while two of four states are damaged', async () => {
-  const [outcome] = await runDeepBatch({ protocol: 'pbft', first: 501_246, last: 501_246 });
+  const [outcome] = await runDeepBatch({ protocol: 'pbft', focus, first: 501_246, last: 501_246 });
   expect(outcome).toMatchObject({ isStalled: false, isExcused: true, lapsed: { liveness: ['count'] } });
   expect(outcome.events).toBeGreaterThan(30_000);
 });
