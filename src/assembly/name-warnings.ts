@@ -1,4 +1,5 @@
 /** Finds the probable mistakes in a scenario's display names. None of them keeps it from running. */
+import { listTexts } from '../core/scenario/texts.ts';
 import type { Scenario } from '../core/scenario/types.ts';
 import { applyNames, replicaName } from '../core/text/display-names.ts';
 import { joinWithAnd } from '../core/text/names.ts';
@@ -70,13 +71,4 @@ function listOwnTexts(scenario: Scenario): readonly string[] {
   if (scenario.id === SITUATION_RUN) return [];
   const ours = listTexts(findScenario(scenario.id, known) ?? {});
   return listTexts(scenario).filter((text) => !ours.includes(text));
-}
-
-function listTexts({
-  title = '',
-  story = [],
-  captions = [],
-  conclusion = '',
-}: Partial<Scenario>): readonly string[] {
-  return [title, ...story, ...captions.map(({ say }) => say), conclusion];
 }

@@ -75,6 +75,8 @@ export interface Numbering {
 export interface DisplayNames extends Numbering {
   readonly accounts?: Readonly<Record<string, string>>;
   readonly replicas?: Readonly<Record<string, string>>;
+  /** Clients stay "c0" and "c1", although their accounts have names. */
+  readonly keepClientIds?: boolean;
 }
 
 /** The characters of a display name. */

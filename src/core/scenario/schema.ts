@@ -122,6 +122,7 @@ const displayNames = object(
   {
     accounts: v.exactOptional(createNamesSchema(MAX_NAME_LENGTH)),
     replicas: v.exactOptional(createNamesSchema(MAX_REPLICA_NAME_LENGTH)),
+    keepClientIds: v.exactOptional(flag('Clients stay c0 and c1, although accounts have names.')),
     slotOffset: v.exactOptional(integer(-limits.maxReplicas, MAX_OFFSET, 'Added to each slot shown.')),
     viewOffset: v.exactOptional(
       integer(-limits.maxReplicas, MAX_OFFSET, 'Added to each view, term, round or ballot shown.'),

@@ -13,6 +13,7 @@ import { effectsDigest } from '../../core/replica/effects-digest.ts';
 import { drive } from '../../core/run/drive.ts';
 import { PairedHost } from '../../core/run/paired-host.ts';
 import type { WorkerHost } from '../../core/run/worker-host.ts';
+import { listTexts, mentionsClientId } from '../../core/scenario/texts.ts';
 import { cites } from '../../core/sim/event-predicates.ts';
 import type { Host } from '../../core/sim/host.ts';
 import { membersNow } from '../../core/sim/world/membership.ts';
@@ -176,9 +177,10 @@ export class PageRun {
   frame(cursor: number): Frame {
     const frame = buildFrame(this.recording.pictureAt(cursor), this.frameSource(cursor));
     const { names, workload } = this.session.scenario;
+    const keepsIds = names && listTexts(this.session.scenario).some(mentionsClientId);
     return {
       ...frame,
-      ...(names && { names: addClientNames(names, frame.clients) }),
+      ...(names && { names: keepsIds ? names : addClientNames(names, frame.clients) }),
       ...(workload.names && { valueNames: workload.names }),
     };
   }

@@ -1,7 +1,14 @@
-/** A lesson or a challenge that builds on one of our scenarios has only the names that its author gives. */
-import { expect, it } from 'vitest';
+/** The picture of an author's file has only the names that fit its text, also in one of our scenarios. */
+import { describe, expect, it } from 'vitest';
+import { applyNames } from '../../../src/core/text/display-names.ts';
+import { readChallenge } from '../../../src/course/challenges/model/challenge.ts';
+import { beginGame } from '../../../src/course/challenges/service/begin.ts';
+import { playingShot } from '../../../src/course/challenges/service/explain/shots.ts';
 import { loadScenarioSession } from '../../../src/course/script/service/scenario.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
 import * as registry from '../../../src/protocols/registry.ts';
+import { playLessonText } from '../../support/course.ts';
+import { good } from '../../support/pages.ts';
 
 const namedIds = Object.values(registry).flatMap(
   ({ scenarios }) => scenarios.find(({ names }) => names)?.id ?? [],
@@ -21,4 +28,48 @@ it('does not mix the author’s names with ours', async () => {
   const names = { accounts: { 3: 'Maria' } };
   expect(namedIds).toContain('first-light');
   expect(await loadNames('first-light', { names })).toEqual(names);
+});
+
+describe.each([
+  ['Account 1 pays through c0.', 'c0'],
+  ['Account 1 pays.', 'Maria'],
+])('the text %j has the client %s', (text, client) => {
+  const names = { accounts: { 1: 'Maria' } };
+
+  async function expectClient(file: unknown): Promise<void> {
+    const { frame } = good(await createEngine(null).open({ kind: 'json', value: file }, 'inline', 10));
+    expect(applyNames('account 1, account 2, c0', frame.names)).toBe(`Maria, account 2, ${client}`);
+  }
+
+  it('in a scenario', async () => {
+    await expectClient({ ...registry.pbft.scenarios[0], id: 'mine', names, story: [text] });
+  });
+
+  it('in a lesson', async () => {
+    const run = ['scenario: first-light', `with: ${JSON.stringify({ names })}`, 'until: c0 waits'];
+    const [step] = await playLessonText(
+      ['# Title', 'says: It.', '## Step', ...run, `say: ${text}`].join('\n'),
+    );
+    await expectClient(step.shot.session);
+  });
+
+  it('in a challenge', async () => {
+    const file = `# Title
+says: It.
+scenario: first-light
+show: ring and accounts Maria
+task: ${text}
+success: Done.
+end: 500 ms
+par: 1 move
+## Goal
+- It waits
+  at the end: c0 waits
+## Acts
+- Crash
+  for: all
+  do: crash {it}`;
+    const game = await beginGame(readChallenge({ id: 'mine', text: file }));
+    await expectClient((await playingShot(game)).session);
+  });
 });

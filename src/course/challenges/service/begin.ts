@@ -1,8 +1,10 @@
 /** Begins a game. It first reads every line that the game may need later, so that no mistake waits. */
+
 import { loadPack } from '../../../assembly/on-demand/load.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
 import { showsAccounts } from '../../script/model/accounts.ts';
 import { showsAlgorithm } from '../../script/model/algorithm.ts';
+import { needsClientIds } from '../../script/model/client-ids.ts';
 import { figureNameOf } from '../../script/model/figures/names.ts';
 import { requireLine, type ScriptLine, singleLine } from '../../script/model/lines.ts';
 import { expectedError, nullIfImpossible } from '../../script/model/mistake.ts';
@@ -21,7 +23,11 @@ import { type GameState, newTry } from './state.ts';
 /** @param seed counts only if the challenge lets others choose it */
 export async function beginGame(challenge: Challenge, seed?: number): Promise<GameState> {
   await loadPack(challenge.protocol);
-  const variation = { language: challenge.language, ...(challenge.seed !== 'fixed' && { seed }) };
+  const variation = {
+    language: challenge.language,
+    keepClientIds: needsClientIds(challenge.text),
+    ...(challenge.seed !== 'fixed' && { seed }),
+  };
   const budget = createBudget('scene', challenge.scene);
   const played = await playLines(challenge.scene, null, variation, budget);
   invariant(played !== null, 'expected the scenario that a challenge must have');

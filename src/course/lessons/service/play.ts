@@ -2,8 +2,10 @@
  * Plays a lesson, one step after the other, with every answer. Its runs are separate from the one that the
  * page has open. Equal sessions have equal traces, so a cursor means the same in both.
  */
+
 import { loadPack } from '../../../assembly/on-demand/load.ts';
 import { type StreamKey, streamKey } from '../../../core/kernel/random.ts';
+import { needsClientIds } from '../../script/model/client-ids.ts';
 import { readLanguage, type ScriptLine, singleLine } from '../../script/model/lines.ts';
 import { expectedError, Mistake, unlessMistake } from '../../script/model/mistake.ts';
 import { atLine } from '../../script/service/at-line.ts';
@@ -64,7 +66,7 @@ export async function* playLesson(
 ): AsyncGenerator<PlayedStep, void> {
   const { head, steps } = readLesson(text);
   await loadPack(singleLine(head.lines, 'protocol')?.text);
-  const variation = { ...asked, language: readLanguage(head) };
+  const variation = { ...asked, language: readLanguage(head), keepClientIds: needsClientIds(text) };
   const earlier: StepEnd[] = [];
   const budget = createBudget('lesson', steps.flatMap(linesOf));
   const keepsLetters = !NAMES_LOCAL_LETTER.test(text);

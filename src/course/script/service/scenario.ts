@@ -14,8 +14,9 @@ import { parseNumber, parseObject } from './phrase.ts';
 export interface Variation {
   readonly replicas?: number | undefined;
   readonly seed?: number | undefined;
-  /** The file itself sets this one. */
+  /** The file itself sets these two. */
   readonly language?: string | undefined;
+  readonly keepClientIds?: boolean;
 }
 
 const changes: readonly (readonly [RegExp, (text: string, before: unknown) => object])[] = [
@@ -51,7 +52,7 @@ const BANK = {
 export async function loadScenarioSession(
   scenario: ScriptLine,
   withs: readonly ScriptLine[],
-  { replicas, seed }: Variation,
+  { replicas, seed, keepClientIds }: Variation,
 ): Promise<PageSession> {
   const isOwn = scenario.text.startsWith('{');
   const { base, patch } = scenario.text === 'bank' ? BANK : { base: scenario.text, patch: {} };
@@ -65,6 +66,8 @@ export async function loadScenarioSession(
     await loadPackFor(value);
     value = applyMergePatch(value, await atLine(line, () => parseChange(line.text, value)));
   }
+  if (keepClientIds && isRecord(value) && isRecord(value['names']))
+    value = applyMergePatch(value, { names: { keepClientIds } });
   const session = await loadSession({ kind: 'json', value });
   if (!('problem' in session)) return session;
   throw new Mistake(`${session.problem} of the scenario`, (withs.at(-1) ?? scenario).line);

@@ -62,6 +62,7 @@ export interface Beside {
   readonly labels: readonly [string, string];
   /** The language of the labels. Undefined for English. */
   readonly language?: string | undefined;
+  readonly keepClientIds?: boolean | undefined;
 }
 
 const phrases: readonly Phrase[] = [
@@ -198,6 +199,7 @@ async function openScene(
     hasAccounts,
     shownSince: 0,
     language: variation.language,
+    keepClientIds: variation.keepClientIds,
     replaced: before && { ...before, replaced: null, beside: null },
   };
 }

@@ -6,7 +6,7 @@ import { clientName, type FrameNames, ONLY_CLIENT } from '../../../core/text/dis
 import type { ClientFrame } from '../frame.ts';
 
 export function addClientNames(names: DisplayNames, clients: readonly ClientFrame[]): FrameNames {
-  if (Object.keys(names.accounts ?? {}).length === 0) return names;
+  if (names.keepClientIds || Object.keys(names.accounts ?? {}).length === 0) return names;
   const named = clients.flatMap((client) => {
     const name = chooseName(client, clients, names);
     return name === null ? [] : [[client.id, name]];

@@ -2,7 +2,7 @@
 
 import type { SessionFile } from '../../../../core/scenario/types.ts';
 import { PICTURES } from '../../../../session/frames/step-focus.ts';
-import { type PageSession, readSession } from '../../../../session/run/page-session.ts';
+import { readSession } from '../../../../session/run/page-session.ts';
 import { sessionFile } from '../../../../session/run/session-data.ts';
 import type { Shot } from '../../../lessons/model/played.ts';
 import { computeFocus } from '../../../lessons/service/focus/focus.ts';
@@ -62,9 +62,10 @@ export async function explainedShot(
   return { ...stillOf(scene), from, caption, point, focus };
 }
 
-function stillOf({ run, cursor, show, shownSince, owners, hasAccounts }: ScriptState): Shot {
+function stillOf(scene: ScriptState): Shot {
+  const { cursor, show, shownSince, owners, hasAccounts } = scene;
   return {
-    session: nameAccounts(run.session, owners),
+    session: nameAccounts(scene),
     from: cursor,
     to: cursor,
     show,
@@ -84,9 +85,10 @@ function stillOf({ run, cursor, show, shownSince, owners, hasAccounts }: ScriptS
 }
 
 /** The names go into the scenario, so that captions, clients and the sandbox have them too. */
-function nameAccounts(session: PageSession, owners: string | undefined): SessionFile {
+function nameAccounts({ run: { session }, owners, keepClientIds }: ScriptState): SessionFile {
   if (owners === undefined) return sessionFile(session);
-  const scenario = { ...session.scenario, names: { ...session.scenario.names, ...readNames(owners) } };
+  const names = { ...session.scenario.names, ...readNames(owners), ...(keepClientIds && { keepClientIds }) };
+  const scenario = { ...session.scenario, names };
   const named = sessionFile({ ...session, scenario, fromCatalogue: false });
   // A scenario has stricter rules for names than `show:` has.
   return 'problem' in readSession({ kind: 'json', value: named }) ? sessionFile(session) : named;

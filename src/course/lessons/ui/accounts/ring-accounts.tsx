@@ -7,7 +7,7 @@ import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
 import { useMarks, useUnused } from '../../../../app/store/hooks/use-focus.ts';
 import { useUi } from '../../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../../app/store/state/state.ts';
-import { NamesProvider, useNamed, useNames } from '../../../../app/widgets/names.ts';
+import { Named, NamesProvider, useNames } from '../../../../app/widgets/names.ts';
 import type { MessageStyle } from '../../../../core/kernel/present.ts';
 import type { Reports } from '../../../../core/kernel/shown/reason.ts';
 import { markKey } from '../../../../session/frames/step-focus.ts';
@@ -37,7 +37,6 @@ export function WithAccounts({
   isPair,
   children,
 }: WithAccountsProps): ReactNode {
-  const named = useNamed();
   const cursor = useUi(selectCursor);
   const viewer = useUi(({ frame }) => frame?.viewer);
   const info = useUi((state) => state.info);
@@ -88,7 +87,7 @@ export function WithAccounts({
         <p className="payments-key">
           {accounts.payments.map(({ letter, payer, payee, amount }) => (
             <span key={letter} {...mark(markKey.key(letter))}>
-              <ValueChip name={letter} /> {named(`Account ${payer} pays account ${payee} ${amount}`)}
+              <ValueChip name={letter} /> <Named text={`Account ${payer} pays account ${payee} ${amount}`} />
             </span>
           ))}
         </p>
