@@ -2,7 +2,7 @@
  * What `show:` names in a lesson or a challenge: the ring, the board, the votes, the diagram, or a figure of
  * a lab.
  */
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useContext, useState } from 'react';
 import { RingKey } from '../picture/focus/ring-key.tsx';
 import { useUi } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
@@ -14,6 +14,7 @@ import type { PictureProps } from '../picture/picture.tsx';
 import { fillParent, RingPicture, type RingPictureProps } from '../picture/ring-picture.tsx';
 import { Votes } from '../picture/votes/votes.tsx';
 import { labUis } from '../routes/labs.ts';
+import { OwnLabelsContext } from '../stage/glyphs/additions.ts';
 import { DiagramFigure } from '../timeline/lazy-figure.ts';
 import { lazyScreen } from '../widgets/lazy-part.tsx';
 import './shown.css';
@@ -35,6 +36,9 @@ const figures = new Map(
 export function Shown({ name, since, ...ring }: ShownProps): ReactNode {
   const card = useOpenCard();
   const isPhone = useMedia('screen and (max-width: 760px)');
+  const hasAccounts = useContext(OwnLabelsContext) !== null;
+  // A projector's large text leaves no room for a ring with accounts beside a board.
+  const isCrowded = useUi(({ lecture }) => lecture !== null) && hasAccounts;
   const Figure = name === 'board' ? Board : name === 'votes' ? Votes : figures.get(name);
   if (Figure || name === 'diagram')
     return (
@@ -43,7 +47,7 @@ export function Shown({ name, since, ...ring }: ShownProps): ReactNode {
   // Without the board, only the key says what the values and slots are.
   if (name === 'ring') return <RingPicture {...ring} valueKey={<RingKey />} />;
   const board = name === 'ring and votes' ? <Votes namesLiars /> : <Board />;
-  return isPhone ? (
+  return isPhone || isCrowded ? (
     <OneAtATime {...ring} board={board} card={card} />
   ) : (
     <RingPicture {...ring} board={board} />
@@ -66,7 +70,7 @@ function WithoutRing({ card, children }: WithoutRingProps): ReactNode {
   );
 }
 
-/** A phone shows the ring or the board. The focus chooses, until the learner switches. */
+/** Shows the ring or the board. The focus chooses, until the learner switches. */
 function OneAtATime({ board, card, ...ring }: RingPictureProps & Pick<WithoutRingProps, 'card'>): ReactNode {
   // A focus that points at nothing leaves the learner's choice alone.
   const focus = useUi(({ focus }) => (focus?.words || focus?.part ? focus : null));

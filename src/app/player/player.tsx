@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { inMs } from '../format/names.ts';
 import { NoticeFor } from '../parts/notice-for.tsx';
 import { ToSandbox } from '../parts/to-sandbox.tsx';
+import { WithNames } from '../parts/with-names.tsx';
 import { Announcer } from '../picture/announcer/announcer.tsx';
 import { Caption } from '../picture/caption.tsx';
 import { Picture } from '../picture/picture.tsx';
@@ -29,10 +30,12 @@ export function Player({ children = <Picture />, from, to, phases, knots, ...pla
   return (
     <section className="player" aria-label="Run" aria-busy={!isOpen}>
       <NoticeFor control="scenario" />
-      {isOpen && <Caption />}
-      <div className="player-picture">{isOpen ? children : !hasFailed && <Loading />}</div>
-      {isOpen && <RunControls from={from ?? played.at ?? 0} to={to} phases={phases} knots={knots} />}
-      {isOpen && <Announcer />}
+      <WithNames>
+        {isOpen && <Caption />}
+        <div className="player-picture">{isOpen ? children : !hasFailed && <Loading />}</div>
+        {isOpen && <RunControls from={from ?? played.at ?? 0} to={to} phases={phases} knots={knots} />}
+        {isOpen && <Announcer />}
+      </WithNames>
     </section>
   );
 }

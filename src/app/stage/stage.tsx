@@ -14,14 +14,14 @@ import { selectIsCompared } from '../store/state/state.ts';
 import { selectToldSlot } from '../store/state/subject.ts';
 import { onArrows } from '../widgets/arrows.ts';
 import type { Box } from '../widgets/geometry/boxes.ts';
-import { type Layout, stageLayout } from '../widgets/geometry/geometry.ts';
+import { fitsClientColumn, type Layout, stageLayout } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { linkWords } from '../widgets/geometry/link-words.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { minimalText } from '../widgets/least-text.ts';
 import { Loading } from '../widgets/loading.tsx';
 import { asDisplayed, useMeasuredNames } from '../widgets/measured-names.ts';
-import { useNamed } from '../widgets/names.ts';
+import { useNamed, useNames } from '../widgets/names.ts';
 import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
@@ -31,6 +31,7 @@ import { OwnLabelsContext, UnderlayContext } from './glyphs/additions.ts';
 import type { OpenBubble } from './glyphs/quiet.ts';
 import type { LabelContext } from './glyphs/replica-lines.ts';
 import { shownBroken } from './glyphs/roles.ts';
+import { findClientSides, placeClientsOnSides } from './links/client-sides.ts';
 import { Links } from './links/links.tsx';
 import { nameBoxes, OperatorBands } from './links/operator-bands.tsx';
 import type { ShownStroke } from './links/use-stroke.ts';
@@ -83,7 +84,11 @@ export function Stage(props: StageProps) {
   const hasControlledLiar = frame?.replicas.some(({ isControlled }) => isControlled) === true;
   const hasChoiceDock = crowded === shape && hasControlledLiar;
   const isSandbox = useGestures().editable === true && !isInLesson && !isCompared;
-  const showsReplies = isSandbox && info !== null && info.clients > 0 && info.replicas < MATRIX_FROM;
+  // Where there is room, people have the same column as in the sandbox.
+  const hasPeople = frame?.names?.clients !== undefined;
+  const showsPeople = hasPeople && !isInLesson && !isCompared && fitsClientColumn(size?.width ?? 0);
+  const showsReplies =
+    (isSandbox || showsPeople) && info !== null && info.clients > 0 && info.replicas < MATRIX_FROM;
   // The place of a bubble stays until the next move ends, so that closing it moves no replica.
   const moment = useUi(({ info, landed }) => `${info?.generation} ${landed?.cursor}`);
   const [bubbleMoment, setBubbleMoment] = useState<string | null>(null);
@@ -102,7 +107,7 @@ export function Stage(props: StageProps) {
   // Every answer of the engine is a new object. The text keeps the layout while the links are the same.
   const graph = JSON.stringify(info?.neighbours ?? null);
   const layOut = useContext(OwnLabelsContext)?.layOut ?? stageLayout;
-  const layout = useMemo(
+  const usualLayout = useMemo(
     () =>
       size === null || replicas === 0
         ? null
@@ -120,6 +125,7 @@ export function Stage(props: StageProps) {
           },
     [size, replicas, clients, graph, hasDock, showsReplies, layOut],
   );
+  const layout = useClientSides(frame, usualLayout);
   return (
     <section
       className={hasDock ? 'stage has-dock' : 'stage'}
@@ -144,14 +150,30 @@ export function Stage(props: StageProps) {
   );
 }
 
+function useClientSides(frame: Frame | null, layout: Layout | null): Layout | null {
+  const isRing = frame !== null && layout !== null && layout.replicas.length < MATRIX_FROM;
+  const sides = JSON.stringify(isRing ? findClientSides(frame, layout) : []);
+  return useMemo(() => layout && placeClientsOnSides(layout, JSON.parse(sides)), [layout, sides]);
+}
+
 /** A list of rules below the stage moves into the dock, so the height is that of both together. */
 function needsDock({ width }: Size, stage: HTMLElement | null, isUsed: boolean): boolean {
   const minHeight = isUsed ? DOCK_FROM_HEIGHT : SPARE_FROM_HEIGHT;
   return width < DOCK_BELOW_WIDTH && (stage?.parentElement?.clientHeight ?? 0) >= minHeight;
 }
 
-function useShownFrame(): Frame | null {
+/** The screen decides who the clients are, because a challenge names people that its scenario does not. */
+function useNamedFrame(): Frame | null {
   const frame = useUi((state) => state.frame);
+  const names = useNames();
+  return useMemo(() => {
+    const hasPeople = names?.clients !== undefined || frame?.names?.clients !== undefined;
+    return frame && hasPeople ? { ...frame, names: names ?? {} } : frame;
+  }, [frame, names]);
+}
+
+function useShownFrame(): Frame | null {
+  const frame = useNamedFrame();
   const focus = useUi((state) => state.focus);
   const choice = useOpenChoice();
   return useMemo(() => {

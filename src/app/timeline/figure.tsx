@@ -11,6 +11,8 @@ import type { RunInfo } from '../../session/open/run-info.ts';
 import { useMarks } from '../store/hooks/use-focus.ts';
 import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
 import { sessionKey } from '../store/state/teaching.ts';
+import { TEXT } from '../widgets/geometry/geometry.ts';
+import { minimalText } from '../widgets/least-text.ts';
 import { useNamed } from '../widgets/names.ts';
 import { useSize } from '../widgets/use-size.ts';
 import { DiagramKey } from './diagram-key.tsx';
@@ -60,7 +62,8 @@ function Figure({ info, frame, from = 0, hasKey }: FigureProps) {
   const [drawn, setDrawn] = useState({ words: figureWords([]), level: 'single' as Content['level'] });
   const size = useSize(box);
   const { width = 0, height = 0 } = size ?? {};
-  const zoom = Math.max(1, Math.min(width / DESIGN.width, height / DESIGN.height));
+  const leastZoom = useMemo(() => (size === null ? 0 : minimalText(box.current) / TEXT), [size]);
+  const zoom = Math.max(1, leastZoom, Math.min(width / DESIGN.width, height / DESIGN.height));
   const turned = height > width && width >= UPRIGHT_LANE * (info.replicas + info.clients + 1);
   const marks = useMarks();
   const until = useUi(({ focus }) => focus?.linearUntil);

@@ -10,7 +10,8 @@ import { mergeReached, Reach } from '../covered/reach.ts';
 import { shortenAttack } from '../minimise/attack/shorten.ts';
 import { describeSmallestCase } from '../minimise/minimise.ts';
 import { createQuestion } from './rule-question.ts';
-import { describeRuleRun, goesOnToFork, isInnerProperty, withNames } from './rule-run.ts';
+import { describeRuleRun, goesOnToFork, isInnerProperty } from './rule-run.ts';
+import { withNames } from './text/names.ts';
 import type { ReportNews, RuleQuestion, RuleRun, SearchRequest } from './types.ts';
 import { findForcedViewChange, findUnpromisedStall } from './without-verdict.ts';
 

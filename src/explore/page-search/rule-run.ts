@@ -4,7 +4,6 @@ import { invariant } from '../../core/kernel/assert.ts';
 import type { TakenStep } from '../../core/proof/conformance.ts';
 import { measureQuorums } from '../../core/proof/proof.ts';
 import { findResult } from '../../core/proof/results.ts';
-import { people } from '../../core/scenario/builders.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
 import { loadProof } from '../../session/inspection/droppable-rules.ts';
 import { loopFrameAt } from '../../session/loop/loop-at.ts';
@@ -45,13 +44,6 @@ export async function describeRuleRun(session: SessionFile, verdict: string): Pr
     brokenLemma,
     ...(isStall && loopFrameAt(run, event + 1)),
   };
-}
-
-/** Gives the accounts of a found run the names that they have in the examples. */
-export function withNames(file: SessionFile): SessionFile {
-  const { scenario } = file.session;
-  if (typeof scenario === 'string') return file;
-  return { ...file, session: { ...file.session, scenario: { ...scenario, names: people(4) } } };
 }
 
 /** True for a property that only one protocol has. It is usually a step of the argument for agreement. */

@@ -14,7 +14,8 @@ import { limits } from '../attack/limits.ts';
 import type { SearchQuestion } from '../attack/text/progress.ts';
 import type { Reach } from '../covered/reach.ts';
 import { explainAttack } from '../explain/explain.ts';
-import { openRun, readValues, withNames } from './rule-run.ts';
+import { openRun, readValues } from './rule-run.ts';
+import { withNames } from './text/names.ts';
 import type { RuleRun, RunGoal } from './types.ts';
 
 const LEADER = 0;

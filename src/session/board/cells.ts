@@ -95,8 +95,11 @@ export function slotCell(
     return theirs !== undefined && theirs.value !== value;
   });
   const isSettled = stage === 'final' && !isDisputed;
+  const isBehindGap = slot > line.executed + 1 && entryAt(line, line.executed + 1)?.stage !== 'final';
   return {
     form: stage,
+    // A cell with a view may show no phase, and then only its filling says that it is committed.
+    ...(stage === 'final' && isBehindGap && view === undefined && { isWaiting: true }),
     ...(name && { letter: name }),
     text: phase,
     ...(view !== undefined && { view: `${viewWord} ${view}` }),

@@ -139,6 +139,8 @@ export interface BoardCell {
   readonly isRival?: true;
   /** The slot is executed, but all that it asks for was refused or skipped. */
   readonly isRefused?: true;
+  /** The slot is committed, but cannot be executed, because an earlier one is still open. */
+  readonly isWaiting?: true;
   /** The replica knows the value and does not back it, so the cell does not have the value's colour. */
   readonly isUnbacked?: true;
   readonly isLock?: true;

@@ -121,6 +121,10 @@ test(
       await page.keyboard.press('l');
       await openCourse(page, `${releasedLesson('one-decision')}&present=1`);
       await expectLarge();
+      await openCourse(page, '#/lesson/one-decision/9?present=1&ran=1');
+      await expectLarge();
+      await expect(page.locator('.board-cell.is-backed')).toContainText('committed');
+      await expect(page.locator('.account-card')).toHaveCount(0);
       await openPage(page);
     },
     'Teach has a run with notes': async (page) => {

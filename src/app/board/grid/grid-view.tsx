@@ -142,6 +142,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
         const held = row.cells[index];
         if (held === undefined) return null;
         const cell = { ...held, text: asCellText(name, held.text) };
+        const form = cell.isWaiting ? 'backed' : cell.form;
         const box = { x, y: y + gap, width, height: height - 2 * gap };
         const description = describeCell(cell, cellFit({ cell, box, font, isTall }).words);
         return (
@@ -150,13 +151,13 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
             id={`${id}-${place}`}
             role="gridcell"
             aria-label={named(`${name}: ${description || 'empty'}`)}
-            className={`board-cell is-${cell.form}${place === active ? ' is-active' : ''}`}
+            className={`board-cell is-${form}${place === active ? ' is-active' : ''}`}
             data-colour={colourOf(cell.isUnbacked ? undefined : cell.letter)}
             onClick={() => onClick(place)}
             {...mark(...row.replicas.map((replica) => markKey.cell(replica, name)))}
           >
             <CellTarget {...box} />
-            <CellBox {...box} form={cell.form} {...(cell.isBroken && { isBroken: true })} />
+            <CellBox {...box} form={form} {...(cell.isBroken && { isBroken: true })} />
             <CellText {...{ cell, box, font, isTall }} />
             {before && hasChanged(before, row.replicas[0] ?? 0, name, held) && (
               <rect key={cellKey(cell)} {...changeMark(box, cell, font)} className="board-changed" />

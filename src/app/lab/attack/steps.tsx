@@ -9,6 +9,7 @@ import {
 import { useValueColours } from '../../parts/value-chip.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectCursor } from '../../store/state/state.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { AttackTableView } from './table.tsx';
 import './attack.css';
 
@@ -19,6 +20,7 @@ export function useStepAtPlayhead(steps: readonly ExplanationStep[]): number {
 
 export function Story({ told }: { readonly told: Explanation }) {
   const { move, pause } = useActions();
+  const named = useNamed();
   const colourOf = useValueColours();
   const current = told.steps[useStepAtPlayhead(told.steps)];
   const show = (event: number): void => {
@@ -39,9 +41,9 @@ export function Story({ told }: { readonly told: Explanation }) {
           onChoose={({ event }) => show(event)}
         />
       )}
-      <p>{explanationWords.values(told)}</p>
+      <p>{named(explanationWords.values(told))}</p>
       <p>
-        {told.promise !== null && explanationWords.promise(told.promise)} {told.cause}
+        {told.promise !== null && explanationWords.promise(told.promise)} {told.cause && named(told.cause)}
       </p>
     </>
   );

@@ -1,20 +1,25 @@
 /** Fits the ring of a copy to its box. The build has drawn the ring for a few sizes only. */
 import type { Point } from '../../widgets/geometry/curve.ts';
-import { stageLayout } from '../../widgets/geometry/geometry.ts';
+import { fitsClientColumn, type Layout, stageLayout } from '../../widgets/geometry/geometry.ts';
 
 /** Takes the nearest drawing, and moves its figures to where the live stage will put them. */
 export function fitRing(stage: Element, drawings: readonly HTMLTemplateElement[]): void {
   const { width, height } = stage.getBoundingClientRect();
   const misfit = ({ dataset }: HTMLElement): number =>
     Math.hypot(Number(dataset.width) - width, Number(dataset.height) - height);
-  const [nearest] = drawings.toSorted((one, other) => misfit(one) - misfit(other));
+  const alike = drawings.filter(
+    ({ dataset }) => fitsClientColumn(Number(dataset.width)) === fitsClientColumn(width),
+  );
+  const [nearest] = alike.toSorted((one, other) => misfit(one) - misfit(other));
   if (nearest === undefined || width * height === 0) return;
   const { content, dataset } = nearest;
   stage.replaceChildren(content.cloneNode(true));
   const replicas = [...stage.querySelectorAll('.replica-figure')];
   const clients = [...stage.querySelectorAll('.client')];
-  const drawn = stageLayout(replicas.length, clients.length, Number(dataset.width), Number(dataset.height));
-  const live = stageLayout(replicas.length, clients.length, width, height);
+  const layOut = (wide: number, high: number): Layout =>
+    stageLayout(replicas.length, clients.length, wide, high, 0, false, fitsClientColumn(wide));
+  const drawn = layOut(Number(dataset.width), Number(dataset.height));
+  const live = layOut(width, height);
   for (const svg of stage.querySelectorAll('.stage-svg'))
     svg.setAttribute('viewBox', `0 0 ${live.width} ${live.height}`);
   for (const [id, replica] of replicas.entries()) move(replica, drawn.replicas[id], live.replicas[id]);

@@ -4,7 +4,7 @@
  */
 import { type Box, boxAround, boxWithin, gapTo } from '../../widgets/geometry/boxes.ts';
 import { type Point, pointAt } from '../../widgets/geometry/curve.ts';
-import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { clientBoxes, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { curveForLink } from '../../widgets/geometry/link-curves.ts';
 
 export interface WantedPlace {
@@ -102,9 +102,9 @@ function isInside({ left, top, right, bottom }: Box, { replicas }: Layout): bool
 
 /** The labels and the clients, and each replica's crown with its bar of votes or its sign of a violation. */
 function textRoom(layout: Layout, reserved: readonly Box[]): Shape[] {
-  const { replicas, labels, clients, clientLabel, clientRadius, level } = layout;
+  const { replicas, labels, clients, clientRadius, level } = layout;
   const rim = level.glyph / 2;
-  const texts = [...reserved, ...(clients.length > 0 ? [clientLabel] : [])];
+  const texts = [...reserved, ...clientBoxes(layout)];
   return [
     ...texts.map((box) => ({ ...box, radius: 1 })),
     // A label's box has a margin.

@@ -7,15 +7,15 @@ import type { ReactNode } from 'react';
 import { replicaName, splitWords } from '../../../core/text/display-names.ts';
 import { replicaInitial } from '../../../core/text/initials.ts';
 import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
-import { isFooled, nameClient, referToOwner } from '../../../session/frames/text/clients.ts';
+import { isFooled, listNameForms, nameClient, referToPayer } from '../../../session/frames/text/clients.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { type Box, LEADING } from '../../widgets/geometry/boxes.ts';
-import { CLIENTS_SHOWN, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
+import { CLIENTS_SHOWN, endpointPosition, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
 import { asDisplayed } from '../../widgets/measured-names.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
-import { cutLines, ValueTag } from './client.tsx';
+import { cutLines, listStaying, tagLetter, ValueTag } from './client.tsx';
 import { Label, Sign } from './label.tsx';
 import { estimateWidth, fitLines, type LabelLine, SIGN_WIDTH } from './lines.ts';
 import { chooseClient, countReplies, type ReplySeat, type ShownClient, seatReplies } from './reply-seats.ts';
@@ -33,7 +33,8 @@ interface ClientRepliesProps {
 export function ClientReplies({ frame, layout, hasBubble }: ClientRepliesProps): ReactNode {
   const selected = useUi(({ selection }) => (selection?.kind === 'client' ? selection.client : null));
   const isRowFree = useOpenChoice() === null && !hasBubble;
-  const shown = chooseClient(frame, selected);
+  const clients = layout.hasClientColumn ? listStaying(frame, layout) : frame.clients;
+  const shown = chooseClient({ ...frame, clients }, selected);
   if (shown === undefined) return null;
   return (
     <svg
@@ -86,9 +87,9 @@ function Column({
 }: PartProps & { readonly isSelected: boolean }): ReactNode {
   const column = layout.clientLabel;
   const middle = { x: (column.left + column.right) / 2, y: 0 };
-  const body = { ...column, top: (layout.clients[0]?.y ?? 0) + layout.clientRadius + 6 };
-  const listed = tally || isSelected ? [client] : frame.clients;
-  const name: LabelLine = { forms: [nameClients(listed, frame), client.id], tone: 'strong' };
+  const body = { ...column, top: endpointPosition(layout, client.id).y + layout.clientRadius + 6 };
+  const listed = tally || isSelected ? [client] : listStaying(frame, layout);
+  const name: LabelLine = { forms: nameClients(listed, frame), tone: 'strong' };
   const seats = tally ? seatReplies(client, tally) : [];
   const notes = cutLines(client, frame.cuts);
   if (tally && isFooled(tally)) notes.unshift({ forms: ['wrong answer'], tone: 'broken', sign: 'broken' });
@@ -124,24 +125,22 @@ function Column({
   );
 }
 
-function nameClients(clients: readonly ClientFrame[], frame: Frame): string {
+function nameClients(clients: readonly ClientFrame[], frame: Frame): readonly string[] {
   const [first] = clients;
-  if (first && clients.length === 1) return nameClient(first, frame) ?? 'Client';
-  const account = first?.request?.account ?? -1;
-  const isOnePayer = clients.every(({ request }) => request?.account === account);
-  return (isOnePayer && referToOwner(account, frame)) || `${clients.length} clients`;
+  if (first && clients.length === 1) return listNameForms(first, frame);
+  return [referToPayer(clients, frame) ?? `${clients.length} clients`];
 }
 
 /** The open requests, each with the box of its words. */
 function listRequests(clients: readonly ClientFrame[], body: Box) {
   const rows = clients.length < CLIENTS_SHOWN ? 3 : 2;
   let bottom = body.top;
-  return clients.slice(0, CLIENTS_SHOWN).flatMap(({ id, request }) => {
+  return clients.slice(0, CLIENTS_SHOWN).flatMap((client) => {
+    const { id, request } = client;
     if (request?.state !== 'waiting') return [];
     const words =
       request.operation?.short ?? (request.account === undefined ? request.text : 'read the balance');
-    // A longer name does not fit on a tag, and the board shows it.
-    const letter = request.letter?.length === 1 ? request.letter : undefined;
+    const letter = tagLetter(client);
     const left = body.left + (letter ? TAG_WIDTH : 0);
     const line: LabelLine = {
       forms: [wrapWords(words, body.right - left), 'waiting'],

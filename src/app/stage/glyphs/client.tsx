@@ -1,11 +1,17 @@
-/** The clients: a small pill for each, and above them what they ask for and how many replies they have. */
+/** The clients: a figure for each, and beside them what they ask for and how many replies they have. */
 
 import { weightOf } from '../../../core/kernel/members.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { endpointNames, formatCount, plural, repliesWords } from '../../../core/text/names.ts';
 import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
-import { describeTally, nameClient } from '../../../session/frames/text/clients.ts';
+import {
+  describeTally,
+  isPerson,
+  listNameForms,
+  nameClient,
+  referToPayer,
+} from '../../../session/frames/text/clients.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
@@ -35,18 +41,24 @@ export function Clients(props: ClientsProps) {
   const { clientRadius: half, clientLabel, hasClientColumn, showsReplies } = layout;
   const hasSeats = hasClientColumn || layout.replyRow !== undefined;
   const hidden = frame.clients.length - CLIENTS_SHOWN;
+  const hasPeople = frame.names?.clients !== undefined;
+  const staying = listStaying(frame, layout);
   return (
     <>
       {layout.clients.map(({ x, y }, index) => {
         const client = frame.clients[index];
         if (client === undefined) return null;
-        const letter = letters?.[client.id];
+        const isAlone = frame.clients.length === 1;
+        const hasIcon = (showsReplies && isAlone) || (isPerson(client, frame) && hidden <= 0);
+        // Equal icons are told apart by the letters of their requests.
+        const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
+        const letter = letters?.[client.id] ?? ownLetter;
         const more = index === CLIENTS_SHOWN - 1 && hidden > 0 ? ` and ${hidden} more` : '';
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
           <g
             key={client.id}
-            className={hasClientColumn ? 'client in-column' : 'client'}
+            className={hasClientColumn || hasPeople ? 'client is-outlined' : 'client'}
             fontSize={TEXT}
             transform={`translate(${x} ${y})`}
             role="button"
@@ -64,9 +76,9 @@ export function Clients(props: ClientsProps) {
               y={-half}
               width={2 * half + 6}
               height={2 * half}
-              rx={hasClientColumn ? half / 2 : half}
+              rx={hasClientColumn || hasPeople ? half / 2 : half}
             />
-            {showsReplies && frame.clients.length === 1 ? (
+            {hasIcon ? (
               <Sign kind="client" x={0} y={0} />
             ) : (
               <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>
@@ -78,12 +90,19 @@ export function Clients(props: ClientsProps) {
         );
       })}
       <g {...mark?.(...frame.clients.map(({ id }) => markKey.endpoint(id)))}>
-        {!isLabelCovered && !hasClientColumn && (
+        {frame.clients.map((client, index) => {
+          const box = layout.movedClients?.get(index);
+          if (box === undefined) return null;
+          const below = { ...box, top: box.top + 2 * half + 2 };
+          const near = { x: (box.left + box.right) / 2, y: 0 };
+          return <Label key={client.id} lines={ownLines(client, frame)} box={below} near={near} />;
+        })}
+        {!isLabelCovered && !hasClientColumn && staying.length > 0 && (
           <Label
             lines={
-              isQuiet && frame.clients.length > 0
-                ? [nameLine(frame.clients)]
-                : [...clientLines(frame, showsReplies), ...(namesReplies ? replyLines(frame) : [])]
+              isQuiet
+                ? [nameLine(staying, frame)]
+                : [...clientLines({ ...frame, clients: staying }), ...(namesReplies ? replyLines(frame) : [])]
             }
             box={clientLabel}
             near={{ x: 0, y: clientLabel.bottom }}
@@ -92,6 +111,21 @@ export function Clients(props: ClientsProps) {
       </g>
     </>
   );
+}
+
+/** The clients that have not moved to a side of a cut. */
+export function listStaying({ clients }: Frame, { movedClients }: Layout): readonly ClientFrame[] {
+  return clients.filter((_, index) => !movedClients?.has(index));
+}
+
+/** A longer name does not fit on a tag, and the board shows it. */
+export function tagLetter({ request }: ClientFrame): string | undefined {
+  return request?.letter?.length === 1 ? request.letter : undefined;
+}
+
+/** The words below a client that stands by itself. */
+function ownLines(client: ClientFrame, frame: Frame): LabelLine[] {
+  return [{ forms: listNameForms(client, frame), tone: 'strong' }, stateLine(client, [])];
 }
 
 export function ValueTag({
@@ -125,26 +159,31 @@ export function describeClient(client: ClientFrame, hasSeats: boolean): string {
 }
 
 /** A single client also says whom it cannot reach, and what it asks for until the board names payments. */
-export function clientLines(frame: Frame, usesName = false): LabelLine[] {
+export function clientLines(frame: Frame): LabelLine[] {
   const { clients, cuts, board } = frame;
   const [first, second] = clients;
   if (first === undefined) return [];
   if (second !== undefined) {
     const answered = clients.filter(({ request }) => request?.equal.length);
-    if (answered.length === 0) return [nameLine(clients)];
+    if (answered.length === 0) return [nameLine(clients, frame)];
     // Once one client has a reply, it matters who still waits.
     const waiting = clients.filter(({ request }) => request?.equal.length === 0);
     const shown = [...answered, ...waiting];
     const [common, ...others] = shown.map((client) =>
-      stateLine(client, [formatCount(shown.length, 'client')]),
+      stateLine(client, [referToPayer(shown, frame) ?? formatCount(shown.length, 'client')]),
     );
     if (common && others.length > 0 && others.every(({ forms }) => forms[0] === common.forms[0]))
       return [common];
     return shown
       .slice(0, CLIENTS_SHOWN)
-      .map((client) => stateLine(client, [`client ${client.id}`, client.id]));
+      .map((client) =>
+        stateLine(
+          client,
+          isPerson(client, frame) ? listNameForms(client, frame) : [`client ${client.id}`, client.id],
+        ),
+      );
   }
-  const name = (usesName && nameClient(first, frame)) || 'client';
+  const name = nameClient(first, frame) ?? 'client';
   const lines = [stateLine(first, [name]), ...cutLines(first, cuts)];
   const { request } = first;
   if (request !== null && !board?.key.length)
@@ -167,8 +206,10 @@ function replyLines({ clients: [first, second] }: Frame): LabelLine[] {
   return [{ forms, tone: 'muted' }];
 }
 
-/** "client", "2 clients waiting" */
-function nameLine(clients: Frame['clients']): LabelLine {
+/** "Alice", "client", "2 clients waiting" */
+function nameLine(clients: Frame['clients'], frame: Frame): LabelLine {
+  const payer = referToPayer(clients, frame);
+  if (payer !== null) return { forms: [payer], tone: 'strong' };
   const waiting = clients.filter(({ request }) => request?.state === 'waiting').length;
   const busy = waiting === 0 ? [] : [`${formatCount(waiting, 'client')} waiting`];
   return { forms: [...busy, plural(clients.length, 'client')], tone: 'muted', sign: 'client' };

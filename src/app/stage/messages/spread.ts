@@ -4,7 +4,7 @@
  */
 import { type Box, gapTo } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { clientBoxes, type Layout } from '../../widgets/geometry/geometry.ts';
 import { chipOverhang, chipReach, type MessageMark } from './mark.ts';
 
 /** More marks than this have no room to stand apart, and stay on their links. */
@@ -61,13 +61,13 @@ function keepOnStage(mark: MessageMark): void {
 }
 
 function collectObstacles(layout: Layout, reserved: readonly Box[]): Obstacles {
-  const { replicas, clients, clientRadius, level, labels, clientLabel, foot, clearance = GAP } = layout;
+  const { replicas, clients, clientRadius, level, labels, foot, clearance = GAP } = layout;
   return {
     circles: [
       ...replicas.map((place) => ({ ...place, radius: level.glyph / 2 + clearance })),
       ...clients.map((place) => ({ ...place, radius: clientRadius + GAP })),
     ],
-    boxes: [...labels, foot, ...(clients.length > 0 ? [clientLabel] : []), ...reserved],
+    boxes: [...labels, foot, ...clientBoxes(layout), ...reserved],
   };
 }
 

@@ -204,6 +204,7 @@ function standing(layout: Layout): Box[] {
     ...layout.clients.map((place) => boxAround(place, layout.clientRadius)),
     ...layout.labels,
     layout.clientLabel,
+    ...(layout.movedClients?.values() ?? []),
     layout.foot,
   ];
 }

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { type Box, boxAround, boxWithin } from '../../widgets/geometry/boxes.ts';
-import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { clientBoxes, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { placeReplicaLabel } from '../glyphs/label.tsx';
 import type { LabelContext } from '../glyphs/replica-lines.ts';
@@ -83,7 +83,8 @@ function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
     if (label)
       obstacles.push({ box: label, cost: focus?.marks[markKey.endpoint(replica.id)] ? FORBIDDEN : cost });
   }
-  if (frame.clients.length > 0) obstacles.push({ box: layout.clientLabel, cost: COST.clientLabel });
+  if (frame.clients.length > 0)
+    obstacles.push(...clientBoxes(layout).map((box) => ({ box, cost: COST.clientLabel })));
   // Without clients, the clock of the rounds may stand in their place.
   if (frame.task || layout.hasClientColumn) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
   if (frame.clients.length > 0 || frame.task)

@@ -1,6 +1,7 @@
 /** The second stage: the same components, drawing the frame of the other branch once it has loaded. */
 import { type ReactNode, useMemo } from 'react';
 import { BoardSideContext } from '../../board/parts/side.ts';
+import { WithNames } from '../../parts/with-names.tsx';
 import { Picture } from '../../picture/picture.tsx';
 import { PageContext, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { useBesideFrame, useOtherStore } from './other-store.ts';
@@ -17,7 +18,9 @@ export function BesideStage({ children }: { readonly children?: ReactNode }) {
   return (
     <PageContext.Provider value={other}>
       <BoardSideContext.Provider value={side}>
-        <Picture>{children}</Picture>
+        <WithNames>
+          <Picture>{children}</Picture>
+        </WithNames>
       </BoardSideContext.Provider>
     </PageContext.Provider>
   );

@@ -25,6 +25,8 @@ export interface Layout {
   readonly clientRadius: number;
   /** The room for the clients' words, above them, or their whole column. */
   readonly clientLabel: Box;
+  /** By client: the room for its figure and its words, if it has moved to its side of a cut. */
+  readonly movedClients?: ReadonlyMap<number, Box>;
   /** True if the clients have a column beside the ring, with seats for replies. */
   readonly hasClientColumn: boolean;
   /** True if replies show their results. */
@@ -88,6 +90,11 @@ const CLIENT_ROWS_FROM = [270, 300] as const;
 const COLUMN = { from: 440, width: 122, leastHeight: 140, height: 168 } as const;
 
 const DOCK_HEIGHT = 92;
+
+/** Outside the sandbox, clients get their column only on a stage of this width in CSS px. */
+export function fitsClientColumn(width: number): boolean {
+  return width >= COLUMN.from;
+}
 
 /** @param width in CSS px, as are `height` and `minText` */
 export function stageLayout(
@@ -255,6 +262,11 @@ export function replicaAngle(id: ReplicaId, replicas: number): number {
 /** @param stretch width of the ring divided by its height */
 export function onRing(centre: Point, radius: number, angle: number, stretch = 1): Point {
   return { x: centre.x + stretch * radius * Math.sin(angle), y: centre.y - radius * Math.cos(angle) };
+}
+
+/** The boxes in which the clients' words may stand. */
+export function clientBoxes({ clients, clientLabel, movedClients }: Layout): readonly Box[] {
+  return [...new Set(clients.map((_, client) => movedClients?.get(client) ?? clientLabel))];
 }
 
 /** Centre of a replica or client. Clients without a place of their own share the last one. */

@@ -2,7 +2,7 @@
  * Computes the path of each message. Between replicas it keeps to the right of the link, so that the two
  * directions pass each other. A client's path bends around the replicas in its way.
  */
-import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
+import { clientNumber, type Endpoint, type ReplicaId } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Curve, linkCurve, type Point, pointAt } from './curve.ts';
 import { endpointPosition, HALO, type Layout } from './geometry.ts';
@@ -76,7 +76,7 @@ function clientCurve(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   // Messages stop at the edge of the clients' column, so that they cross none of its seats.
   const placeOf = (end: Endpoint): Point => {
     const place = endpointPosition(layout, end);
-    return typeof end !== 'number' && layout.hasClientColumn
+    return typeof end !== 'number' && layout.hasClientColumn && !layout.movedClients?.has(clientNumber(end))
       ? { x: layout.clientLabel.right, y: place.y + 2 * clientRadius }
       : place;
   };

@@ -22,6 +22,7 @@ export function GamePicture({ game: { shot, standing }, ...gestures }: GamePictu
     <StepPicture
       {...gestures}
       shot={standing.evidence === null ? shot : { ...shot, show: 'ring' }}
+      namesClients
       yours={standing.liars}
       playsLiars={standing.liars.length > 0}
     />

@@ -15,6 +15,8 @@ interface StepPictureProps extends RunPictureProps {
   readonly keepsRoom?: boolean;
   /** True if the learner tells the lies of this step. */
   readonly playsLiars?: boolean;
+  /** True if clients are drawn as the people for whom they act. A lesson's text may use their ids instead. */
+  readonly namesClients?: boolean;
 }
 
 const PointFigure = lazyPart(() => import('./point/point-figure.tsx'), 'PointFigure', <div aria-busy />);
@@ -26,7 +28,12 @@ const WithAccounts = lazyPart(
   <div className="picture" aria-busy />,
 );
 
-export function StepPicture({ keepsRoom, playsLiars = false, ...picture }: StepPictureProps): ReactNode {
+export function StepPicture({
+  keepsRoom,
+  playsLiars = false,
+  namesClients = false,
+  ...picture
+}: StepPictureProps): ReactNode {
   const { shot } = picture;
   const point = useUi((state) => (selectCursor(state) === shot.to ? shot.point : undefined));
   const groups = point?.flatMap((explanation) => explanation.groups) ?? [];
@@ -47,7 +54,13 @@ export function StepPicture({ keepsRoom, playsLiars = false, ...picture }: StepP
   return (
     <div className="step-picture">
       {owners ? (
-        <WithAccounts owners={owners} playsLiars={playsLiars} reports={reports} isPair={shot.beside !== null}>
+        <WithAccounts
+          owners={owners}
+          playsLiars={playsLiars}
+          namesClients={namesClients}
+          reports={reports}
+          isPair={shot.beside !== null}
+        >
           {run}
         </WithAccounts>
       ) : (

@@ -8,7 +8,7 @@ test('an attack is found without a click and plays in the lab, and a search can 
 }) => {
   await page.goto('./#/attack');
   const conclusion = page.getByRole('region', { name: 'Conclusion' });
-  await expect(page.locator('.attack-steps')).toContainText('25 USD to account');
+  await expect(page.locator('.attack-steps')).toContainText(/25 USD to (Tom|Susan|Victor)/);
   // A step can be shown only in a run that is open.
   await expect(page.getByRole('region', { name: 'Run' })).toHaveAttribute('aria-busy', 'false');
   const decisions = page.locator('.attack-table [data-kind=decision]');

@@ -5,6 +5,7 @@ import { Code } from '../../../app/lab/attack/steps.tsx';
 import type { AttackSearch } from '../../../app/lab/attack/use-search.ts';
 import { Conclusion, LabCard } from '../../../app/lab/lab-page.tsx';
 import { Button } from '../../../app/widgets/button.tsx';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { groupDigits } from '../../../core/text/names.ts';
 import { countRuns, type SearchQuestion } from '../../../explore/attack/text/progress.ts';
 import type { Attack } from '../../../explore/attack/types.ts';
@@ -89,13 +90,14 @@ function showTable(): void {
 }
 
 export function Findings({ attack: { told, fatal } }: { readonly attack: Attack }) {
+  const named = useNamed();
   const toTable = <Button onClick={showTable}>{attackWords.showTable}</Button>;
   return (
     <LabCard title={attackWords.findings} controls={toTable} className="attack-steps">
-      <p>{told.facts}</p>
+      <p>{named(told.facts)}</p>
       {fatal !== null && (
         <p>
-          <strong>{nameFatalStep(fatal)}.</strong> {fatal.why}
+          <strong>{nameFatalStep(fatal)}.</strong> {named(fatal.why)}
         </p>
       )}
       {fatal?.source && <Code source={fatal.source} />}

@@ -1,15 +1,18 @@
 /** The page at `#/attack`: the search starts by itself, and what it finds plays here. */
+
 import { Story } from '../../../app/lab/attack/steps.tsx';
 import { useSearch } from '../../../app/lab/attack/use-search.ts';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabCard, LabPage, NoFigure } from '../../../app/lab/lab-page.tsx';
 import { LabPicture } from '../../../app/lab/lab-picture.tsx';
+import { WithNames } from '../../../app/parts/with-names.tsx';
 import { Player } from '../../../app/player/player.tsx';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
 import { labCalls } from '../../../engine/lab-calls.ts';
 import type { Attack } from '../../../explore/attack/types.ts';
+import { withNames } from '../../../explore/page-search/text/names.ts';
 import type { service } from '../service.ts';
 import { attackWords } from '../text/attack.ts';
 import type { AttackForm } from '../types.ts';
@@ -60,7 +63,9 @@ function Search({ form }: { readonly form: AttackForm }) {
     <>
       {attack !== null && (
         <LabCard title={attackWords.acts} className="attack-whole">
-          <Story told={attack.told} />
+          <WithNames>
+            <Story told={attack.told} />
+          </WithNames>
         </LabCard>
       )}
       <Fold title={attackWords.more}>
@@ -90,7 +95,9 @@ function Search({ form }: { readonly form: AttackForm }) {
             <p>{attackWords.powers}</p>
           </LabCard>
         ) : (
-          <Findings attack={attack} />
+          <WithNames>
+            <Findings attack={attack} />
+          </WithNames>
         )
       }
       details={details}
@@ -107,7 +114,7 @@ function Played({ attack: { session, event, verdict } }: { readonly attack: Atta
   const plays = !useReducedMotion() && event < PLAYED_EVENTS;
   return (
     <Player
-      source={{ kind: 'json', value: session }}
+      source={{ kind: 'json', value: withNames(session) }}
       at={plays ? undefined : event + 1}
       from={0}
       autoplay={plays}

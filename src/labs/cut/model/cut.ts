@@ -4,7 +4,7 @@
  */
 
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
-import { spendBitcoin } from '../../../core/scenario/builders.ts';
+import { people, spendBitcoin } from '../../../core/scenario/builders.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import type { Settings } from '../../../protocols/pack.ts';
 
@@ -19,6 +19,8 @@ export const cutReplicas: readonly ReplicaId[] = [0, 1, 2, 3];
 
 /** Who gets the bitcoin, by client: the first client is on the left. */
 export const payees = [2, 3] as const;
+
+export const cutNames = people(3);
 
 /** The same cut with a replica on the other side; null if its side would be empty. */
 export function moveAcrossCut<Given extends Cut>(cut: Given, replica: ReplicaId): Given | null {
@@ -46,10 +48,11 @@ export function cutScenario({ right, seconds, seed }: Cut, id: string, { own }: 
     id: 'cut',
     title: 'The network is cut, and one bitcoin is paid on both sides',
     story: [
-      `Account 1 sends its only bitcoin to account ${payees[0]} on one side, and to account ` +
-        `${payees[1]} on the other.`,
+      `Account 1 has one bitcoin, and sends it to account ${payees[0]} on one side, and to ` +
+        `account ${payees[1]} on the other.`,
       `After ${seconds} seconds the cut is mended. The page #/cut compares what other protocols do.`,
     ],
+    names: cutNames,
     seed,
     protocol: { id, replicas: cutReplicas.length, options: { clientRetryMs: 1_000, ...(own && { own }) } },
     network: {

@@ -22,7 +22,7 @@ test('a longer cut costs a bitcoin where work decides, and the run plays in the 
     await expect(replica(page, 3)).toBeVisible();
     if (!cluster.work) continue;
     await page.getByRole('button', { name: /^undone, from/ }).click();
-    await expect(board.getByRole('gridcell', { name: /to account 3, undone/ })).toBeVisible();
+    await expect(board.getByRole('gridcell', { name: /to Susan, undone/ })).toBeVisible();
     // The slider and the lanes share one time axis.
     const undone = await page.getByRole('button', { name: /^undone, from/ }).boundingBox();
     const healed = await page.getByRole('button', { name: 'Healed' }).boundingBox();

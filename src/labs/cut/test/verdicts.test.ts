@@ -47,7 +47,7 @@ describe.each([
   it('is told', () => {
     says(consistencyWords(story));
     says(availabilityWords(story));
-    says(cutLossWords(story, [2, 3]));
+    says(cutLossWords(story));
     for (const payment of payments) says(paymentWords(payment));
     says(`${answerWords(story)} ${capWords(story, 'it')}`);
   });

@@ -11,23 +11,24 @@ interface CutCaption {
 }
 
 const start =
-  `The network is split. On one side, c0 pays account 1’s only bitcoin to account ${payees[0]}. On the ` +
-  `other side, c1 pays it to account ${payees[1]}.`;
+  `The network is split. Account 1 pays a bitcoin to account ${payees[0]} on one side, and the same ` +
+  `bitcoin to account ${payees[1]} on the other.`;
 
 /** @param ruleAt the rule by which a payment is taken back, by the cursor after that event */
 export function cutCaptions(story: CutSummary, ruleAt: (cursor: number) => string | undefined) {
   const { payments, mended } = story;
   const told = payments.flatMap(({ answer, undone, tentative, dropped }, client): readonly CutCaption[] => {
     const rule = undone && ruleAt(undone.cursor);
-    const lost = `The payment is undone. It was confirmed, but account ${payees[client]} gets nothing.`;
+    const payee = `account ${payees[client]}`;
+    const lost = `The payment is undone. It was confirmed, but ${payee} gets nothing.`;
     return [
       ...toldAt(
         tentative,
-        `The payment of c${client} is in a block. It is only tentative, so c${client} keeps waiting.`,
+        `The payment to ${payee} is in a block. It is only tentative, so account 1 keeps waiting.`,
       ),
       ...toldAt(
         dropped,
-        `R${dropped?.replica} switches to the other chain and drops the tentative payment of c${client}.`,
+        `R${dropped?.replica} switches to the other chain and drops the tentative payment to ${payee}.`,
       ),
       ...(answer ? [{ cursor: answer.cursor, on: 'answered', say: answerWords(story, client) }] : []),
       ...(rule ? [{ cursor: undone.cursor, on: rule, say: lost }] : []),
@@ -44,9 +45,10 @@ function toldAt(moment: Cited | undefined, say: string): readonly CutCaption[] {
 
 function answerWords({ payments }: CutSummary, client: number): string {
   const [answer, other] = [payments[client]?.answer, payments[1 - client]?.answer];
-  if (!answer?.paid) return `The payment of c${client} is refused, because the bitcoin is already spent.`;
+  if (!answer?.paid)
+    return `The payment to account ${payees[client]} is refused, because the bitcoin is already spent.`;
   const isSecond = other?.paid === true && other.cursor < answer.cursor;
   return isSecond
     ? `The second payment is confirmed too. The same bitcoin has now been spent twice.`
-    : `The payment to account ${payees[client]} is confirmed. The other client is still waiting.`;
+    : `The payment to account ${payees[client]} is confirmed. The other one is still waiting.`;
 }

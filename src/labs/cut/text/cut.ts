@@ -1,7 +1,8 @@
 /** What the page of a cut says: the question, what became of each payment, the verdicts, and the reason. */
 import type { TimeUs } from '../../../core/kernel/ids.ts';
+import { applyNames } from '../../../core/text/display-names.ts';
 import { groupDigits } from '../../../core/text/names.ts';
-import { cutReplicas } from '../model/cut.ts';
+import { cutNames, cutReplicas, payees } from '../model/cut.ts';
 import {
   type CutPayment,
   type CutSummary,
@@ -11,6 +12,11 @@ import {
   judgeAvailability,
   judgeConsistency,
 } from '../model/outcome.ts';
+
+/** The page tells of runs that are not open, so it puts in the names itself. */
+function ownerOf(account: number): string {
+  return applyNames(`account ${account}`, cutNames);
+}
 
 export const cutWords = {
   protocol: 'Protocol',
@@ -23,8 +29,8 @@ export const cutWords = {
   drawing: 'Move a replica to the other side, or change the seed',
   /** Below the replicas of one side. */
   pays: [
-    (to: number) => `Account 1 pays its only bitcoin to account ${to}.`,
-    (to: number) => `Account 1 pays the same bitcoin to account ${to}.`,
+    (to: number) => `${ownerOf(1)} pays her only bitcoin to ${ownerOf(to)}.`,
+    (to: number) => `${ownerOf(1)} pays the same bitcoin to ${ownerOf(to)}.`,
   ],
   move: (replica: string) => `Move ${replica} to the other side`,
   split: 'Replicas per side',
@@ -33,8 +39,8 @@ export const cutWords = {
   nextSeed: 'Next seed',
   running: 'Simulating the protocols …',
   absent: (why: string) => `This lab cannot run the protocol in the address: ${why}.`,
-  sides: ['With client c0', 'With client c1'],
-  lane: (client: number, payee: number) => `c${client} pays account ${payee}`,
+  sides: ['On one side', 'On the other side'],
+  lane: (payee: number) => `${ownerOf(1)} pays ${ownerOf(payee)}`,
   states: {
     waits: 'waiting',
     paid: 'confirmed',
@@ -134,15 +140,15 @@ export function availabilityWords(story: CutSummary): string {
   if (isOnlyTentative(story))
     return `During the cut, both payments were tentative, and ${final} became final.`;
   if (waited.every(Boolean)) return 'Neither side got an answer during the cut.';
-  return `The side of client c${waited[0] ? 0 : 1} got no answer during the cut.`;
+  return `The payment to ${ownerOf(payees[waited[0] ? 0 : 1])} got no answer during the cut.`;
 }
 
 /** Who was promised a bitcoin and has none. */
-export function cutLossWords({ payments }: CutSummary, payees: readonly number[]): string {
+export function cutLossWords({ payments }: CutSummary): string {
   const losers = payees.filter((_, client) => {
     const payment = payments[client];
     return payment !== undefined && isLost(payment);
   });
   if (losers.length === 0) return 'Nobody lost a bitcoin.';
-  return `The payment to account ${losers.join(' and ')} was confirmed, but the money is gone.`;
+  return `The payment to ${losers.map(ownerOf).join(' and ')} was confirmed, but the money is gone.`;
 }

@@ -29,7 +29,7 @@ export function Lanes({ run: { payments, mended }, end, onGo, children }: LanesP
     <div className="cut-lanes" style={{ '--mended': `${(100 * mended.at) / end}%` }}>
       {payments.map((payment, client) => (
         <div key={payees[client]} className="cut-lane flex-line">
-          <span>{cutWords.lane(client, payees[client] ?? 0)}</span>
+          <span>{cutWords.lane(payees[client] ?? 0)}</span>
           <p className="visually-hidden">{paymentWords(payment)}</p>
           <div className="cut-bars">
             {splitIntoParts(payment).map(({ state, from }, i, parts) => (

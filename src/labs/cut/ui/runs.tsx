@@ -1,7 +1,7 @@
 /** The runs below each other on one time axis, each with its verdicts. */
 
 import { LinkButton } from '../../../app/widgets/button.tsx';
-import { bitcoinPrice, payees } from '../model/cut.ts';
+import { bitcoinPrice } from '../model/cut.ts';
 import {
   type CutMoment,
   type CutRun,
@@ -72,7 +72,7 @@ function Run({ run, end, onGo }: RunProps) {
           isPromise
           onGo={onGo}
         >
-          {cutLossWords(run, payees)}
+          {cutLossWords(run)}
         </Verdict>
       </div>
     </section>

@@ -1,5 +1,6 @@
 /** The scenario of a placement: one payment, with timeouts that suit the distances. */
 
+import { people } from '../../../core/scenario/builders.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import type { Pack } from '../../../protocols/pack.ts';
 import {
@@ -29,6 +30,7 @@ export function mapScenario(placement: Placement, deltaMs: number, timing: Pack[
     id: 'on-the-map',
     title: 'Replicas on the map',
     story: [`A client in ${client} pays. The replicas are ${places}.`, 'The page #/map compares placements.'],
+    names: people(2),
     protocol: { id, replicas: replicas.length, options },
     // Every link has a delay of its own. This one only sets the pace at which the page plays the run.
     network: { ...createNetwork(placement), delayMs: { min: paceMs, max: paceMs } },

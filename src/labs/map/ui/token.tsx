@@ -1,6 +1,7 @@
 /** A replica or the client on the map. It moves from city to city by pointer, finger or arrow key. */
 
 import { least } from 'd3';
+import { User } from 'lucide-react';
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react';
 import { onArrows } from '../../../app/widgets/arrows.ts';
 import type { Point } from '../../../app/widgets/geometry/curve.ts';
@@ -48,7 +49,7 @@ export function Token({ token, placement, geometry, standing }: TokenProps) {
         onKeyDown={onKeyDown}
         {...handlers}
       >
-        {isClient ? 'C' : mapWords.who(who)}
+        {isClient ? <User size={16} /> : mapWords.who(who)}
         {standing !== null && <Progress {...standing} />}
       </button>
       {held !== null && (

@@ -1,6 +1,6 @@
 /** A race that real miners run: one of them hides a chain that pays the same bitcoin to somebody else. */
 
-import { spendBitcoin } from '../../../core/scenario/builders.ts';
+import { people, spendBitcoin } from '../../../core/scenario/builders.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 
 export interface RealRace {
@@ -59,9 +59,10 @@ export function raceScenario({ attacker, blocks, seed }: RealRace, protocol: str
     id: 'race',
     title: 'A secret chain races the public one',
     story: [
-      `Account 1 pays its only bitcoin to account ${payees.public}.`,
+      `Account 1 has one bitcoin, and pays it to account ${payees.public}.`,
       `R${attackerId} does ${attacker} % of all work. Its secret chain pays account ${payees.secret}.`,
     ],
+    names: people(3),
     seed,
     protocol: {
       id: protocol,

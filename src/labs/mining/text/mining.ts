@@ -88,7 +88,7 @@ export const chainWords = {
   payee(blocks: number, isPaid: boolean, ending: RaceEnding): string {
     const payee = `Account ${payees.public}`;
     const wait = formatCount(blocks, 'block');
-    if (!isPaid) return `${payee} waits for ${wait} before it trusts the payment.`;
+    if (!isPaid) return `${payee} waits for ${wait} before trusting the payment.`;
     const outcome = { undone: ', and has lost it', lost: ', and keeps it', open: '' }[ending];
     return `${payee} trusted the payment after ${wait}${outcome}.`;
   },
@@ -107,7 +107,7 @@ export const chainWords = {
 export function raceCaptions(blocks: number, ending: RaceEnding, protocol: string): readonly Caption[] {
   const [liar, paid, other] = [`R${attackerId}`, `account ${payees.public}`, `account ${payees.secret}`];
   const start =
-    `${liar} mines in secret. The public chain pays the bitcoin to ${paid}, which waits for ` +
+    `${liar} mines in secret. The public chain pays the bitcoin to ${paid}, who waits for ` +
     `${formatCount(blocks, 'block')}. The secret chain pays it to ${other}.`;
   const ends: Readonly<Record<RaceEnding, Readonly<Record<string, string>>>> = {
     undone: {

@@ -4,6 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import { useCursor } from '../../../app/store/hooks/use-store.ts';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { type RaceResult, scoreAt } from '../model/real-race.ts';
 import { chainWords as words } from '../text/mining.ts';
 import './chains.css';
@@ -12,6 +13,7 @@ import './chains.css';
 const MIN_COLUMNS = 4;
 
 export function Chains({ race, blocks }: { readonly race: RaceResult; readonly blocks: number }): ReactNode {
+  const named = useNamed();
   const cursor = useCursor();
   const { honest, secret, isPaid } = scoreAt(race.scores, cursor);
   const last = scoreAt(race.scores, race.decidedAt);
@@ -21,12 +23,12 @@ export function Chains({ race, blocks }: { readonly race: RaceResult; readonly b
     <div className="mining-chains" style={{ '--blocks': columns }} data-ending={ending}>
       <section className="is-public" aria-label={words.publicName}>
         <p>
-          <b>{words.publicChain(honest)}</b> <span>{words.payee(blocks, isPaid, ending)}</span>
+          <b>{words.publicChain(honest)}</b> <span>{named(words.payee(blocks, isPaid, ending))}</span>
         </p>
-        <Blocks length={honest} awaited={blocks} payment={words.publicPayment} />
+        <Blocks length={honest} awaited={blocks} payment={named(words.publicPayment)} />
       </section>
       <section className="is-secret" aria-label={words.secretName}>
-        <Blocks length={secret} awaited={0} payment={words.secretPayment} />
+        <Blocks length={secret} awaited={0} payment={named(words.secretPayment)} />
         <p>
           <b>{words.secretChain(secret)}</b> <span>{words.attacker(secret - honest, isPaid, ending)}</span>
         </p>

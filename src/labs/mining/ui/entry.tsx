@@ -6,7 +6,7 @@ export const entry: LabEntry = {
   order: 30,
   name: 'Races between miners',
   title: 'How many blocks are enough?',
-  says: 'Somebody pays you, and mines a secret chain without that payment.',
+  says: 'Alice pays Tom, and mines a secret chain without that payment.',
   figure: (
     <>
       <path d="M44 22H116" />

@@ -3,21 +3,44 @@ import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { clientName } from '../../../core/text/display-names.ts';
 import { endpointNames, sentenceCase } from '../../../core/text/names.ts';
 import type { ClientFrame, Frame, ReplyTally } from '../frame.ts';
+import { payeeOf } from './client-names.ts';
 
 /** "account 1" if that account has a name, which the page then puts in its place. Otherwise null. */
 export function referToOwner(account: number | undefined, { names }: Frame): string | null {
   return clientName(account, names) === null ? null : `account ${account}`;
 }
 
-/** Shown as "Alice", with an addition if several clients act for her. Null for a single nameless client. */
+/**
+ * Shown as "Alice", with an addition if that could mean another client. Null for a single nameless client.
+ */
 export function nameClient(client: ClientFrame, frame: Frame): string | null {
   const { clients } = frame;
   const account = client.request?.account;
   const name = referToOwner(account, frame);
   if (name === null) return clients.length > 1 ? `Client ${client.id}` : null;
-  const isShared = clients.some(({ id, request }) => id !== client.id && request?.account === account);
-  if (!isShared) return sentenceCase(name);
+  if (clients.length === 1) return sentenceCase(name);
   return frame.names?.clients?.[client.id] ? `Client ${client.id}` : sentenceCase(`${name} (${client.id})`);
+}
+
+/** The account for which all these clients act, if it has a name. Otherwise null. */
+export function referToPayer(clients: readonly ClientFrame[], frame: Frame): string | null {
+  const [account, ...others] = new Set(clients.flatMap(({ request }) => request?.account ?? []));
+  return others.length === 0 ? referToOwner(account, frame) : null;
+}
+
+/** False if sentences use the client's id, which the picture must then show. */
+export function isPerson({ id }: ClientFrame, { names }: Frame): boolean {
+  return names?.clients?.[id]?.endsWith(`(${id})`) === false;
+}
+
+/** From the longest to the shortest: "Alice (paying Tom)", "Alice to Tom" and "to Tom". */
+export function listNameForms(client: ClientFrame, frame: Frame): readonly string[] {
+  const name = nameClient(client, frame) ?? 'Client';
+  const payer = referToOwner(client.request?.account, frame);
+  const payee = referToOwner(payeeOf(client), frame);
+  return isPerson(client, frame) && payer && payee
+    ? [name, `${payer} to ${payee}`, `to ${payee}`]
+    : [name, client.id];
 }
 
 export function isFooled({ isAccepted, replies }: ReplyTally): boolean {

@@ -11,6 +11,7 @@ import { Named, NamesProvider, useNames } from '../../../../app/widgets/names.ts
 import type { MessageStyle } from '../../../../core/kernel/present.ts';
 import type { Reports } from '../../../../core/kernel/shown/reason.ts';
 import { markKey } from '../../../../session/frames/step-focus.ts';
+import { addClientNames } from '../../../../session/frames/text/client-names.ts';
 import { readNames } from '../../../script/model/accounts.ts';
 import { MAX_RING_REPLICAS, type RingAccounts } from '../../model/accounts.ts';
 import { AccountLabel, describeAccounts } from './ring-label.tsx';
@@ -20,6 +21,7 @@ import './ring-accounts.css';
 interface WithAccountsProps {
   readonly owners: string;
   readonly playsLiars: boolean;
+  readonly namesClients: boolean;
   /** The reports of the point on display. */
   readonly reports: Reports | undefined;
   /** True for two runs side by side, which only take the names. */
@@ -33,6 +35,7 @@ const PLAIN_WORDS: Partial<Record<MessageStyle['hue'], string>> = { proposal: 'p
 export function WithAccounts({
   owners,
   playsLiars,
+  namesClients,
   reports,
   isPair,
   children,
@@ -59,7 +62,12 @@ export function WithAccounts({
     [clients, showsReplies, hasReply],
   );
   const outerNames = useNames();
-  const names = useMemo(() => ({ ...outerNames, ...readNames(owners) }), [outerNames, owners]);
+  // Clients that have names from the scenario must take those of the owners too.
+  const people = useUi(({ frame }) => (namesClients || outerNames?.clients ? frame?.clients : undefined));
+  const names = useMemo(() => {
+    const given = { ...outerNames, ...readNames(owners) };
+    return people ? addClientNames(given, people) : given;
+  }, [outerNames, owners, people]);
   const mark = useMarks();
   const labels = useMemo((): OwnLabels | null => {
     if (info === null || info.replicas > MAX_RING_REPLICAS) return null;

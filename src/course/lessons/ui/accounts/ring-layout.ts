@@ -28,6 +28,7 @@ const REPLIES_HEIGHT = SEATS_HEIGHT + LEADING;
 const REPLY_CLEARANCE = 18;
 /** With four replicas, the labels at the top and the bottom step aside for the outline of a group. */
 const OUTLINE_ROOM = 40;
+const WORDS_ASIDE = 26;
 const GAP = 2;
 
 export const layOutAccounts: typeof stageLayout = (
@@ -113,7 +114,7 @@ function placeRing(count: number, { left, top, right, bottom }: Box): Ring {
 
 function placeLabel(
   at: Point,
-  { centre, replicas }: Ring,
+  { centre, radii, replicas }: Ring,
   room: Box,
   width: number,
   reach: number,
@@ -124,7 +125,10 @@ function placeLabel(
   if (side === 0) {
     const halfWidth = Math.min(reach + aside + width, at.x - room.left - width - GAP);
     const y = at.y < centre.y ? at.y - CROWN_HEIGHT : at.y + HALO;
-    return boxWithin(room, { x: at.x, y }, halfWidth * 2, SEATS_HEIGHT + 2 * LEADING);
+    const box = boxWithin(room, { x: at.x, y }, halfWidth * 2, SEATS_HEIGHT + 2 * LEADING);
+    // In a high ring, the words may reach over the column, and so always clear an outline.
+    const isHigh = replicas.length === 4 && radii.y >= LABEL_HEIGHT;
+    return isHigh ? { ...box, right: box.right + Math.max(0, WORDS_ASIDE - aside) } : box;
   }
   const column = replicas.filter((other) => sideOf(other) === side);
   const pitch = (room.bottom - room.top) / column.length;
@@ -150,8 +154,9 @@ export function splitLabel(
       rest: { ...box, bottom: box.bottom - CARD_HEIGHT },
     };
   const reach = Math.max(level.glyph / 2 + HALO + GAP, at.x - box.left - LABEL_WIDTH.max);
+  const width = at.x - reach - box.left;
   return {
     card: { ...box, right: at.x - reach, bottom: box.top + CARD_HEIGHT },
-    rest: { ...box, left: at.x + reach },
+    rest: { ...box, left: box.right - width },
   };
 }
