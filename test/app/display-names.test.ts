@@ -1,6 +1,10 @@
 /** Display names go in once, change no hash, and are kept by a session. */
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
+import { VoteSeat } from '../../src/app/stage/glyphs/seats.tsx';
+import { NamesProvider } from '../../src/app/widgets/names.ts';
 import { nameRun } from '../../src/assembly/situation/run-names.ts';
 import { applyNames, renumberAfter, splitWords } from '../../src/core/text/display-names.ts';
 import { replicaInitial } from '../../src/core/text/initials.ts';
@@ -47,6 +51,17 @@ it('never gives two seats the same label', () => {
   const pool = ['Ann', 'Anna', 'A0', 'A1', 'R3', 'S3', '3', '#1', '🙂', '東京'];
   const lists = pool.flatMap((a) => pool.flatMap((b) => pool.map((c) => [a, b, c])));
   expect(lists.filter((list) => new Set(labelFour(list)).size < 4)).toEqual([]);
+});
+
+it('narrows only a label that is wider than its seat', () => {
+  const value = { replicas: { 0: 'node 101', 1: 'Paris' } };
+  const [long, short] = [0, 1].map((voter) => {
+    const seat = createElement(VoteSeat, { voter, state: 'none', x: 0, pitch: 21 });
+    return renderToStaticMarkup(createElement(NamesProvider, { value }, seat));
+  });
+  const [, radius, width] = / r="([\d.]+)".*textLength="([\d.]+)"/.exec(long).map(Number);
+  expect(width).toBeLessThan(2 * radius);
+  expect(short).not.toContain('textLength');
 });
 
 it('renames a run where it stands, and keeps the names in its file', async () => {

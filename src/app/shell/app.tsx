@@ -63,7 +63,7 @@ export function App({ start, ...pages }: Pages & { readonly start?: ReactNode })
 }
 
 /** On other screens, "R0" need not mean a replica of the run that was open last. */
-const NAMED_SCREENS: readonly Screen[] = ['home', 'sandbox', 'protocol', 'lesson', 'challenge'];
+const NAMED_SCREENS: readonly Screen[] = ['home', 'sandbox', 'protocol', 'lesson', 'challenge', 'grade'];
 
 interface ShownProps {
   readonly screen: Screen;

@@ -7,6 +7,7 @@ import { fateWord } from '../../../session/frames/text/graph.ts';
 import { useValueColour, useValueColours } from '../../parts/value-chip.tsx';
 import { type MarkAttributes, useMarks } from '../../store/hooks/use-focus.ts';
 import { CROWN } from '../../widgets/geometry/outlines.ts';
+import { asCellText } from '../../widgets/measured-names.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { type CellRect, padBox } from '../parts/cell-box.tsx';
 import { textWidth } from '../parts/measure.ts';
@@ -199,7 +200,9 @@ export function Rounds({ board, layout }: GraphProps) {
             <Crown x={x} y={y} size={size} />
           </g>
         )}
-        <text x={x} y={headsTop + 0.6 * small} className="board-muted">{`${word}${round}`}</text>
+        <text x={x} y={headsTop + 0.6 * small} className="board-muted">
+          {word + asCellText('round', round)}
+        </text>
         {round <= top && (
           <text x={x} y={headsTop + 1.8 * small} className={look}>
             {fits('committed') ? fate : (SHORT[fate] ?? fate)}

@@ -132,7 +132,7 @@ function Words({ game }: Pick<TaskProps, 'game'>) {
   const { aside, challenge, standing, turns } = game;
   const { words, evidence } = standing;
   const told = describeTurn(game);
-  if (aside !== undefined && 'problem' in aside) return <p role="alert">{aside.problem}</p>;
+  if (aside !== undefined && 'problem' in aside) return <p role="alert">{named(aside.problem)}</p>;
   if (aside !== undefined)
     return (
       <p role="status">
