@@ -8,8 +8,14 @@ describe.each(Object.entries(boundTests))('%s', (id, tests) => {
     [test.limit, test.limit + 1, test.flood ?? []].flat().map((count) => [test.title, count, test] as const),
   );
 
-  it.each(cases)('%s: %i', async (_title, count, { setup, limit, refusal, memory }) => {
-    const { report, refusals, peakSize } = await play(id, await setup(count, id), { size: memory?.size });
+  it.each(cases)('%s: %i', async (_title, count, test) => {
+    const { setup, limit, flood = limit + 1, refusal, memory, load } = test;
+    let peakLoad = 0;
+    const onEvent = (event) => {
+      peakLoad = Math.max(peakLoad, load?.(event) ?? 0);
+    };
+    const watchers = { size: memory?.size, onEvent };
+    const { report, refusals, peakSize } = await play(id, await setup(count, id), watchers);
     expect(report.verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
     expect(report.endedBecause).toBe('quiet');
     expect(report.clients.accepted).toBe(report.clients.submitted);
@@ -24,5 +30,8 @@ describe.each(Object.entries(boundTests))('%s', (id, tests) => {
     );
     expect(watched).toEqual(refusal !== undefined && count > limit ? [refusal] : []);
     expect(peakSize).toBeLessThanOrEqual(memory?.max ?? 0);
+    if (count < flood) return;
+    if (load) expect(peakLoad).toBeGreaterThanOrEqual(limit);
+    if (memory && refusal === undefined) expect(peakSize).toBeGreaterThanOrEqual(Math.min(limit, memory.max));
   });
 });

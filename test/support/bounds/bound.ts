@@ -33,6 +33,8 @@ export interface BoundTest<State = never> {
   readonly refusal?: string;
   /** What an honest replica stores of the liar's messages, and how much that may ever be. */
   readonly memory?: { readonly size: (state: State) => number; readonly max: number };
+  /** What an event shows of the bounded amount. With the highest count, some event must reach the limit. */
+  readonly load?: (event: TraceEvent) => number;
   setup(count: number, protocol: string): Setup | Promise<Setup>;
 }
 
@@ -96,6 +98,25 @@ function sourceOf(id: string, { protocol, workload, commands }: Setup): Paramete
   const rows = workloadRows(scenario, null);
   if (!rows.ok) throw new Error(rows.problem);
   return { scenario, rows: rows.value, seed: scenario.seed, commands: scenario.commands, openEnded: false };
+}
+
+/** The messages that a replica's own code sends in this event. */
+function messagesOf(event: TraceEvent) {
+  const effects = event.kind === 'replica' ? event.effects : [];
+  return effects.flatMap((effect) =>
+    effect.kind === 'send' || effect.kind === 'broadcast' ? effect.message : [],
+  );
+}
+
+/** A load: the most entries that a message has in this field. */
+export function entriesIn(field: string): BoundTest['load'] {
+  return (event) =>
+    Math.max(0, ...messagesOf(event).map((message) => Object.keys(message[field] ?? []).length));
+}
+
+/** A load: the messages of this type that are sent in one step. */
+export function sentAtOnce(type: string): BoundTest['load'] {
+  return (event) => messagesOf(event).filter((message) => message.type === type).length;
 }
 
 export function range(length: number): readonly number[] {

@@ -1,7 +1,7 @@
 /** Tests of bounds that several protocols have in the same form. */
 import { protocols } from '../../../src/assembly/protocols.ts';
 import { limits } from '../../../src/core/scenario/limits.ts';
-import { type BoundTest, payments, play, type Setup, silent, submit } from './bound.ts';
+import { type BoundTest, entriesIn, payments, play, type Setup, silent, submit } from './bound.ts';
 
 interface Lag {
   /** Default: executed slots. */
@@ -48,8 +48,9 @@ export function fullBlock(name: string, limit: number): BoundTest {
     covers: [name, 'kit/maxWaiting', 'kit/too-many-waiting'],
     limit,
     flood: limits.clients,
+    load: entriesIn('payload'),
     setup: (count, id) => ({
-      protocol: { options: { own: 'batch' in (protocols[id]?.ownOptions ?? {}) ? { batch: limit } : {} } },
+      protocol: { options: { own: 'batch' in (protocols[id]?.options ?? {}) ? { batch: limit } : {} } },
       workload: payments(count, count),
       commands: [silent(3)],
     }),
