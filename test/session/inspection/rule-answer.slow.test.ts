@@ -62,8 +62,8 @@ it.each([
 it.each([
   ['pbft', { quorum: 4 }, {}, ['progress']],
   ['pbft', { viewChangeQuorum: 3 }, { replicas: 3 }, ['progress']],
-  ['pbft', { joinThreshold: 3 }, { replicas: 3 }, ['join-reached']],
-  ['pbft', { joinThreshold: 2 }, { replicas: 3 }, []],
+  ['pbft', { joinThreshold: 2 }, { replicas: 3 }, ['join-reached']],
+  ['pbft', { joinThreshold: 1 }, { replicas: 3 }, []],
   ['tendermint', { prevoteQuorum: 4 }, { faults: 0 }, ['progress']],
 ])('although f is 0, %s with %j and %j fails %j', async (id, own, more, failed) => {
   expect(await answer(id, own, more)).toMatchObject({ failed, liars: 0 });

@@ -6,23 +6,26 @@ import { pbft } from '../../index.ts';
 import { argument } from '../../proof/conditions.ts';
 
 it.each([
-  [3, [], 1],
-  [4, ['join-reached'], 0],
-])('if %i of six replicas must call, the conditions %j fail', async (joinThreshold, failing, accepted) => {
+  [3, 6, [], 1],
+  [4, 6, ['join-reached'], 0],
+  [1, 3, [], 1],
+  [2, 3, ['join-reached'], 0],
+])('if %i of %i must call, the conditions %j fail', async (joinThreshold, replicas, failing, accepted) => {
   const options = { own: { joinThreshold } };
-  const setting = { replicas: 6, faults: 1, options, bugs: new Set() };
+  const down = replicas / 3;
+  const setting = { replicas, faults: down - 1, options, bugs: new Set() };
   const amounts = Object.entries(pbft.thresholds(setting)).map(([name, { value }]) => [
     name,
     createAmount(name, value, 'vote'),
   ]);
   const conditions = argument.listConditions(Object.fromEntries(amounts), setting);
   expect(conditions.filter(({ holds }) => !holds).map(({ id }) => id)).toEqual(failing);
-  const beyondF = conditions.filter(({ reason }) => reason.includes('f is 1'));
+  const beyondF = conditions.filter(({ reason }) => reason.includes(`f is ${setting.faults}`));
   expect(beyondF.map(({ id }) => id)).toEqual(['progress', 'join-reached']);
 
   const pause = { atMs: 0, do: 'pause', replica: 0 };
-  const commands = [...crashes(0, 4, 2), pause, { ...pause, atMs: 1000, do: 'resume' }];
-  const report = await run({ id: 'pbft', replicas: 6, options }, commands, { until: { ms: 4000 } });
+  const commands = [...crashes(0, replicas - down, down), pause, { ...pause, atMs: 1000, do: 'resume' }];
+  const report = await run({ id: 'pbft', replicas, options }, commands, { until: { ms: 4000 } });
   expect(report.clients.accepted).toBe(accepted);
 });
 
