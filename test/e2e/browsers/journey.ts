@@ -96,7 +96,7 @@ const JOURNEY: Readonly<Record<string, Step>> = {
     // One liar cannot fork four replicas, so the judge must find that the try has failed.
     await expect(async () => {
       await visitor.settle();
-      if ((await visitor.texts('[data-outcome=failed]')).length > 0) return;
+      if ((await visitor.texts('[data-outcome=failed], [data-outcome=hopeless]')).length > 0) return;
       await visitor.press('button', 'Wait');
       throw new Error('expected a judgement');
     }).toPass({ timeout: 120_000 });

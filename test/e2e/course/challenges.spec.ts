@@ -183,6 +183,23 @@ test(
         await expectOutcome(page, 'solved');
       }
     },
+    'a hopeless try is explained below its task, and the player goes back or plays on': async (page) => {
+      await resize(page, 390, 664);
+      await page.goto('./#/challenge/lose-a-transfer');
+      await expect(page.locator('.crumbs')).toContainText(challenge('lose-a-transfer').title);
+      await waitUntilIdle(page);
+      await pressTurns(page, ['Start again', 'Wait']);
+      await expectOutcome(page, 'hopeless');
+      await expect(page.locator('.challenge-task')).toBeInViewport({ ratio: 0.95 });
+      await expect(page.locator('.account-card')).toHaveCount(4);
+      await expectNoAxeViolations(page);
+      await page.getByRole('button', { name: /^Back to before/ }).click();
+      await expect(judgement(page)).toBeEmpty();
+      await pressTurns(page, ['Deliver']);
+      await expectOutcome(page, 'hopeless');
+      await pressTurns(page, ['Play on', 'Deliver']);
+      await expect(judgement(page)).toBeEmpty();
+    },
     'a goal that needs the end of the run gets there with one press': async (page) => {
       await page.goto('./#/challenge/stop-progress');
       await expect(page.locator('.crumbs')).toContainText(challenge('stop-progress').title);

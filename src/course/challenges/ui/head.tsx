@@ -114,7 +114,7 @@ function Judgement({ game, verdict }: { readonly game: GameView; readonly verdic
         <p lang={standing.says ? standing.language : undefined}>{named(standing.says ?? rest)}</p>
       )}
       {answer?.event && (
-        <p className="hint">{`The picture shows that moment, ${timeWords(answer.event.ms)} into your try.`}</p>
+        <p className="hint">{`The picture shows that moment, ${timeWords(answer.event.ms)} into the try.`}</p>
       )}
       {answer && verdict === 'tried' && <p>{rest}</p>}
       {(verdict === 'failed' || verdict === 'hopeless') && lesson && (

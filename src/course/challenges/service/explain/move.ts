@@ -16,7 +16,7 @@ export function describeMove(before: GameState, game: GameState): string {
   if (commands.every((command) => command.do === 'drop')) return describeDrops(commands, before);
   // A cut or a rule also takes the messages that are on their way.
   const isLasting = commands.some((command) => ['cut', 'drop-all', 'delay-all'].includes(command.do));
-  const faults = isLasting ? commands.filter(({ message }) => message === undefined) : commands;
+  const faults = isLasting ? commands.filter((command) => !('message' in command)) : commands;
   if (faults.every((fault) => isPlainFault(fault, faults))) return `You ${joinClauses(listFaults(faults))}.`;
   return `You made the move “${move}”.`;
 }

@@ -37,11 +37,9 @@ export async function playingShot(game: GameState): Promise<Shot> {
   if (focus === null) return shot;
   // The player may act on any slot and any replica.
   const { slots: _slots, ...forAllSlots } = focus;
-  // After a fork, a client may hold a refusal of a payment that other replicas have made.
-  const { clients, broken } = frameAt(stretchOf(scene));
-  const isOutdated =
-    game.outcome === 'solved' && broken && clients.some(({ request }) => request?.state === 'rejected');
-  const unused = isOutdated ? [...focus.unused, 'clients'] : focus.unused;
+  // A fork shows in the balances. The clients would distract from it, because each hears only one side.
+  const showsFork = game.outcome === 'solved' && frameAt(stretchOf(scene)).broken?.property === 'agreement';
+  const unused = [...focus.unused, 'replies', ...(showsFork ? ['clients', 'types'] : [])];
   return { ...shot, focus: { ...forAllSlots, unused, marks: {}, words: '', part: null } };
 }
 

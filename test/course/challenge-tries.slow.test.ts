@@ -1,0 +1,72 @@
+/** Seeded tries of the built-in challenges get true answers, and different failures get different ones. */
+import { expect, it } from 'vitest';
+import type { TryAnswer } from '../../src/course/challenges/model/presentation.ts';
+import { beginGame } from '../../src/course/challenges/service/begin.ts';
+import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
+import type { GameState } from '../../src/course/challenges/service/state.ts';
+import { HOMEWORK } from '../../src/course/path/model/ready-class.ts';
+import { challenge, challenges } from '../support/challenges.ts';
+import { everyNth, isSoak } from '../support/suite.ts';
+import { type PlayedTry, playTries } from '../support/tries.ts';
+import { checkClauses } from '../support/try-sentences.ts';
+
+const TRIES = isSoak ? 20 : 4;
+const sample = [...new Set([challenge(HOMEWORK.id), ...everyNth(challenges, 6)])];
+
+const EMPTY_BLANK = /(^|[.?!] )nobody|[{}]|undefined|NaN/;
+const WRONG_NUMBER = /(^|\. )((R\d+, )*R\d+ and R\d+ (was|is|has)|R\d+ (were|are|each))\b/;
+
+function expectTrue(text: string, { scene, turns }: GameState, moment = scene.cursor): void {
+  const where = `${turns.join('; ')}: ${text}`;
+  const clauses = checkClauses(text, scene.run, [moment, scene.cursor]);
+  expect
+    .soft(
+      clauses.filter(({ isTrue }) => !isTrue),
+      where,
+    )
+    .toEqual([]);
+  expect.soft(text, where).not.toMatch(EMPTY_BLANK);
+  expect.soft(text, where).not.toMatch(WRONG_NUMBER);
+}
+
+function expectTrueAnswer({ shot, event }: TryAnswer, game: GameState): void {
+  expectTrue(shot.caption, game, shot.to);
+  expect.soft(shot.from).toBeLessThanOrEqual(shot.to);
+  expect.soft(event?.name ?? '').not.toMatch(/\bnobody\b/);
+}
+
+it.for(sample)('the tries of $id get true answers of their own', { timeout: 600_000 }, async (file) => {
+  const tries: PlayedTry[] = [];
+  for await (const played of playTries(file, TRIES)) tries.push(played);
+  for (const { game, answer, early, balances } of tries) {
+    const where = game.turns.join('; ');
+    if (game.outcome === 'solved') expectTrue(`${balances} ${game.says}`, game);
+    if (game.outcome === 'failed') expect.soft(answer, where).not.toBeNull();
+    if (answer) expectTrueAnswer(answer, game);
+    if (early) {
+      expectTrueAnswer(early.answer, early.game);
+      expect.soft(game.outcome, `${where} was called hopeless`).toBe('failed');
+    }
+  }
+  // Each misconception of a file is another reason to fail.
+  const answers = tries
+    .slice(1, 1 + file.misconceptions.length)
+    .map(({ answer, game }) => answer?.shot.caption ?? game.outcome);
+  expect.soft([...new Set(answers)]).toEqual(answers);
+  if (isSoak)
+    expect(new Set(tries.flatMap(({ answer }) => answer?.shot.caption ?? [])).size).toBeGreaterThan(1);
+});
+
+it('the check tells true clauses from false ones', async () => {
+  const { run, cursor } = (await runRehearsal(await beginGame(challenge(HOMEWORK.id)))).scene;
+  const check = (text: string) => checkClauses(text, run, [cursor]).map(({ isTrue }) => isTrue);
+  expect(check('R0 and R1 paid Tom. R2 decided A. Susan has not been paid.')).toEqual([true, true, true]);
+  for (const lie of [
+    'R1 paid Susan',
+    'Only R1 paid Tom',
+    'R2 crashed',
+    'Tom has 7 USD at R0',
+    'Nobody paid Tom',
+  ])
+    expect(check(lie), lie).toContain(false);
+});
