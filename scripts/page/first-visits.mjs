@@ -22,7 +22,7 @@ export const CHECKS = 'src/session/loading/load-session.ts';
 
 /** @type {Starts} */
 export const HOME = {
-  page: ['src/app/screens/home/home.tsx'],
+  page: ['src/app/screens/home/home.tsx', 'src/app/stage/glyphs/client-column.tsx'],
   workers: [`src/protocols/${HOME_PROTOCOL}/index.ts`],
 };
 
