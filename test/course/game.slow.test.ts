@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getClipPlayer } from '../../src/app/player/clip-player.ts';
 import { hiddenLiar } from '../../src/core/scenario/hidden.ts';
+import { rulesId } from '../../src/course/challenges/model/versions.ts';
 import {
   challengeProgress,
   mergeChallengeProgress,
@@ -27,7 +28,7 @@ import {
 import { coursePage, good } from '../support/app/course.ts';
 import { challenge, challenges, gradeFile, solutionOf } from '../support/challenges.ts';
 
-const [releasedFork] = await loadEarlierTexts(challenge('fork-with-two'));
+const releasedFork = (await loadEarlierTexts(challenge('fork-with-two'))).at(-1);
 const stored = new Map<string, string>();
 
 beforeEach(() => {
@@ -78,9 +79,13 @@ it('shows a payment as skipped where its client’s next request came first', as
   expect(key[0]).toMatchObject({ letter: 'A', skipped: 'outdated' });
 });
 
-it('continues a saved game under the rules that it began with', async () => {
+it('continues a saved game under the rules that it began with, until the player starts again', async () => {
   await (await playing('fork-with-two', 1, releasedFork)).play('R0: Lie to R3', 'Deliver');
-  expect((await (await playing('fork-with-two')).play()).challenge).toBe(releasedFork);
+  const { play } = await playing('fork-with-two');
+  const resumed = await play('Deliver');
+  expect(resumed.challenge).toBe(releasedFork);
+  expect(createHandIn(resumed, 'Ada').handIn.rules).toBe(rulesId(releasedFork));
+  expect((await play('Start again')).challenge).toBe(challenge('fork-with-two'));
 });
 
 it('comments on a fork as it happens, and both sides spend the money', async () => {
@@ -188,13 +193,13 @@ it('marks a prediction once the challenge is solved', async () => {
 });
 
 it.each([
-  ['Pay yourself, in secret', 'Pay the shop', 'Ignore the public chain', 'Wait'],
-  ['Pay the shop', 'Pay yourself, in secret', 'Ignore the public chain', 'Wait'],
-  ['Pay yourself, in secret', 'Wait', 'Pay the shop', 'Ignore the public chain'],
-])('the secret chain pays its miner after "%s" and "%s"', async (...opening) => {
+  ['Pay Susan, in secret', 'Pay Tom', 'Ignore the public chain', 'Wait'],
+  ['Pay Tom', 'Pay Susan, in secret', 'Ignore the public chain', 'Wait'],
+  ['Pay Susan, in secret', 'Wait', 'Pay Tom', 'Ignore the public chain'],
+])('the secret chain pays Susan after "%s" and "%s"', async (...opening) => {
   const { play } = await playing('take-it-back');
   const { standing } = await play(...opening, ...Array(7).fill('Wait'), 'Show your blocks', 'Run to the end');
   expect(standing.outcome).toBe('solved');
-  // In none of these games was the miner ahead when it paid the shop.
+  // The miner need not be ahead when it pays Tom.
   expect(standing.says).not.toContain('ahead');
 });

@@ -72,6 +72,21 @@ it.each([
   expect(replayed).toMatchObject({ challenge: earlier, grade: { value: { solved: true, score } } });
 });
 
+it('grades a submission that solves two texts by the one for which it was made', async () => {
+  const { id, text, handIn } = ofFourth('stop-progress');
+  const earlier = readChallenge({ id, text });
+  const current = readChallenge({ id, text: text.replace(/^par:.*/m, 'moves: 9\npar: 1 move') });
+  for (const [rules, expected] of [
+    [undefined, earlier],
+    [rulesId(earlier), earlier],
+    [rulesId(current), current],
+  ]) {
+    const file = { ...handIn, handIn: { ...handIn.handIn, rules } };
+    const replayed = await replaySubmission(file, current, { judge, loadEarlierTexts: () => [earlier] });
+    expect([replayed.challenge.par, replayed.grade.value.solved]).toEqual([expected.par, true]);
+  }
+});
+
 it.each(['no-locks', 'fork-with-two'])('grades %s with a teacher’s copy of the released file', async (id) => {
   const { text, handIn, ownId } = ofFourth(id);
   for (const played of [id, ownId]) {

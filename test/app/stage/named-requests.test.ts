@@ -15,7 +15,7 @@ async function play(id: string, turns: string[], seed?: number) {
 }
 
 it('names the requests, and lists them at each replica in their order of arrival', async () => {
-  const { frame } = await play('nobody-numbers', ['R2: Hold back the request of c0']);
+  const { frame } = await play('nobody-numbers', ['R2: Hold back the payment to Tom']);
   const names = frame.inFlight.map((flight) => `${flight.from} ${letterOfRequest(frame, flight)}`);
   expect(new Set(names)).toEqual(new Set(['c0 A', 'c1 B']));
   const context = { frame, slot: 1, letters: new Map() };

@@ -24,6 +24,8 @@ import { bestSolution, fitsName, ownSeed, player, titleOfSeed } from './student.
 
 export interface GameView extends SavedGame, Presentation {
   readonly challenge: Challenge;
+  /** Today's text. A saved game may go on with an earlier one. */
+  readonly current?: Challenge | undefined;
   readonly standing: ChallengeState;
   /** The last turn as the picture plays it, and the game before it. Without a turn, the clip is empty. */
   readonly clip: Clip;
@@ -76,7 +78,7 @@ async function resumeGame(
 ): Promise<GameView | null> {
   const resume = async (texts: readonly Challenge[]): Promise<GameView | null> => {
     for (const challenge of texts) {
-      const resumed = await shown(page, { ...saved, challenge });
+      const resumed = await shown(page, { ...saved, challenge, current });
       if (!('problem' in resumed)) return resumed;
     }
     return null;
@@ -127,10 +129,12 @@ export function undo(page: PageServices, game: GameView): Promise<GameView | Pro
 
 /** The tries that count and the hints stay, until the challenge is solved. */
 export function startAgain(page: PageServices, game: GameView): Promise<GameView | Problem> {
-  const { challenge, seed, turns, standing } = game;
+  const { seed, turns, standing } = game;
+  const challenge = game.current ?? game.challenge;
   if (standing.outcome === 'solved') return shown(page, { challenge, seed, turns: [], hints: 0 });
   const kept = turns.slice(0, standing.counted.turns);
-  return replaceTurns(page, game, kept.length === 0 ? [] : [...kept, NEXT_TRY]);
+  if (kept.length === 0) return replaceTurns(page, { ...game, challenge }, []);
+  return replaceTurns(page, game, [...kept, NEXT_TRY]);
 }
 
 /** The next hint. After the last one, those that were paid for come again. */
@@ -200,7 +204,7 @@ export async function showGame(
   game: Unplayed,
   before?: ChallengeState,
 ): Promise<GameView | Problem> {
-  const { challenge, turns, hints, possible, playsOn } = game;
+  const { challenge, current, turns, hints, possible, playsOn } = game;
   const standing = await page.engine.playChallenge(challenge.text, game.seed, turns);
   if ('problem' in standing) return standing;
   const { seed, evidence, outcome } = standing;
@@ -215,7 +219,7 @@ export async function showGame(
   const from = Math.min(start.cursor, shot.from);
   const clip = { session: shot.session, from, to: shot.to, viewer, maxMs: TURN_MS };
   const problem = await getClipPlayer(page).start(clip);
-  const played = { challenge, seed, turns, hints, possible, playsOn };
+  const played = { challenge, current, seed, turns, hints, possible, playsOn };
   return problem ?? { ...played, ...presented, answer, shot, standing, clip, before: start };
 }
 

@@ -1,6 +1,8 @@
 /** An invented class, to try the screen with. Its hand-ins are graded like any others. */
 import { refuse } from '../../../core/scenario/problem.ts';
+import type { Challenge } from '../../challenges/model/challenge.ts';
 import { checkHandIn } from '../../challenges/model/hand-in.ts';
+import { rulesId } from '../../challenges/model/versions.ts';
 import { foundAt } from './sources/files.ts';
 import { NO_HAND_IN, type Submission } from './sources/submission.ts';
 
@@ -16,7 +18,7 @@ const CLASS: Readonly<Record<string, readonly (string | number)[]>> = {
   Farah: ['R0: Crash', 3, 'R1: Crash'],
   Gus: ['R1: Crash', 'R0: Crash'],
   Hana: ['R2: Cut its links', 'R3: Cut its links'],
-  Ivo: [1, 'R0: Drop PRE-PREPARE to R1', 'R2: Crash', 'R3: Cut its links'],
+  Ivo: [1, 'R1: Drop every PRE-PREPARE to or from it', 'R2: Crash', 'R3: Cut its links'],
   Jun: ['R0: Crash'],
   Kemi: [1, 'R0: Crash'],
   Lev: ['R0: Pause', 'R1: Pause'],
@@ -35,7 +37,7 @@ export const EXAMPLE_LIST = [
 ].join('\n');
 
 /** As Canvas names the files in its zip. */
-export function exampleClass(): readonly Submission[] {
+export function exampleClass(challenge: Challenge): readonly Submission[] {
   const path = (name: string, file: string): string =>
     `${name.toLowerCase()}_${LATE.includes(name) ? 'LATE_' : ''}${301 + STUDENTS.indexOf(name)}_9_${file}`;
   const found = Object.entries(CLASS).map(([sender, acts]) => {
@@ -43,7 +45,15 @@ export function exampleClass(): readonly Submission[] {
     const turns = [...pressed, 'Wait', 'Wait', 'Wait', 'Wait'];
     const verdict = ['Jun', 'Kemi'].includes(sender) ? 'not solved' : 'solved';
     const name = TYPED[sender] ?? sender;
-    const handIn = { name, challenge: EXAMPLE_CHALLENGE, seed: 42, turns, hints: 0, verdict };
+    const handIn = {
+      name,
+      challenge: challenge.id,
+      rules: rulesId(challenge),
+      seed: 42,
+      turns,
+      hints: 0,
+      verdict,
+    };
     return foundAt(path(sender, 'hand-in.json'), checkHandIn({ version: 2, handIn }));
   });
   return [...found, foundAt(path('Mira', 'essay.txt'), refuse(NO_HAND_IN))];

@@ -145,5 +145,11 @@ function ProgressBar({ task, done, total, toggle }: GradingProgress & { readonly
 function example(): Inputs {
   const assignment = { challenges: challenges.filter(({ id }) => id === EXAMPLE_CHALLENGE), isSet: true };
   const list = { name: 'example.csv', file: new TextEncoder().encode(EXAMPLE_LIST), choices: {} };
-  return { ...NO_INPUTS, found: exampleClass(), assignment, list, isExample: true };
+  return {
+    ...NO_INPUTS,
+    found: assignment.challenges.flatMap(exampleClass),
+    assignment,
+    list,
+    isExample: true,
+  };
 }
