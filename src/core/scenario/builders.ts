@@ -3,6 +3,9 @@ import type { DisplayNames, Endpoint } from '../kernel/ids.ts';
 import type { ScenarioSource } from './schema.ts';
 
 export type Commands = NonNullable<ScenarioSource['commands']>;
+
+/** A message that a liar is told to say. */
+export type Said = Extract<Commands[number], { do: 'say' }>['content'];
 type Links = NonNullable<NonNullable<ScenarioSource['network']>['links']>;
 
 export function partition(atMs: number, ...groups: number[][]): Commands[number] {

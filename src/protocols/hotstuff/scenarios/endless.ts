@@ -3,9 +3,7 @@
  * R2 collect the votes of views 1 and 2, and hide both certificates. They show each one to R0 just after it
  * has sent a TIMEOUT, so the next two leaders do not know its new lock. This repeats every seven views.
  */
-import type { MessageContent } from '../../../core/kernel/grammar.ts';
-import type { Digest, ReplicaId, View } from '../../../core/kernel/ids.ts';
-import { type Commands, fixedDelay, people } from '../../../core/scenario/builders.ts';
+import { type Commands, fixedDelay, people, type Said } from '../../../core/scenario/builders.ts';
 import { oneTransfer } from '../../../core/scenario/planted.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 
@@ -22,7 +20,7 @@ const HURRIED = [4, 6];
 const GENESIS = '0'.repeat(64);
 
 /** The blocks whose certificates the liars hide, by view. */
-const HIDDEN: Readonly<Record<View, Digest>> = {
+const HIDDEN: Readonly<Record<number, string>> = {
   1: 'c97fb94b46531609eb64af6141cb9bc04bcce754b6d6b3a8e5b39199efe92b3b',
   2: '9434e1bbeb713c3b5084e0fdcf8f18d3d0d2dda811ceea193648b38140d13c8e',
   8: '9d313645ea36044d566f7f33045b5771eb541a07b0991951e66ba5feb06591ad',
@@ -62,12 +60,12 @@ export const endlessRun: ScenarioSource = {
 };
 
 /** What R1 says right after the honest replicas have entered this view. */
-function listLies(view: View): Commands {
+function listLies(view: number): Commands {
   const atMs = startOf(view) + 1;
-  const say = (to: ReplicaId[], content: MessageContent): Commands[number] => {
+  const say = (to: number[], content: Said): Commands[number] => {
     return { atMs, do: 'say', replica: 1, to, content, delayMs: 1 };
   };
-  const reveal = (high: View): Commands[number] =>
+  const reveal = (high: number): Commands[number] =>
     say([0], { type: 'TIMEOUT', view: view - 1, high, justify: certify(high) });
   const hurry = say(HURRIED, { type: 'TIMEOUT', view, high: 0, justify: [] });
   const leader = (view - 1) % REPLICAS;
@@ -82,12 +80,12 @@ function listLies(view: View): Commands {
 }
 
 /** A failed view takes its timeout, which doubles every eight views, and the delay of the TIMEOUTs. */
-function startOf(view: View): number {
+function startOf(view: number): number {
   if (view === 1) return 15;
   return startOf(view - 1) + (TIMEOUT_MS << Math.floor((view - 2) / 8)) + DELAY_MS;
 }
 
-function certify(view: View): readonly MessageContent[] {
+function certify(view: number): readonly Said[] {
   const digest = HIDDEN[view];
   return digest === undefined ? [] : HONEST.map((replica) => ({ type: 'VOTE', view, digest, replica }));
 }

@@ -2,9 +2,7 @@
  * The endless run of Tendermint without late polkas. R1 and R2 are locked on different values. Whenever one
  * of them proposes, the liar R0 completes the polka only there, and only just before the others give up.
  */
-import type { MessageContent } from '../../../core/kernel/grammar.ts';
-import type { ReplicaId, View } from '../../../core/kernel/ids.ts';
-import { type Commands, fixedDelay, people } from '../../../core/scenario/builders.ts';
+import { type Commands, fixedDelay, people, type Said } from '../../../core/scenario/builders.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import { plantedInTendermint, shortTimeouts } from './defaults.ts';
 
@@ -24,7 +22,7 @@ export const endlessRun: ScenarioSource = {
     network: fixedDelay(DELAY_MS),
     story: [
       'With this bug, a replica ignores a polka that completes after its PRECOMMIT.',
-      'The liar R0 completes each polka for the proposer alone, so R1 and R2 stay locked on different values.',
+      'The liar R0 completes each polka for the proposer alone, so R1 and R2 keep their different locks.',
       `Every proposal is refused by one of them. The liar’s script covers ${ROUNDS} rounds.`,
     ],
     commands: [
@@ -37,7 +35,7 @@ export const endlessRun: ScenarioSource = {
   id: 'tendermint-endless',
 };
 
-function listLies(round: View): Commands {
+function listLies(round: number): Commands {
   const proposer = round % 4;
   if (proposer !== 1 && proposer !== 2) return [];
   const others = [1, 2, 3].filter((replica) => replica !== proposer);
@@ -51,16 +49,16 @@ function listLies(round: View): Commands {
 }
 
 /** The message arrives a little sooner than an honest one would. */
-function say(atMs: number, to: ReplicaId[], content: MessageContent): Commands[number] {
+function say(atMs: number, to: number[], content: Said): Commands[number] {
   return { atMs, do: 'say', replica: 0, to, content: { ...content, slot: 1 }, delayMs: DELAY_MS - 1 };
 }
 
-function startOf(round: View): number {
+function startOf(round: number): number {
   return round === 1 ? 150 : startOf(round - 1) + lengthOf(round - 1);
 }
 
 /** The liar's own round has no proposal. In the two after it, its early votes save one delay. */
-function lengthOf(round: View): number {
+function lengthOf(round: number): number {
   const { timeoutProposeMs, timeoutDeltaMs } = shortTimeouts;
   const proposer = round % 4;
   const firstWait = proposer === 0 ? timeoutProposeMs + round * timeoutDeltaMs : waitForVotes(round);
@@ -68,6 +66,6 @@ function lengthOf(round: View): number {
   return firstWait + waitForVotes(round) + delays * DELAY_MS;
 }
 
-function waitForVotes(round: View): number {
+function waitForVotes(round: number): number {
   return shortTimeouts.timeoutVotesMs + round * shortTimeouts.timeoutDeltaMs;
 }
