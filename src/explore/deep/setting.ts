@@ -103,7 +103,7 @@ export function drawSetting(
 
 /** Runs that attack the recovery are shorter, so there are more of them. */
 function drawFocus(rng: Rng, known: KnownProtocol): Focus {
-  const canRecover = adversaryPowers(known).restarts;
+  const canRecover = adversaryPowers(known).restarts && known.mayStall !== true;
   return canRecover && rng.chance('focus', 0.75) ? 'recovery' : 'decisions';
 }
 
