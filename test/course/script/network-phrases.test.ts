@@ -26,6 +26,8 @@ it.each([
   until: c0 is answered; time = 120`,
   `until: 1 delivery; nobody is cut off; do: cut off R3; who is cut off = R3; R0 reaches R1, R2;
   not R0 reaches R1, R3; until: c0 is answered; not R3 gets PRE-PREPARE`,
+  `until: 1 delivery; do: cut off R3 from R0; not R0 reaches R3; not R3 reaches R0; R3 reaches R1, R2;
+  until: c0 is answered; not R3 gets PRE-PREPARE`,
   'until: 1 delivery; do: isolate R3; until: R3 gets PRE-PREPARE; do: cut c0 to R1; not c0 reaches R1',
   `do: make R0 delay {"byMs": 50}; do: make R0 also silent-to {"to": [3]}; until: R1 gets PRE-PREPARE;
   time > 50; not R0 sends PRE-PREPARE to R3`,

@@ -35,10 +35,13 @@ const phrasesByCommand: Readonly<Record<CommandName, readonly ActPhrase[]>> = {
       example: 'cut off R3',
       means: 'the same, and the messages that are on these links are lost too',
       commands: ({ replicas }, at) =>
-        linksAround(replicas, at).flatMap(({ from, to }) => [
-          ...links('cut', from, to),
-          ...dropsInFlight({ from, to }, frameAt(at)),
-        ]),
+        linksAround(replicas, at).flatMap(({ from, to }) => cutAndDrop(from, to, at)),
+    },
+    {
+      form: 'cut off <from> from <to>',
+      example: 'cut off R0 from R1',
+      means: 'the same, but only between these',
+      commands: ({ from, to }, at) => [...cutAndDrop(from, to, at), ...cutAndDrop(to, from, at)],
     },
   ],
   mend: linkPhrases('mend'),
@@ -214,6 +217,10 @@ function linkPhrases(done: 'cut' | 'mend'): ActPhrase[] {
       commands: ({ from, to }) => links(done, from, to),
     },
   ];
+}
+
+function cutAndDrop(from: readonly Endpoint[], to: readonly Endpoint[], at: EventRange): Intervention[] {
+  return [...links('cut', from, to), ...dropsInFlight({ from, to }, frameAt(at))];
 }
 
 function messagePhrase(done: CommandName): ActPhrase {
