@@ -56,6 +56,7 @@ it('leaves out the votes only in a beat about replies', async () => {
 it.each([
   [382, 265],
   [450, 460],
+  [500, 380],
   [890, 460],
   [1300, 860],
 ])('keeps labels and replicas apart in %i by %i px', (width, height) => {

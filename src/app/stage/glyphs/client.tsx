@@ -211,7 +211,7 @@ function nameLine(clients: Frame['clients'], frame: Frame): LabelLine {
   const payer = referToPayer(clients, frame);
   if (payer !== null) return { forms: [payer], tone: 'strong' };
   const waiting = clients.filter(({ request }) => request?.state === 'waiting').length;
-  const busy = waiting === 0 ? [] : [`${formatCount(waiting, 'client')} waiting`];
+  const busy = waiting === 0 ? [] : [`${formatCount(waiting, 'client')} waiting`, `${waiting} waiting`];
   return { forms: [...busy, plural(clients.length, 'client')], tone: 'muted', sign: 'client' };
 }
 

@@ -123,11 +123,11 @@ function placeLabel(
   const sideOf = ({ x }: Point): number => Math.sign(Math.round(x - centre.x));
   const side = sideOf(at);
   if (side === 0) {
-    const halfWidth = Math.min(reach + aside + width, at.x - room.left - width - GAP);
+    // In a high ring, the label may reach over the columns, so its words can always clear an outline.
+    const isHigh = replicas.length === 4 && radii.y >= LABEL_HEIGHT;
+    const halfWidth = Math.min(reach + aside + width, isHigh ? Infinity : at.x - room.left - width - GAP);
     const y = at.y < centre.y ? at.y - CROWN_HEIGHT : at.y + HALO;
     const box = boxWithin(room, { x: at.x, y }, halfWidth * 2, SEATS_HEIGHT + 2 * LEADING);
-    // In a high ring, the words may reach over the column, and so always clear an outline.
-    const isHigh = replicas.length === 4 && radii.y >= LABEL_HEIGHT;
     return isHigh ? { ...box, right: box.right + Math.max(0, WORDS_ASIDE - aside) } : box;
   }
   const column = replicas.filter((other) => sideOf(other) === side);

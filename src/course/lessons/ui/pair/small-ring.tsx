@@ -78,10 +78,10 @@ function Drawing({ moment, viewer, size }: SmallRingProps & { readonly size: Siz
               <text
                 key={line}
                 className={fault && at === 0 ? 'pair-fault' : undefined}
-                dy={`${at * 1.2}em`}
+                dy={`${at * 1.2 + (isPole ? 0 : 0.7)}em`}
                 {...(isPole
                   ? { x: radius + 5, y: (id === 0 ? -0.4 : 0.4) * radius }
-                  : { y: radius + (isWide ? 13 : 10), textAnchor: 'middle' })}
+                  : { y: radius + (isWide ? 3 : 2), textAnchor: 'middle' })}
               >
                 {named(line)}
               </text>
