@@ -27,21 +27,24 @@ export function formsOf(title: string): readonly string[] {
   return [title, ...EXPLAINED.flatMap((term) => (term.title === title ? term.forms : []))];
 }
 
-/** Splits a text at the first use of each explained term. */
+/** Splits a text at the first use of each explained term. A later "view 2" stays in one piece. */
 export function cutAtTerms(text: string, run: TermContext | null): readonly (string | Used)[] {
   if (run === null) return [text];
   const meanings = termMeanings(run);
   const longestFirst = [...meanings.keys()].sort((a, b) => b.length - a.length);
   // The letter f counts as a term only in "f = 1" and "f + 1".
-  const terms = new RegExp(`\\b(${longestFirst.join('|')}|f(?=\\s[=+]))\\b`);
+  const terms = new RegExp(`\\b(${longestFirst.join('|')}|f(?=\\s[=+]))\\b`, 'g');
   const said = new Set<string>();
-  return text.split(terms).map((word, index) => {
-    if (index % 2 === 0) return word;
+  const parts: (string | Used)[] = [];
+  let end = 0;
+  for (const { 0: word, index } of text.matchAll(terms)) {
     const meaning = meanings.get(word) ?? faultsMeaning(run);
-    if (said.has(meaning)) return word;
+    if (said.has(meaning)) continue;
     said.add(meaning);
-    return { word, meaning };
-  });
+    parts.push(text.slice(end, index), { word, meaning });
+    end = index + word.length;
+  }
+  return [...parts, text.slice(end)];
 }
 
 function termMeanings(run: TermContext): ReadonlyMap<string, string> {

@@ -68,3 +68,7 @@ it('in the evidence about faults, where f stands beside the faulty replicas', as
   const terms = [...html.matchAll(/class="term"[^>]*>([^<]+)</g)].map(([, word]) => word);
   expect(terms).toEqual(['f']);
 });
+
+it('keeps a repeated term with its number, so that it can be renumbered', () => {
+  expect(cutAtTerms('view 1 or view 2', byzantine).at(-1)).toBe(' 1 or view 2');
+});

@@ -79,12 +79,13 @@ function chartInWords({ boxes }: ChartLayout, { active, entered, crashedIn }: Ac
 }
 
 function State({ box, active, entered, crashedIn }: Activity & { readonly box: ChartBox }): ReactNode {
+  const named = useNamed();
   const { x, y, width, height, leaf, state } = box;
   const past = (crashedIn ?? entered?.from) === state.path ? ' is-left' : '';
   const mark = active && isWithin(active, state.path) ? ' is-lit' : past;
   return (
     <g className={`${leaf ? 'chart-state' : 'chart-group'}${mark}`}>
-      <title>{state.says}</title>
+      <title>{named(state.says)}</title>
       <rect x={x} y={y} width={width} height={height} rx={leaf ? height / 2 : 12} />
       <text x={leaf ? x + width / 2 : x + 10} y={leaf ? y + height / 2 + 4 : y + 13}>
         {stateName(state)}
@@ -94,6 +95,7 @@ function State({ box, active, entered, crashedIn }: Activity & { readonly box: C
 }
 
 function Wire({ wire, active, entered }: Activity & { readonly wire: ChartWire }): ReactNode {
+  const named = useNamed();
   const { kind, moves, points, lines, label } = wire;
   const taken = moves.filter((move) => entered?.moves.some((other) => isSameMove(move, other)));
   const isTaken = taken.length > 0;
@@ -102,7 +104,9 @@ function Wire({ wire, active, entered }: Activity & { readonly wire: ChartWire }
   const other = kind === 'detour' && lines.length === 0 ? 'is-faint' : '';
   return (
     <g className={`chart-move ${isTaken ? 'is-taken' : isNext ? 'is-next' : other}`}>
-      <title>{moves.map((move) => `${conditionOf(move)}${move.says && `: ${move.says}`}`).join('\n')}</title>
+      <title>
+        {named(moves.map((move) => `${conditionOf(move)}${move.says && `: ${move.says}`}`).join('\n'))}
+      </title>
       <path d={arrowPath(points)} />
       {withKeys(lines, ({ text }) => text).map(({ key, item: { text, condition } }, index) => (
         <text

@@ -49,6 +49,7 @@ export interface ScriptState extends RunPosition, ExpressionContext {
   readonly beside?: Beside | null;
   /** True if a local view uses the letters of the run. */
   readonly keepsLetters?: boolean;
+  readonly keepClientIds?: boolean | undefined;
 }
 
 /** What a lesson's line `beside:` asks for. */
@@ -62,7 +63,6 @@ export interface Beside {
   readonly labels: readonly [string, string];
   /** The language of the labels. Undefined for English. */
   readonly language?: string | undefined;
-  readonly keepClientIds?: boolean | undefined;
 }
 
 const phrases: readonly Phrase[] = [
