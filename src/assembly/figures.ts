@@ -8,5 +8,6 @@ export const shownNames: readonly string[] = [
   'votes',
   'ring and votes',
   'diagram',
+  'loop',
   ...labs.flatMap(({ figures = [] }) => figures),
 ];

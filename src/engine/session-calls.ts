@@ -15,6 +15,7 @@ import { insideService } from '../session/inspection/inside/service.ts';
 import { inspectionService } from '../session/inspection/service.ts';
 import { fileService } from '../session/loading/file-service.ts';
 import { localViewService } from '../session/local-view/service.ts';
+import { loopService } from '../session/loop/service.ts';
 import { reasonService } from '../session/narration/reasons/service.ts';
 import { timelineService } from '../session/timeline/service.ts';
 
@@ -30,6 +31,7 @@ export const sessionServices = [
   algorithmService,
   insideService,
   reasonService,
+  loopService,
   accountabilityService,
   lieService,
   localViewService,

@@ -138,6 +138,11 @@ export const limits = {
   receipts: 100,
   /** The most feed lines per call. */
   feedLines: 1_000,
+  /** The picture of a loop explains this many views, and reads this many events for each. */
+  loopViews: 16,
+  eventsPerLoopView: 5_000,
+  /** The events within which the remedy of a loop must lead to a decision. */
+  eventsToEndLoop: 10_000,
 } as const;
 
 /** How much of a run is held, and how finely, in events. Tests use smaller values. */

@@ -1,6 +1,6 @@
 /**
- * What `show:` names in a lesson or a challenge: the ring, the board, the votes, the diagram, or a figure of
- * a lab.
+ * What `show:` names in a lesson or a challenge: the ring, the board, the votes, the diagram, a loop, or a
+ * figure of a lab. Until the run is in a loop, the ring stands in for it.
  */
 import { type ReactNode, useContext, useState } from 'react';
 import { RingKey } from '../picture/focus/ring-key.tsx';
@@ -16,7 +16,7 @@ import { Votes } from '../picture/votes/votes.tsx';
 import { labUis } from '../routes/labs.ts';
 import { OwnLabelsContext } from '../stage/glyphs/additions.ts';
 import { DiagramFigure } from '../timeline/lazy-figure.ts';
-import { lazyScreen } from '../widgets/lazy-part.tsx';
+import { lazyPart, lazyScreen } from '../widgets/lazy-part.tsx';
 import './shown.css';
 
 interface ShownProps extends Omit<PictureProps, 'board'> {
@@ -25,6 +25,8 @@ interface ShownProps extends Omit<PictureProps, 'board'> {
   /** The simulated time at which a diagram begins. */
   readonly since?: number | undefined;
 }
+
+const LoopFigure = lazyPart(() => import('../loop/loop-figure.tsx'), 'LoopFigure');
 
 const figures = new Map(
   [...labUis.values()]
@@ -39,13 +41,20 @@ export function Shown({ name, since, ...ring }: ShownProps): ReactNode {
   const hasAccounts = useContext(OwnLabelsContext) !== null;
   // A projector's large text leaves no room for a ring with accounts beside a board.
   const isCrowded = useUi(({ lecture }) => lecture !== null) && hasAccounts;
+  const hasLoop = useUi(({ frame, landed }) => (landed ?? frame)?.loop !== undefined);
+  if (name === 'loop' && hasLoop)
+    return (
+      <WithoutRing card={card}>
+        <LoopFigure />
+      </WithoutRing>
+    );
   const Figure = name === 'board' ? Board : name === 'votes' ? Votes : figures.get(name);
   if (Figure || name === 'diagram')
     return (
       <WithoutRing card={card}>{Figure ? <Figure /> : <DiagramFigure from={since} hasKey />}</WithoutRing>
     );
   // Without the board, only the key says what the values and slots are.
-  if (name === 'ring') return <RingPicture {...ring} valueKey={<RingKey />} />;
+  if (name === 'ring' || name === 'loop') return <RingPicture {...ring} valueKey={<RingKey />} />;
   const board = name === 'ring and votes' ? <Votes namesLiars /> : <Board />;
   return isPhone || isCrowded ? (
     <OneAtATime {...ring} board={board} card={card} />

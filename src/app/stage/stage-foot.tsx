@@ -17,6 +17,7 @@ import './stage-foot.css';
 
 const CorruptionButton = lazyPart(() => import('./story-buttons.tsx'), 'CorruptionButton');
 const KeepLosingButton = lazyPart(() => import('./story-buttons.tsx'), 'KeepLosingButton');
+const LoopButton = lazyPart(() => import('./story-buttons.tsx'), 'LoopButton');
 const WaitButton = lazyPart(() => import('./story-buttons.tsx'), 'WaitButton');
 const WithoutFaultButton = lazyPart(() => import('../guarantees/fault-list.tsx'), 'WithoutFaultButton');
 
@@ -27,6 +28,7 @@ export function StageFoot() {
   return (
     <div className="stage-foot flex-line">
       <div className="stage-foot-notes flex-row">
+        {frame.loop && <LoopButton repeats={frame.loop.repeats} />}
         {frame.narration?.repairs && <KeepLosingButton />}
         {frame.corruption && <CorruptionButton />}
         <GstStatus frame={frame} info={info} />

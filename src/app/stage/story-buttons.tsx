@@ -1,8 +1,8 @@
-/** The buttons that follow a corruption, lose a repair, and let time pass in a run that rests. */
-import { FastForward, Hourglass, MailX } from 'lucide-react';
+/** The buttons that follow a corruption, lose a repair, explain a loop, and let time pass. */
+import { FastForward, Hourglass, MailX, Repeat } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { patternWords } from '../../core/text/standing-rules.ts';
-import { useActions, useUi } from '../store/hooks/use-store.ts';
+import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
 import { FootButton } from './foot-button.tsx';
 
 export function CorruptionButton(): ReactNode {
@@ -33,6 +33,24 @@ export function KeepLosingButton(): ReactNode {
       label={`Keep losing ${messages}`}
       shortLabel="Keep losing them"
       onPress={() => applyFault({ commands })}
+    />
+  );
+}
+
+export function LoopButton({ repeats }: { readonly repeats: number }): ReactNode {
+  const viewWord = useUi(({ info }) => info?.protocol.viewWord ?? 'view');
+  const { store } = usePage();
+  const { pause } = useActions();
+  const show = async (): Promise<void> => {
+    pause();
+    store.setState({ cover: 'loop', swapped: false });
+  };
+  return (
+    <FootButton
+      icon={Repeat}
+      label={`See why the ${viewWord}s have repeated ${repeats} times`}
+      shortLabel={`Repeated ${repeats} times: why?`}
+      onPress={show}
     />
   );
 }

@@ -140,7 +140,7 @@ function useArrowFilter({ info, isScrubber }: SceneProps, found: readonly number
 
 /** A time axis has its final length from the start of an animation, so that its scale stays. */
 function useAxis(
-  { axis, info, frame, figure }: SceneProps,
+  { axis, info, frame, figure, isScrubber }: SceneProps,
   data: DiagramData,
   version: number,
   live: ArrowStore,
@@ -151,14 +151,16 @@ function useAxis(
   const delay = Math.min(average, axisUnit(info));
   const last = Math.max(frame.at, info.endedAt, data.arrows.lastEnd());
   const busy = figure?.until !== undefined ? NEVER_IDLE : hasRoutine ? data.busy : data.active;
+  // The scrubber must reach every moment, a lesson may point at any, and a filter shows all that it finds.
+  const repeated = isScrubber || figure || hasRoutine ? undefined : frame.loop?.middle;
   const flying = axis === 'steps' ? live : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.
   return useMemo(
     () =>
       flying === null
-        ? timeAxis(timeMap(busy, delay, last), delay, last)
+        ? timeAxis(timeMap(busy, delay, last, repeated), delay, last)
         : stepAxis(data.arrows, lastStep(flying)),
-    [data, busy, version, flying, delay, last],
+    [data, busy, version, flying, delay, last, repeated],
   );
 }
 

@@ -30,10 +30,8 @@ export interface Loop extends LoopEntry {
   /** The views with which the first and the second repetition begin. */
   readonly first: ViewStart;
   readonly second: ViewStart;
-  /** The views of the last complete repetition. */
-  readonly last: readonly ViewStart[];
-  /** The view that follows them. */
-  readonly next: ViewStart;
+  /** The views from the last complete repetition but one until now. Nothing more happens in that one. */
+  readonly recent: readonly ViewStart[];
 }
 
 export interface LoopSetup {
@@ -168,8 +166,8 @@ function addSent(views: Views, seen: SeenView): Views {
 function closeOldest(views: Views): Views {
   const [oldest, ...open] = views.open;
   if (oldest === undefined) return views;
-  // The last complete repetition begins less than two periods ago.
-  const closed = [...views.closed, oldest].slice(-2 * limits.loopPeriod);
+  // The recent views of a loop begin less than three periods ago.
+  const closed = [...views.closed, oldest].slice(-3 * limits.loopPeriod);
   const newestFirst = closed.slice(-limits.loopPeriod).reverse();
   const streaks = newestFirst.map((first, index) => {
     const period = index + 1;
@@ -189,23 +187,9 @@ function listLoops({ closed, open, streaks }: Views): readonly Loop[] {
     if (repeats < minRepeats) return [];
     const expected = closed.slice(-period);
     if (open.some(({ sent }, ahead) => (sent & ~(expected[ahead % period]?.sent ?? 0n)) !== 0n)) return [];
-    const starts = [...closed.slice(-period - (length % period)), ...open].map(toStart);
-    const next = starts[period];
-    return next
-      ? {
-          period,
-          repeats,
-          first: toStart(first),
-          second: toStart(second),
-          last: starts.slice(0, period),
-          next,
-        }
-      : [];
+    const recent = [...closed.slice(-2 * period - (length % period)), ...open];
+    return { period, repeats, first, second, recent };
   });
-}
-
-function toStart({ view, event }: ViewStart): ViewStart {
-  return { view, event };
 }
 
 /** A long period may contain a few equal views, so the loop that began first is the real one. */

@@ -6,6 +6,8 @@ export function describeLoop(
   { period, repeats }: { readonly period: number; readonly repeats: number },
   viewWord = 'view',
 ): string {
-  const views = period === 1 ? `${viewWord} has` : `${numberWord(period).toLowerCase()} ${viewWord}s have`;
-  return `The same ${views} repeated ${numberWord(repeats).toLowerCase()} times without a decision.`;
+  const count = numberWord(repeats).toLowerCase();
+  if (period === 1) return `The same steps have repeated in ${count} ${viewWord}s without a decision.`;
+  const views = `${numberWord(period).toLowerCase()} ${viewWord}s`;
+  return `The same ${views} have repeated ${count} times without a decision.`;
 }

@@ -8,7 +8,7 @@ export interface LoopFrame extends LoopEntry {
   readonly middle: { readonly from: TimeUs; readonly to: TimeUs; readonly repeats: number };
 }
 
-/** The last complete repetition of a loop. */
+/** One repetition of a loop. */
 export interface LoopPeriod {
   /** The cursor at which it begins. */
   readonly cursor: number;
@@ -39,4 +39,11 @@ export interface FailureStep extends Explanation {
     readonly type: string;
     readonly isRefused: boolean;
   };
+}
+
+/** Where a remedy has led, and the caption for that moment. */
+export interface LoopEnding {
+  readonly cursor: number;
+  readonly headline: string;
+  readonly rest: string;
 }

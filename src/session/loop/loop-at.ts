@@ -21,8 +21,8 @@ export function loopFrameAt(run: PageRun, cursor: number): { readonly loop?: Loo
   // Most runs never leave their first view, and so their frames need no search.
   const loop = (viewChanges.at(0)?.cursor ?? cursor) < cursor ? loopAt(run, cursor) : null;
   if (loop === null) return {};
-  const { period, repeats, second, last } = loop;
+  const { period, repeats, second, recent } = loop;
   const from = index.timeOf(second.event);
-  const to = index.timeOf((last[0] ?? second).event);
+  const to = index.timeOf((recent[period] ?? second).event);
   return { loop: { period, repeats, middle: { from, to, repeats: repeats - 2 } } };
 }

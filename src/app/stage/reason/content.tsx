@@ -50,7 +50,7 @@ function joinParts(parts: readonly Block[]): Block {
   );
 }
 
-function drawPart(part: ShownPart, style: BubbleStyle): Block {
+export function drawPart(part: ShownPart, style: BubbleStyle): Block {
   switch (part.form) {
     case 'comparison':
       return drawComparison(part, style);

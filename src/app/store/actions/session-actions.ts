@@ -34,8 +34,13 @@ export function createSessionActions(dependencies: Dependencies, store: UiStore)
 function moveActions({ engine }: Dependencies, store: UiStore, controller: PlaybackController): MoveActions {
   const { setState: set, getState: get } = store;
   let scrubGoal: PlayheadMove | null = null;
+  // The picture of a loop would hide what a move does.
+  const closeLoop = (): void => {
+    if (get().cover === 'loop') set({ cover: null });
+  };
   return {
     move: async (goal) => {
+      closeLoop();
       // The user may look for the right moment with a tool in hand.
       const isSeeking = goal.back || goal.kind === 'event';
       if (!isSeeking && !finishTool(store)) return false;
@@ -83,6 +88,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       }));
     },
     play: () => {
+      closeLoop();
       if (finishTool(store)) controller.play();
     },
     pause: () => controller.pause(),
@@ -132,6 +138,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const anew = (moved: Moved): Partial<UiState> => ({
     notices: noticesOnOpening(get(), moved),
     ...withoutLastRun(get(), moved.info),
+    ...(moved.frame.loop && { cover: 'loop' }),
   });
   return {
     open: (source, cursor, viewer, keepsLetters) => {

@@ -10,6 +10,7 @@ import type { BranchComparison } from '../../../session/branches/compare.ts';
 import type { LieTarget } from '../../../session/choices/editor/lie-sheet.ts';
 import type { Fault, FaultTarget, FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { LoopEnding } from '../../../session/frames/loop.ts';
 import type { FaultLeftOut, Outcomes } from '../../../session/frames/way.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { EventQuery } from '../../../session/timeline/search.ts';
@@ -17,12 +18,12 @@ import type { PageVerdict } from '../../../session/verdicts/obstacle.ts';
 import { type Filter, NO_FILTER } from './filter.ts';
 import type { UntilGoal } from './goals.ts';
 
-/** `change` for the story of a view change, or the id of a lab with an overlay. */
+/** `change` for the story of a view change, `loop` for a loop's picture, or the id of a lab. */
 export type StageOverlay = string;
 
 /** A lab's overlay hides the messages. */
 export function isLabOverlay(cover: StageOverlay | null | undefined): cover is StageOverlay {
-  return typeof cover === 'string' && cover !== 'change';
+  return typeof cover === 'string' && cover !== 'change' && cover !== 'loop';
 }
 
 export interface MoveProgress {
@@ -103,6 +104,8 @@ export interface ToolState {
   readonly mailboxOf: Endpoint | null;
   /** What covers the stage: the story of a view change, or a lab's panel. Null shows the stage. */
   readonly cover: StageOverlay | null;
+  /** How a loop has ended. It is the caption for as long as this frame is shown. */
+  readonly loopEnding: (LoopEnding & { readonly frame: Frame | null }) | null;
 }
 
 export interface ToolActions {
@@ -138,6 +141,7 @@ export const INITIAL_TOOLS: ToolState = {
   search: null,
   minimising: null,
   cover: null,
+  loopEnding: null,
   lieTarget: null,
   mailboxOf: null,
 };

@@ -20,6 +20,7 @@ export function computeContent(scene: Scene): Content {
   const sight = findVisible(scene, isScrubber ? MAX_STRIP_ROWS : undefined);
   if (sight.level === 'columns' && !isScrubber) return { phases: [], rows: [], live: [], level: 'columns' };
   const waits = axis.folds
+    .filter(({ repeats }) => repeats === undefined)
     .filter(({ at }) => view.applyX(at + 1) > geometry.head && view.applyX(at) < geometry.along)
     .map(({ from, to, at }) => ({
       name: `wait ${duration(to - from)}`,

@@ -159,6 +159,30 @@ function drawFolds(ink: Ink, { axis, view, geometry, palette }: Scene): void {
   }
 }
 
+/** Covers the folded repetitions of a loop, and says how many they are. */
+export function drawRepeats(ink: Ink, { axis, view, geometry, palette }: Scene): void {
+  const fold = axis.folds.find(({ repeats }) => repeats !== undefined);
+  if (fold === undefined) return;
+  const { top, across, foot, turned } = geometry;
+  const { pen } = ink;
+  const start = view.applyX(fold.at);
+  pen.fillStyle = palette.hair;
+  ink.box(start, top, view.k, across - foot - top);
+  const label = `repeats ${fold.repeats === 1 ? 'once' : `${fold.repeats} times`}`;
+  const width = ink.measure(label) + 16;
+  const height = LINE + 10;
+  const along = start + view.k / 2;
+  const middle = (top + across - foot) / 2;
+  const long = turned ? height : width;
+  const broad = turned ? width : height;
+  ink.reserve(along, middle, width, height);
+  pen.fillStyle = palette.ink;
+  ink.roundBox(along - long / 2, middle - broad / 2, long, broad, 6);
+  pen.font = FONT;
+  pen.fillStyle = palette.surface;
+  ink.centred(label, along, middle);
+}
+
 /** Round times below the lanes, or beside vertical ones. A fold has none. */
 function drawTimes(ink: Ink, { axis, geometry, view, palette }: Scene): void {
   const { map } = axis;

@@ -9,7 +9,7 @@ import type { Scene } from '../scene/scene.ts';
 import { drawValues } from './arrow-values.ts';
 import type { Content } from './content.ts';
 import { drawArrows } from './draw-arrows.ts';
-import { drawFoot, drawGround, drawGst, drawViewNames } from './draw-background.ts';
+import { drawFoot, drawGround, drawGst, drawRepeats, drawViewNames } from './draw-background.ts';
 import { drawFaults } from './draw-faults.ts';
 import { drawMarks, drawStateNames, drawViolations, visibleMarks } from './draw-marks.ts';
 import { drawPhases } from './draw-phases.ts';
@@ -29,6 +29,7 @@ export function drawDiagram(
   drawPhases(ink, scene, content.phases);
   drawMessages();
   if (content.level !== 'columns') drawMarks(ink, scene);
+  drawRepeats(ink, scene);
   drawViolations(ink, scene);
   // Whatever is drawn first keeps its place, and later text gives way to it.
   drawGst(ink, scene);

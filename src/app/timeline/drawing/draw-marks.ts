@@ -44,7 +44,9 @@ export function visibleMarks<T extends AxisMoment>(scene: Scene, all: readonly T
     const { map } = axis;
     const from = map?.timeAt(view.invertX(geometry.head) - 1) ?? 0;
     const to = map?.timeAt(view.invertX(geometry.along) + 1) ?? 0;
-    return marks.slice(firstFrom(marks, from), firstFrom(marks, to + 1));
+    return marks
+      .slice(firstFrom(marks, from), firstFrom(marks, to + 1))
+      .filter(({ at }) => !map?.isRepeated(at));
   }
   const [min, max] = cursorsInSight(scene);
   return marks.slice(firstAfter(marks, min - 1), firstAfter(marks, max)).filter((mark) => {

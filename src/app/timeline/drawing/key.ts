@@ -41,7 +41,7 @@ export function listKey(scene: KeyScene, letters: readonly string[], isPrinted =
   // On the page, the playhead explains the dashed arrows.
   if (isPrinted && (scene.live.count > 0 || arrows.endedBy(scene.cursor) < arrows.endedBy(horizon)))
     kinds.add('later');
-  if (axis.folds.length > 0) kinds.add('wait');
+  if (axis.folds.some(({ repeats }) => repeats === undefined)) kinds.add('wait');
   const entries = KEY_MARKS.filter(({ kind }) => kinds.has(kind));
   // A lesson has little room, and its caption tells of the payments and the faults.
   if (scene.figure !== undefined) return entries;

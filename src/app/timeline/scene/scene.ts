@@ -124,14 +124,15 @@ export function passesFilter(arrowFilter: ArrowFilter, { columns }: ArrowStore, 
   return place < 0 || columns.sender.at(row) === place || columns.receiver.at(row) === place;
 }
 
-/** A retry is left out if it fails, or if it is sent during a folded wait. */
+/** A retry is left out if it fails, or if it is sent during a folded wait. So are folded repetitions. */
 export function isShown(
   { arrowFilter, axis }: Pick<Scene, 'arrowFilter' | 'axis'>,
   store: ArrowStore,
   row: number,
 ): boolean {
   if (!passesFilter(arrowFilter, store, row)) return false;
-  const { resend, sentAt, fate } = store.columns;
+  const { resend, sentAt, endAt, fate } = store.columns;
+  if (axis.map?.isRepeated(sentAt.at(row) ?? 0) && axis.map.isRepeated(endAt.at(row) ?? 0)) return false;
   if (arrowFilter.hasRoutine || resend.at(row) === 0 || axis.map === null) return true;
   return fate.at(row) === 0 && !axis.map.isFolded(sentAt.at(row) ?? 0);
 }

@@ -4,9 +4,14 @@
  */
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 
-export interface Fold {
+interface Stretch {
   readonly from: TimeUs;
   readonly to: TimeUs;
+  /** How many repetitions of a loop it holds. Absent for a wait. */
+  readonly repeats?: number;
+}
+
+export interface Fold extends Stretch {
   /** Start of the fold, in units. */
   readonly at: number;
 }
@@ -17,6 +22,8 @@ export interface TimeMap {
   /** The time at a position. Inside a fold, the nearer end. */
   timeAt(position: number): TimeUs;
   isFolded(time: TimeUs): boolean;
+  /** True within the folded repetitions of a loop. */
+  isRepeated(time: TimeUs): boolean;
   readonly folds: readonly Fold[];
 }
 
@@ -42,19 +49,16 @@ export class BusyRanges {
 }
 
 /** @param now idle time up to this moment is folded too */
-export function timeMap(busy: BusyRanges, delay: TimeUs, now: TimeUs = 0): TimeMap {
+export function timeMap(busy: BusyRanges, delay: TimeUs, now: TimeUs = 0, repeated?: Stretch): TimeMap {
   const unit = Math.max(1, delay);
   const origin = busy.from[0] ?? 0;
-  const folds = findFolds(busy.from, busy.to, unit);
-  const last = busy.to.at(-1) ?? now;
-  const tail = folds.at(-1);
-  const saved = tail === undefined ? 0 : (tail.to - origin) / unit - tail.at - FOLD_WIDTH;
-  if (now - last > FOLD_FROM * unit) folds.push({ from: last, to: now, at: (last - origin) / unit - saved });
+  const folds = findFolds(busy, unit, now, repeated);
   const foldBefore = (limit: number, key: 'from' | 'at'): Fold | undefined =>
     folds[firstWith(folds, (fold) => fold[key] > limit) - 1];
   return {
     folds,
     isFolded: (time) => time < (foldBefore(time, 'from')?.to ?? 0),
+    isRepeated: (time) => repeated !== undefined && repeated.from <= time && time < repeated.to,
     position(time) {
       const fold = folds.length === 0 ? undefined : foldBefore(time, 'from');
       if (fold === undefined) return (time - origin) / unit;
@@ -71,17 +75,26 @@ export function timeMap(busy: BusyRanges, delay: TimeUs, now: TimeUs = 0): TimeM
   };
 }
 
-/** The long gaps between the stretches. */
-function findFolds(from: readonly TimeUs[], to: readonly TimeUs[], unit: number): Fold[] {
-  const folds: Fold[] = [];
-  let saved = 0;
-  for (let index = 1; index < from.length; index += 1) {
-    const [begin, end] = [to[index - 1] as number, from[index] as number];
-    if (end - begin <= FOLD_FROM * unit) continue;
-    folds.push({ from: begin, to: end, at: (begin - (from[0] as number)) / unit - saved });
-    saved += (end - begin) / unit - FOLD_WIDTH;
+/** The long gaps between the stretches and after the last one, and the repetitions of a loop. */
+function findFolds(busy: BusyRanges, unit: number, now: TimeUs, repeated?: Stretch): Fold[] {
+  const gaps: Stretch[] = [];
+  for (const [index, from] of busy.to.entries()) {
+    const to = busy.from[index + 1] ?? now;
+    if (to - from > FOLD_FROM * unit) gaps.push({ from, to });
   }
-  return folds;
+  let saved = 0;
+  return (repeated ? withStretch(gaps, repeated) : gaps).map((stretch) => {
+    const at = (stretch.from - (busy.from[0] ?? 0)) / unit - saved;
+    saved += (stretch.to - stretch.from) / unit - FOLD_WIDTH;
+    return { ...stretch, at };
+  });
+}
+
+/** The gaps give way where they overlap it. */
+function withStretch(gaps: readonly Stretch[], added: Stretch): readonly Stretch[] {
+  const before = gaps.map(({ from, to }) => ({ from, to: Math.min(to, added.from) }));
+  const after = gaps.map(({ from, to }) => ({ from: Math.max(from, added.to), to }));
+  return [...before, added, ...after].filter(({ from, to }) => from < to);
 }
 
 /** All items after the first one that `fits` must fit too. */

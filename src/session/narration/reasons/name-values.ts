@@ -2,7 +2,7 @@
 import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
 import { shortDigest } from '../../../core/text/names.ts';
-import type { ShownReason } from '../../frames/reason.ts';
+import type { Explanation } from '../../frames/reason.ts';
 import { findSignedState } from '../../run/signed-states.ts';
 import { letterOf, type Telling, valueNames } from '../sentences/facts.ts';
 
@@ -11,7 +11,10 @@ const DIGESTS = /\b[0-9a-f]{64}\b/g;
 /** The fields that hold a value. All other strings are texts. */
 const VALUE_FIELDS: readonly string[] = ['value', 'chosen'];
 
-export function nameValues(reason: Omit<ShownReason, 'names'>, telling: Telling): ShownReason {
+export function nameValues<T extends Omit<Explanation, 'names'>>(
+  reason: T,
+  telling: Telling,
+): T & Explanation {
   const names: Record<Digest, string> = {};
   const text = JSON.stringify(reason, (field, content: unknown) => {
     if (typeof content !== 'string') return content;

@@ -34,6 +34,7 @@ const ReplyButton = lazyPart(() => import('./reply-choice.tsx'), 'ReplyButton');
 const AlgorithmCards = lazyPart(() => import('../../../algorithm/algorithm-cards.tsx'), 'AlgorithmCards');
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
+const LoopPanel = lazyPart(() => import('../../../loop/loop-panel.tsx'), 'LoopPanel');
 const ChangeStory = lazyPart(() => import('../../../tools/view-change/change-story.tsx'), 'ChangeStory');
 
 const labPanels = new Map(labOverlays.map(({ id, panel }) => [id, lazyPart(panel, (Panel) => Panel)]));
@@ -115,7 +116,9 @@ function StageCaption(): ReactNode {
   const choice = useUi(selectOpenChoice);
   const hasNote = useUi((state) => state.info?.notes.some(({ cursor }) => cursor === selectCursor(state)));
   const frame = useUi((state) => state.landed);
+  const ending = useUi(({ loopEnding }) => (loopEnding?.frame === frame ? loopEnding : null));
   if (choice !== null && frame !== null) return <ChoiceQuestion choice={choice} frame={frame} />;
+  if (ending !== null) return <Caption words={ending} />;
   return hasNote ? <NoteStrip /> : <Caption Offer={PayAgainButton} />;
 }
 
@@ -135,10 +138,11 @@ function StageContent(): ReactNode {
   );
 }
 
-/** Shows the picture, unless a lab's panel or the explanation of a view change replaces it. */
+/** Shows the picture, unless a lab's panel or the explanation of a view change or a loop replaces it. */
 export function PictureOrPanel(): ReactNode {
   const cover = useUi((state) => state.cover);
   if (cover === null) return <Stages />;
+  if (cover === 'loop') return <LoopPanel />;
   const Panel = labPanels.get(cover) ?? ChangeStory;
   return <Panel />;
 }

@@ -1,0 +1,99 @@
+/** The classic endless runs: their loops, the reasons in their pictures, and what ends them. */
+import { describe, expect, it } from 'vitest';
+import { BusyRanges, timeMap } from '../../src/app/timeline/scene/time-map.ts';
+import { catalogueIds } from '../../src/assembly/catalogue/catalogue.ts';
+import { publicReport, reportAsText } from '../../src/cli/run/format.ts';
+import { describeLoop } from '../../src/core/text/loop.ts';
+import { sandbox } from '../support/app/sandbox.ts';
+import { scenarioOf } from '../support/runs/catalogue.ts';
+import { run } from '../support/runs/pinned.ts';
+
+const times = (count: number, view: string): string[] => Array(count).fill(view);
+
+/** For each view: the messages that arrive, and the forms that are drawn. */
+const LOOPS = [
+  { id: 'paxos-endless', cursor: 190, views: times(2, 'PREPARE change ACCEPT comparison') },
+  {
+    id: 'hotstuff-endless',
+    cursor: 2_000,
+    views: [
+      ...times(2, 'count timeout'),
+      'wait timeout',
+      ...times(4, 'TIMEOUT change PROPOSE comparison wait'),
+    ],
+  },
+  {
+    id: 'tendermint-endless',
+    cursor: 900,
+    views: [
+      ...times(2, 'PROPOSAL comparison PREVOTE change count'),
+      'PROPOSAL comparison wait',
+      'wait timeout',
+    ],
+  },
+  {
+    id: 'bug-new-value-always',
+    cursor: 1_000,
+    views: ['comparison wait', ...times(2, 'PROPOSAL comparison wait'), 'wait timeout'],
+  },
+  {
+    id: 'bug-timeout-fixed',
+    cursor: 2_000,
+    views: times(4, 'timeout change NEW-VIEW comparison').with(2, 'wait timeout'),
+  },
+  { id: 'bug-equal-timeouts', cursor: 300, views: ['timeout change REQUEST-VOTE comparison wait wait wait'] },
+].filter(({ id }) => catalogueIds.includes(id));
+
+const outline = ({ steps }): string =>
+  steps
+    .flatMap(({ arrival, parts }) => [arrival?.type ?? [], parts.map(({ form }) => form)].flat())
+    .join(' ');
+
+describe.each(LOOPS)('$id', ({ id, cursor, views }) => {
+  it('has its loop in the report', async () => {
+    const report = await run(scenarioOf(id));
+    expect(publicReport(report, 0).loop).toEqual({ period: views.length, repeats: expect.any(Number) });
+    expect(reportAsText(report, 0)).toContain(describeLoop(report.loop, report.viewWord));
+  });
+
+  it('keeps its loop after rewinding, shows why each view fails, and decides with its remedy', async () => {
+    const { engine, now, press } = await sandbox(id, cursor);
+    const goTo = (target: number) => press(engine.move(now().frame.cursor, { kind: 'event', target }));
+    const { loop } = now().frame;
+    await goTo(cursor + 300);
+    await goTo(30);
+    expect(now().frame.loop).toBeUndefined();
+    await goTo(cursor);
+    expect(now().frame.loop).toEqual({ ...loop, period: views.length });
+
+    const { views: failed, remedy } = await engine.loopPeriod(cursor);
+    expect(failed.map(outline)).toEqual(views);
+
+    if (remedy.kind === 'rules') await press(engine.restart(await engine.planPaperRules()));
+    else await press(engine.intervene(cursor, { do: 'crash', replica: remedy.replica }));
+    await goTo((await engine.loopEnding(now().frame.cursor, remedy, [])).cursor);
+    expect(now().frame.loop).toBeUndefined();
+    expect(now().frame.replicas.filter(({ glyph }) => glyph?.executedSlot > 0)).toHaveLength(1);
+  });
+});
+
+it('explains a loop of the user’s own making, but not in a local view', async () => {
+  const { engine, now, act, press } = await sandbox('first-light');
+  await act([{ do: 'drop-all', type: 'PREPARE' }]);
+  await press(engine.restart({ bugs: ['timeout-fixed'] }));
+  await press(engine.move(0, { kind: 'event', target: 4_000 }));
+  const { views } = await engine.loopPeriod(4_000);
+  expect(views).toHaveLength(4);
+  expect(views[0].steps[0].parts[0].missing.map(({ cause }) => cause)).toContain('dropped');
+  await press(engine.setLocalView(1, 4_000));
+  expect(now().frame.loop).toBeUndefined();
+  expect(await engine.loopPeriod(4_000)).toBeNull();
+});
+
+it('folds the repetitions into one unit of the diagram, with the waits among them', () => {
+  const busy = new BusyRanges();
+  for (const start of [0, 100, 200, 300]) busy.add(start, start + 20);
+  const map = timeMap(busy, 10, 320, { from: 100, to: 300, repeats: 2 });
+  expect([20, 100, 300, 320].map(map.position)).toEqual([2, 3, 4, 6]);
+  expect([99, 100, 299, 300].map(map.isRepeated)).toEqual([false, true, true, false]);
+});
