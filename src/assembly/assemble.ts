@@ -142,7 +142,7 @@ function createEngine(parts: VerdictParts, host: InlineHost, onEvent?: (event: T
     RoutedNetwork: parts.RoutedNetwork,
     clientRule: manifest.client,
     spec: manifest.spec,
-    isSlow: manifest.cluster.slow,
+    cluster: manifest.cluster,
     authenticator,
     idleTypes: new Set(manifest.idleTypes),
     idleTimers: new Set(manifest.idleTimers),

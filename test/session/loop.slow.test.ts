@@ -73,7 +73,8 @@ describe.each(LOOPS)('$id', ({ id, cursor, views }) => {
     else await press(engine.intervene(cursor, { do: 'crash', replica: remedy.replica }));
     await goTo((await engine.loopEnding(now().frame.cursor, remedy, [])).cursor);
     expect(now().frame.loop).toBeUndefined();
-    expect(now().frame.replicas.filter(({ glyph }) => glyph?.executedSlot > 0)).toHaveLength(1);
+    const honest = now().frame.replicas.filter(({ behaviour }) => behaviour === 'honest');
+    expect(honest.filter(({ glyph }) => glyph?.executedSlot > 0)).toHaveLength(1);
   });
 });
 
@@ -85,7 +86,8 @@ it('explains a loop of the user’s own making, but not in a local view', async 
   const { views } = await engine.loopPeriod(4_000);
   expect(views).toHaveLength(4);
   expect(views[0].steps[0].parts[0].missing.map(({ cause }) => cause)).toContain('dropped');
-  await press(engine.setLocalView(1, 4_000));
+  await engine.setLocalView(1, 4_000);
+  await press(engine.move(4_000, { kind: 'event', target: 4_000 }));
   expect(now().frame.loop).toBeUndefined();
   expect(await engine.loopPeriod(4_000)).toBeNull();
 });

@@ -67,5 +67,5 @@ function describeView({ view, steps }: FailedView, viewWord: string): string {
     ...(arrival ? [`R${arrival.to} receives the ${arrival.type} from R${arrival.from}.`] : []),
     describeExplanation(step),
   ]);
-  return `${sentenceCase(viewWord)} ${view} fails. ${sentences.join(' ')}`;
+  return `${sentenceCase(viewWord)} ${view}. ${sentences.join(' ')}`;
 }

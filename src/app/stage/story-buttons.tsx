@@ -3,6 +3,7 @@ import { FastForward, Hourglass, MailX, Repeat } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { patternWords } from '../../core/text/standing-rules.ts';
 import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
+import { withLoopShown } from '../store/state/state.ts';
 import { FootButton } from './foot-button.tsx';
 
 export function CorruptionButton(): ReactNode {
@@ -43,7 +44,7 @@ export function LoopButton({ repeats }: { readonly repeats: number }): ReactNode
   const { pause } = useActions();
   const show = async (): Promise<void> => {
     pause();
-    store.setState({ cover: 'loop', swapped: false });
+    store.setState(withLoopShown);
   };
   return (
     <FootButton

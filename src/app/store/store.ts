@@ -61,7 +61,11 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
       coverStage: (cover) => set({ cover }),
       setGoal: (goal) => set({ goal }),
-      setSwapped: (swapped) => set({ swapped, ...(swapped && { enlarged: null }) }),
+      setSwapped: (swapped) =>
+        set(({ cover }) => ({
+          swapped,
+          ...(swapped && { enlarged: null, cover: cover === 'loop' ? null : cover }),
+        })),
       setTheme: (theme) => setPreference(store, { theme }),
       setLetterKeys: (letterKeys) => setPreference(store, { letterKeys }),
       notify: (control, notice) => set({ notices: withNotice(get(), control, notice) }),

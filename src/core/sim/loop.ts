@@ -4,6 +4,7 @@
  * Ordinary runs decide soon, so events are only noted, and are read when somebody asks or many have piled up.
  */
 
+import type { ClusterRules } from '../kernel/cluster.ts';
 import type { View } from '../kernel/ids.ts';
 import type { Message } from '../kernel/message.ts';
 import type { MessageSummary } from '../kernel/present.ts';
@@ -22,7 +23,7 @@ const minViewsIfSlow = 24;
 
 export interface ViewStart {
   readonly view: View;
-  /** The first event in which an honest replica sent a message of this view. */
+  /** The first event in which an honest replica sent a message of this view, or else of the one before. */
   readonly event: number;
 }
 
@@ -37,7 +38,7 @@ export interface Loop extends LoopEntry {
 export interface LoopSetup {
   readonly plan: { readonly replicas: number };
   readonly spec?: Spec | undefined;
-  readonly isSlow?: boolean | undefined;
+  readonly cluster?: ClusterRules | undefined;
   readonly idleTypes: ReadonlySet<string>;
   readonly summary?: ((message: Message) => MessageSummary) | undefined;
 }
@@ -106,7 +107,7 @@ export class LoopFinder {
     for (let views = this.views; views.open.length > 0; views = closeOldest(views)) {
       for (const loop of listLoops(views)) if (best === null || explainsMore(loop, best)) best = loop;
     }
-    return best && this.setup.isSlow && best.period * best.repeats < minViewsIfSlow ? null : best;
+    return best && this.setup.cluster?.slow && best.period * best.repeats < minViewsIfSlow ? null : best;
   }
 
   clone(): LoopFinder {
@@ -132,6 +133,7 @@ export class LoopFinder {
         const kind = hollow ? `empty ${type}` : type;
         if (!this.kinds.includes(kind)) this.kinds = [...this.kinds, kind];
         const bit = this.kinds.indexOf(kind) * this.setup.plan.replicas + event.replica;
+        if (this.setup.cluster?.clocked) this.views = addSilent(this.views, view, this.setup.plan.replicas);
         this.views = addSent(this.views, { view, event: event.index, sent: 1n << BigInt(bit) });
       }
     }
@@ -161,6 +163,16 @@ function addSent(views: Views, seen: SeenView): Views {
   if (closed.some(({ view }) => view === seen.view)) return views;
   const more = { ...views, open: [...open, seen] };
   return open.length < openViews ? more : closeOldest(more);
+}
+
+/** Where a clock changes the views, those of absent leaders pass without any message. */
+function addSilent(views: Views, next: View, max: number): Views {
+  const last = views.open.at(-1);
+  if (last === undefined || next - last.view > max) return views;
+  let filled = views;
+  for (let gap = 1; gap < next - last.view; gap++)
+    filled = addSent(filled, { view: last.view + gap, event: last.event, sent: 0n });
+  return filled;
 }
 
 function closeOldest(views: Views): Views {

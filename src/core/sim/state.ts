@@ -5,6 +5,7 @@
 
 import type { Application } from '../kernel/application.ts';
 import { invariant } from '../kernel/assert.ts';
+import type { ClusterRules } from '../kernel/cluster.ts';
 import type { StandingRule } from '../kernel/commands/standing-rules.ts';
 import type { Authenticator } from '../kernel/crypto/authenticator.ts';
 import type { Hex, ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
@@ -32,8 +33,7 @@ export interface EngineSetup {
   readonly plan: RunPlan;
   readonly clientRule: ClientRule;
   readonly spec?: Spec | undefined;
-  /** As `slow` in the protocol's cluster. */
-  readonly isSlow?: boolean | undefined;
+  readonly cluster?: ClusterRules | undefined;
   readonly authenticator: Authenticator;
   readonly idleTypes: ReadonlySet<string>;
   readonly idleTimers: ReadonlySet<TimerName>;
@@ -104,7 +104,7 @@ export interface Core {
 const noTimers: ReadonlyMap<TimerName, ArmedTimer> = new Map();
 
 export function initialState(setup: EngineSetup): EngineState {
-  const { plan, monitor, RoutedNetwork, spec, isSlow, idleTypes, summary } = setup;
+  const { plan, monitor, RoutedNetwork, spec, cluster, idleTypes, summary } = setup;
   const agenda = new Agenda<AgendaItem>();
   for (let replica = 0; replica < plan.replicas; replica++)
     agenda.put(0, { kind: 'start', replica, cause: -1 });
@@ -133,7 +133,7 @@ export function initialState(setup: EngineSetup): EngineState {
     clients: plan.clients.map(createClient),
     monitor,
     counts: new Counts(),
-    loops: new LoopFinder({ plan, spec, isSlow, idleTypes, summary }),
+    loops: new LoopFinder({ plan, spec, cluster, idleTypes, summary }),
     hash: new TraceHash(plan.preface),
   };
 }

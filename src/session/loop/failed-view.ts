@@ -70,7 +70,7 @@ function tellTimeouts(act: Act, acts: readonly Act[]): string {
 /** The votes that are left after an objection. */
 function showShortfall(waits: readonly Wait[], ownActs: readonly Act[], telling: Telling): FailureStep[] {
   const short = waits.filter(({ voters }) => voters.length > 0).map((wait) => ({ ...wait, missing: [] }));
-  const last = ownActs.findLast(({ parts }) => parts.some(({ form }) => form === 'timeout'));
+  const last = ownActs.findLast(givesUp);
   const parts = short.length > 0 ? short : (last?.parts.filter(({ form }) => form === 'count') ?? []);
   return parts.length > 0 ? [showParts(parts, '', telling)] : [];
 }
@@ -80,7 +80,7 @@ function explainTimeout(
   votes: ShownPart | undefined,
   telling: Telling,
 ): FailureStep[] {
-  const act = ownActs.find(isTimeout) ?? (votes ? undefined : ownActs.at(-1));
+  const act = ownActs.find(givesUp) ?? (votes ? undefined : ownActs.findLast((own) => !isTimeout(own)));
   const timeout = act?.parts.find(({ form }) => form === 'timeout');
   const steps = act ? [showAct(timeout ? { ...act, parts: [timeout] } : act, telling)] : [];
   return votes ? [showParts([votes], '', telling), ...steps] : steps;
@@ -93,6 +93,7 @@ function listSenders(view: View, events: readonly ReplicaEvent[], run: PageRun):
     for (const said of listOwnMessages(event, run.assembly.engine.setup))
       if (said.view === view) senders.set(said.type, new Set(senders.get(said.type)).add(event.replica));
   }
+  if (senders.size === 0) return [{ parts: [], names: {}, outcome: 'No honest replica sends anything.' }];
   return [...senders].map(([type, who]) => {
     const sorted = [...who].sort((a, b) => a - b);
     return { parts: [], names: {}, outcome: `${about(sorted, '{who} {sends|send}')} ${type}.` };
@@ -171,6 +172,10 @@ function findNewLock(acts: readonly Act[]): Act | undefined {
   const isLock = (part: ShownPart): part is Change => part.form === 'change' && part.after.isLock === true;
   const act = acts.find(({ parts }) => parts.some(isLock));
   return act && { ...act, parts: act.parts.filter(isLock) };
+}
+
+function givesUp({ parts }: Act): boolean {
+  return parts.some(({ form }) => form === 'timeout');
 }
 
 function isTimeout({ event }: Act): boolean {

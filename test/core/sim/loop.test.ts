@@ -43,8 +43,14 @@ it.each(['000', '010101', '01010102', '3333333'])('finds no loop in %s', (sender
 it('finds none in an idle cluster, in lock-step, or before a slow protocol could decide', () => {
   expect(play('00000', new LoopFinder(setup)).find()).toBeNull();
   expect(play('00000', waiting({ spec: { assumes: ['lock-step'] } })).find()).toBeNull();
-  expect(play('0'.repeat(16), waiting({ isSlow: true })).find()).toBeNull();
-  expect(play('0'.repeat(30), waiting({ isSlow: true })).find()).not.toBeNull();
+  expect(play('0'.repeat(16), waiting({ cluster: { slow: true } })).find()).toBeNull();
+  expect(play('0'.repeat(30), waiting({ cluster: { slow: true } })).find()).not.toBeNull();
+});
+
+it('counts a silent view only where a clock changes the views, because ballots skip numbers', () => {
+  const senders = '013'.repeat(5);
+  expect(play(senders).find()).toMatchObject({ period: 2 });
+  expect(play(senders, waiting({ cluster: { clocked: true } })).find()).toMatchObject({ period: 3 });
 });
 
 it('ends the loop with a decision or a new kind of message, and leaves its copies alone', () => {

@@ -21,6 +21,7 @@ import {
   selectCursor,
   type UiState,
   type UiStore,
+  withLoopShown,
   withNotice,
 } from '../state/state.ts';
 import { INITIAL_TOOLS } from '../state/tools.ts';
@@ -138,7 +139,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const anew = (moved: Moved): Partial<UiState> => ({
     notices: noticesOnOpening(get(), moved),
     ...withoutLastRun(get(), moved.info),
-    ...(moved.frame.loop && { cover: 'loop' }),
+    ...(moved.frame.loop && withLoopShown(get())),
   });
   return {
     open: (source, cursor, viewer, keepsLetters) => {

@@ -284,3 +284,8 @@ export function initialState(kept: Preferences): UiState {
     faultMenu: null,
   };
 }
+
+/** The picture of a loop needs the whole width. */
+export function withLoopShown({ panels }: UiState): Partial<UiState> {
+  return { cover: 'loop', swapped: false, panels: { ...panels, algorithm: false } };
+}
