@@ -4,7 +4,10 @@ import { BusyRanges, timeMap } from '../../src/app/timeline/scene/time-map.ts';
 import { catalogueIds } from '../../src/assembly/catalogue/catalogue.ts';
 import { publicReport, reportAsText } from '../../src/cli/run/format.ts';
 import { describeLoop } from '../../src/core/text/loop.ts';
+import { defineProtocol } from '../../src/protocols/kit/index.ts';
+import { expandProtocol } from '../../src/protocols/kit/small/protocol.ts';
 import { sandbox } from '../support/app/sandbox.ts';
+import * as own from '../support/problems/runs.ts';
 import { scenarioOf } from '../support/runs/catalogue.ts';
 import { run } from '../support/runs/pinned.ts';
 
@@ -90,6 +93,21 @@ it('explains a loop of the user’s own making, but not in a local view', async 
   await press(engine.move(4_000, { kind: 'event', target: 4_000 }));
   expect(now().frame.loop).toBeUndefined();
   expect(await engine.loopPeriod(4_000)).toBeNull();
+});
+
+it('finds the loop of a user’s protocol', async () => {
+  const start = (me): void => {
+    if (me.id === me.leader) me.broadcast('PROPOSE', { view: me.view, value: me.input });
+    me.setTimer(100);
+  };
+  const timeout = (me): void => {
+    me.view += 1;
+    start(me);
+  };
+  const messages = { PROPOSE: { view: 'view', value: 'value' } };
+  own.use(defineProtocol(expandProtocol({ id: 'mine', messages, start, timeout, on: { PROPOSE() {} } })));
+  const { report } = await own.playScenario(own.scenarioOf({ replicas: 4 }));
+  expect(report.loop).toMatchObject({ period: 4 });
 });
 
 it('folds the repetitions into one unit of the diagram, with the waits among them', () => {

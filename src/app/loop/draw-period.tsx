@@ -22,7 +22,7 @@ const PADDING = 6;
 /** The room for the arrow that leads back. */
 const RETURN = 16;
 
-/** The largest row of cards that fits. Text never shrinks, so a narrow box gets a column that scrolls. */
+/** A row of cards that fills the box. Text never shrinks, so a narrow box gets a column that scrolls. */
 export function fitPeriod(scene: PeriodScene, size: Size): { drawing: Block; scale: number } {
   const { colourOf } = scene;
   const [best] = WIDTHS.flatMap((width) =>
@@ -33,7 +33,8 @@ export function fitPeriod(scene: PeriodScene, size: Size): { drawing: Block; sca
       drawing,
       scale: Math.min(MAX_SCALE, size.width / drawing.width, size.height / drawing.height),
     }))
-    .sort((a, b) => b.scale - a.scale);
+    // Narrow cards can be enlarged more, but they break a comparison into several lines.
+    .sort((a, b) => b.scale / b.drawing.height - a.scale / a.drawing.height);
   if (best && best.scale >= 1) return best;
   const width = size.width - RETURN - 2 * PADDING;
   const upright = drawColumn(scene, { width, density: 'low', colourOf, names: {} });

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect } from 'react';
 import { describeLoop } from '../../core/text/loop.ts';
 import type { LoopPeriod } from '../../session/frames/loop.ts';
 import { BackToStage } from '../parts/back-to-stage.tsx';
-import { STAGE_ID } from '../parts/skip-to-stage.tsx';
+import { restoreFocus, STAGE_ID } from '../parts/skip-to-stage.tsx';
 import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
 import { useNamed } from '../widgets/names.ts';
@@ -15,6 +15,8 @@ export function LoopPanel(): ReactNode {
   const loop = useUi(({ frame }) => frame?.loop);
   const viewWord = useUi(({ info }) => info?.protocol.viewWord);
   const { coverStage } = useActions();
+  // The button that has opened the picture is hidden now.
+  useEffect(restoreFocus, []);
   useEffect(() => {
     if (loop === undefined) coverStage(null);
   }, [loop, coverStage]);

@@ -5,7 +5,7 @@
 import { ticks } from 'd3';
 import { applyNames } from '../../../core/text/display-names.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
-import { inMs } from '../../format/names.ts';
+import { formatCount, inMs } from '../../format/names.ts';
 import type { EraLabel } from '../scene/eras.ts';
 import { isNamed, laneMiddle } from '../scene/lanes.ts';
 import { type AxisMoment, firstAfter, firstFrom } from '../scene/mark-store.ts';
@@ -162,13 +162,13 @@ function drawFolds(ink: Ink, { axis, view, geometry, palette }: Scene): void {
 /** Covers the folded repetitions of a loop, and says how many they are. */
 export function drawRepeats(ink: Ink, { axis, view, geometry, palette }: Scene): void {
   const fold = axis.folds.find(({ repeats }) => repeats !== undefined);
-  if (fold === undefined) return;
+  if (fold?.repeats === undefined) return;
   const { top, across, foot, turned } = geometry;
   const { pen } = ink;
   const start = view.applyX(fold.at);
   pen.fillStyle = palette.hair;
   ink.box(start, top, view.k, across - foot - top);
-  const label = `repeats ${fold.repeats === 1 ? 'once' : `${fold.repeats} times`}`;
+  const label = formatCount(fold.repeats, 'more repetition');
   const width = ink.measure(label) + 16;
   const height = LINE + 10;
   const along = start + view.k / 2;
