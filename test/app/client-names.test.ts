@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { people } from '../../src/core/scenario/builders.ts';
 import { applyNames } from '../../src/core/text/display-names.ts';
 import { addClientNames } from '../../src/session/frames/text/client-names.ts';
+import { isPerson } from '../../src/session/frames/text/clients.ts';
 import { sandbox } from '../support/app/sandbox.ts';
 
 function paying(account: number, to: number, more = {}) {
@@ -29,6 +30,13 @@ it('replaces the noun with the id, and leaves other ids and hashes alone', () =>
   const text = 'Client c0, the client c0, c0/1, r0-c0-3, c0a1, c012';
   expect(applyNames(text, namesOf([paying(1, 2)]))).toBe('Alice, Alice, c0/1, r0-c0-3, c0a1, c012');
   expect(applyNames(text, namesOf([paying(1, 2)], { replicas: { 0: 'S1' } }))).toBe(text);
+});
+
+it('draws an id only for the clients whose sentences use it', () => {
+  const clients = [paying(1, 2), paying(1, 2), paying(2, 3), { request: null }];
+  const names = namesOf(clients);
+  const drawn = clients.map((client, number) => isPerson({ ...client, id: `c${number}` }, { names }));
+  expect(drawn).toEqual([false, false, true, true]);
 });
 
 it('names Alice when her request is lost', async () => {

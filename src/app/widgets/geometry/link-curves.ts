@@ -70,18 +70,19 @@ function computeLane(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   return { from: at(start), control: at((start + end) / 2), to: at(end) };
 }
 
+/** Messages begin and stop at the edge of the clients' column, so that they cross none of its words. */
+export function pathEnd(layout: Layout, end: Endpoint): Point {
+  const { hasClientColumn, movedClients, clientLabel, clientRadius } = layout;
+  const place = endpointPosition(layout, end);
+  const isInColumn = typeof end !== 'number' && hasClientColumn && !movedClients?.has(clientNumber(end));
+  return isInColumn ? { x: clientLabel.right, y: place.y + 2 * clientRadius } : place;
+}
+
 /** The straightest curve of those that hide the mark least. */
 function clientCurve(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const { level, replicas, clientRadius, width, foot } = layout;
-  // Messages stop at the edge of the clients' column, so that they cross none of its seats.
-  const placeOf = (end: Endpoint): Point => {
-    const place = endpointPosition(layout, end);
-    return typeof end !== 'number' && layout.hasClientColumn && !layout.movedClients?.has(clientNumber(end))
-      ? { x: layout.clientLabel.right, y: place.y + 2 * clientRadius }
-      : place;
-  };
-  const a = placeOf(from);
-  const b = placeOf(to);
+  const a = pathEnd(layout, from);
+  const b = pathEnd(layout, to);
   const reach = (end: Endpoint) => (typeof end === 'number' ? level.glyph / 2 : clientRadius) + ARROW_ROOM;
   const margin = level.mark / 2;
   const isHidden = ({ x, y }: Point) =>

@@ -29,12 +29,15 @@ export function referToPayer(clients: readonly ClientFrame[], frame: Frame): str
 }
 
 /** False if sentences use the client's id, which the picture must then show. */
-export function isPerson({ id }: ClientFrame, { names }: Frame): boolean {
-  return names?.clients?.[id]?.endsWith(`(${id})`) === false;
+export function isPerson({ id, request, unknown }: ClientFrame, { names }: Frame): boolean {
+  if (names?.clients === undefined) return false;
+  const isIdle = request === null && unknown !== true;
+  return isIdle || names.clients[id]?.endsWith(`(${id})`) === false;
 }
 
 /** From the longest to the shortest: "Alice (paying Tom)", "Alice to Tom" and "to Tom". */
 export function listNameForms(client: ClientFrame, frame: Frame): readonly string[] {
+  if (client.request === null && !client.unknown && isPerson(client, frame)) return ['Client'];
   const name = nameClient(client, frame) ?? 'Client';
   const payer = referToOwner(client.request?.account, frame);
   const payee = referToOwner(payeeOf(client), frame);
