@@ -8,6 +8,7 @@ import { afterTurn } from '../../src/course/challenges/service/turns.ts';
 import { playOn, replaceTurns, showGame, takeTurn } from '../../src/course/challenges/ui/game.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { coursePage, good } from '../support/app/course.ts';
+import { challenge, solutionOf } from '../support/challenges.ts';
 import { goldenWords } from '../support/golden-words.ts';
 import { column, gridAt } from '../support/runs/grids.ts';
 
@@ -123,6 +124,11 @@ it.each(['R0: Cut', 'R2: Drop'])('the move "%s" is described as a whole', async 
 
 it('a win says who has the money', async () => {
   says((await present(FILE, WIN)).balances);
+});
+
+it('a win counts the asset that was paid', async () => {
+  const bitcoin = challenge('pay-twice');
+  says((await present(bitcoin.text, (await solutionOf(bitcoin)).turns)).balances);
 });
 
 it('the board shows what a liar has reported, and who has refused a payment that others made', async () => {

@@ -35,6 +35,11 @@ function expectTrueAnswer({ shot, event }: TryAnswer, game: GameState): void {
   expect.soft(event?.name ?? '').not.toMatch(/\bnobody\b/);
 }
 
+/** Two tries that miss no common item of the goal have surely failed for different reasons. */
+function missSameItem(one: GameState, other: GameState): boolean {
+  return one.ticks.some((tick, index) => tick !== 'done' && other.ticks[index] !== 'done');
+}
+
 it.for(sample)('the tries of $id get true answers of their own', { timeout: 600_000 }, async (file) => {
   const tries: PlayedTry[] = [];
   for await (const played of playTries(file, TRIES)) tries.push(played);
@@ -48,13 +53,21 @@ it.for(sample)('the tries of $id get true answers of their own', { timeout: 600_
       expect.soft(game.outcome, `${where} was called hopeless`).toBe('failed');
     }
   }
-  // Each misconception of a file is another reason to fail.
-  const answers = tries
-    .slice(1, 1 + file.misconceptions.length)
-    .map(({ answer, game }) => answer?.shot.caption ?? game.outcome);
-  expect.soft([...new Set(answers)]).toEqual(answers);
-  if (isSoak)
-    expect(new Set(tries.flatMap(({ answer }) => answer?.shot.caption ?? [])).size).toBeGreaterThan(1);
+  const failed = tries.filter(({ game }) => game.outcome === 'failed');
+  for (const one of failed)
+    for (const other of failed.filter(({ game }) => !missSameItem(game, one.game)))
+      expect
+        .soft(other.answer?.shot.caption, `${one.title} and ${other.title}`)
+        .not.toBe(one.answer?.shot.caption);
+  const explanations = new Set(tries.flatMap(({ answer }) => answer?.line ?? []));
+  expect(explanations.size).toBeGreaterThanOrEqual(isSoak ? 2 : 1);
+});
+
+it('each misconception of the homework is defeated by another event', async () => {
+  const homework = challenge(HOMEWORK.id);
+  const events = new Set<string>();
+  for await (const { answer } of playTries(homework, 0)) if (answer) events.add(answer.event.name);
+  expect(events.size).toBe(homework.misconceptions.length);
 });
 
 it('the check tells true clauses from false ones', async () => {

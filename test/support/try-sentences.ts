@@ -44,9 +44,10 @@ function readReplica(run: PageRun, cursor: number, id: number) {
         ({ request, isPaid }) =>
           isPaid && application.readOperation(request.operation)?.row.to === ACCOUNTS[name],
       ),
-    balanceOf: (name: string) =>
+    balanceOf: (name: string, asset: string) =>
       application.balance(run.recording.stateAt(id, cursor)?.application ?? application.genesis, {
         account: ACCOUNTS[name],
+        asset,
       }),
   };
 }
@@ -69,8 +70,8 @@ const CLAUSES: readonly (readonly [string, Test])[] = [
   ],
   ['only Susan was paid', (one) => hasNotPaid(one, { name: 'Tom' })],
   [
-    `(?<=${NAME}[^.]* (?:has|but) )(?<amount>\\d\\S*\\s[A-Z]+) at ${WHO}`,
-    (one, { name, amount }) => one.balanceOf(name) === amount,
+    `(?<=${NAME}[^.]* (?:has|but) )(?<amount>\\d\\S*\\s(?<asset>[A-Z]+)) at ${WHO}`,
+    (one, { name, amount, asset }) => one.balanceOf(name, asset) === amount,
   ],
   [
     `${WHO} (?:[^.R]*and )?(?:decided|committed|learned that) (?<letter>[A-Z]\\b)?`,

@@ -4,7 +4,7 @@ import { endpointNames } from '../../../../core/text/names.ts';
 import { readBalances } from '../../../lessons/service/accounts/accounts.ts';
 import { ownerOf } from '../../../script/model/accounts.ts';
 import { parseClaim } from '../../../script/service/expressions.ts';
-import { listAllPayments } from '../../../script/service/payments.ts';
+import { listAllPayments, type Payment } from '../../../script/service/payments.ts';
 import { frameAt, replicaIds } from '../../../script/service/reading.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 
@@ -14,19 +14,20 @@ const MAX_PAYEES = 3;
 export function describeBalances(scene: ScriptState): string {
   const { owners } = scene;
   if (owners === undefined) return '';
-  const payees = new Set(listAllPayments(stretchOf(scene)).map(({ row }) => Number(row.to)));
-  return [...payees]
+  return [...groupBy(listAllPayments(stretchOf(scene)), ({ row }) => row.to).values()]
     .slice(0, MAX_PAYEES)
-    .flatMap((account) => describePayee(account, ownerOf(account, owners), scene) ?? [])
+    .flatMap(([payment]) => (payment && describePayee(payment, owners, scene)) ?? [])
     .join(' ');
 }
 
 /** "Tom has 100 USD at R0, but 0 USD at R1 and R2." Null if no honest replica is running. */
-function describePayee(account: number, name: string, scene: ScriptState): string | null {
+function describePayee(payment: Payment, owners: string, scene: ScriptState): string | null {
+  const account = Number(payment.row.to);
+  const name = ownerOf(account, owners);
   const range = stretchOf(scene);
   const balances = frameAt(range)
     .replicas.filter(({ status, behaviour }) => status !== 'crashed' && behaviour === 'honest')
-    .flatMap(({ id }) => readBalances(id, [account], range).map((balance) => ({ ...balance, id })));
+    .flatMap(({ id }) => readBalances(id, [account], range, payment).map((balance) => ({ ...balance, id })));
   const changed = balances.filter(({ before, now }) => now !== before);
   const unchanged = balances.filter(({ before, now }) => now === before);
   const [first, ...others] = [...groupBy([...changed, ...unchanged], ({ now }) => now)].map(

@@ -60,7 +60,7 @@ export function readRingAccounts(at: EventRange): RingAccounts {
       amount: formatAmount(row),
     })),
     balances: frameAt(at).replicas.map(({ id, status, behaviour }) =>
-      status === 'crashed' || behaviour !== 'honest' ? [] : readBalances(id, RING_ACCOUNTS, at),
+      status === 'crashed' || behaviour !== 'honest' ? [] : readBalances(id, RING_ACCOUNTS, at, sent[0]),
     ),
   };
 }
@@ -151,16 +151,19 @@ function listArrivals(
   });
 }
 
+/** @param payment chooses the asset; absent: the first one */
 export function readBalances(
   replica: ReplicaId,
   accounts: readonly number[],
   { run, to }: EventRange,
+  payment?: Payment,
 ): readonly Balance[] {
+  const asset = payment?.row.asset === undefined ? {} : { asset: String(payment.row.asset) };
   const { application } = run.assembly;
   const state = run.recording.stateAt(replica, to)?.application ?? application.genesis;
   return [...new Set(accounts)].map((account) => ({
     account,
-    before: application.balance(application.genesis, { account }),
-    now: application.balance(state, { account }),
+    before: application.balance(application.genesis, { account, ...asset }),
+    now: application.balance(state, { account, ...asset }),
   }));
 }
