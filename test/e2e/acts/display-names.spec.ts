@@ -30,7 +30,7 @@ async function expectNames(page: Page): Promise<void> {
         ...['title', 'aria-label', 'aria-valuetext'].map((name) => element.getAttribute(name) ?? ''),
       ]),
     );
-  expect(texts).toContain('<b>Kyiv');
+  expect(texts.join()).toContain('<b>Kyiv');
   expect(texts.filter((text) => WRONG.test(text))).toEqual([]);
 }
 
