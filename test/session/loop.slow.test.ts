@@ -98,16 +98,17 @@ it('explains a loop of the user’s own making, but not in a local view', async 
 it('finds the loop of a user’s protocol', async () => {
   const start = (me): void => {
     if (me.id === me.leader) me.broadcast('PROPOSE', { view: me.view, value: me.input });
-    me.setTimer(100);
+    me.setTimer(1);
   };
   const timeout = (me): void => {
     me.view += 1;
     start(me);
   };
   const messages = { PROPOSE: { view: 'view', value: 'value' } };
-  own.use(defineProtocol(expandProtocol({ id: 'mine', messages, start, timeout, on: { PROPOSE() {} } })));
-  const { report } = await own.playScenario(own.scenarioOf({ replicas: 4 }));
-  expect(report.loop).toMatchObject({ period: 4 });
+  const protocol = { id: 'mine', tolerates: 'crashes', messages, start, timeout, on: { PROPOSE() {} } };
+  own.use(defineProtocol(expandProtocol(protocol)));
+  const { report } = await own.playScenario(own.scenarioOf({ replicas: 3 }));
+  expect(report.loop).toMatchObject({ period: 3 });
 });
 
 it('folds the repetitions into one unit of the diagram, with the waits among them', () => {

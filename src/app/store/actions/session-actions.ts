@@ -71,7 +71,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       controller.jump(
         'transport',
         () => engine.move(selectCursor(get()), { kind: 'event', target }),
-        () => ({ displayTime }),
+        () => (displayTime === undefined ? {} : { displayTime }),
       ),
     scrubTo: (target, kind = 'event') => {
       const waiting = scrubGoal !== null;

@@ -139,7 +139,7 @@ export interface UiActions extends MoveActions, RunActions, ToolActions, ViewAct
 export interface MoveActions {
   move(move: PlayheadMove): Promise<boolean>;
   /** Shows a cursor at once. The clock gets a time from its event to the next one. */
-  jumpTo(cursor: number, time: TimeUs): Promise<boolean>;
+  jumpTo(cursor: number, time?: TimeUs): Promise<boolean>;
   scrubTo(target: number, kind?: 'event' | 'time'): void;
   play(): void;
   pause(): void;
