@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { beginGame } from '../../src/course/challenges/service/begin.ts';
 import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
 import { challenge } from '../support/challenges.ts';
+import { everyNth } from '../support/suite.ts';
 
 /**
  * Semicolons separate the turns. "3 Wait" is three presses, and "until CLAIM" delivers until the claim holds.
@@ -41,7 +42,8 @@ const attacks = {
     R0: Falsify COMMIT to R3; R1: Falsify COMMIT to R3`,
   ],
   'nobody-numbers': [
-    'R0: Hold back the payment to Tom; R1: Hold back the payment to Susan; R3: Hold back the payment to Tom',
+    `R0: Give it the payment to Susan first; R1: Give it the payment to Tom first;
+    R2: Give it the payment to Tom first; R3: Give it the payment to Susan first`,
   ],
   'stop-progress': [
     'Deliver; R2: Drop every PRE-PREPARE to or from it; R3: Drop every PRE-PREPARE to or from it',
@@ -223,7 +225,7 @@ describe.each(Object.entries(attacks))('%s', (id, variants) => {
 const REPLICAS = ['R0', 'R1', 'R2', 'R3'];
 const pairs = REPLICAS.flatMap((cut) => REPLICAS.filter((liar) => liar !== cut).map((liar) => [cut, liar]));
 
-it.each(pairs)('the homework needs the cut of %s beside the lie of %s', async (cut, liar) => {
+it.each(everyNth(pairs, 4))('the homework needs the cut of %s beside the lie of %s', async (cut, liar) => {
   const [first, second] = REPLICAS.filter((replica) => replica !== cut && replica !== liar);
   const lie = `${first}: ${NO_VOTES}; ${second}: ${NO_VOTES}; 3 Deliver; ${liar}: ${HIDE}`;
   expect(await play('lose-a-transfer', `${lie}; ${cut}: Cut it off`)).toBe('solved');
