@@ -92,7 +92,7 @@ const JOURNEY: Readonly<Record<string, Step>> = {
     await visitor.press('button', 'Yes');
     await visitor.press('[data-replica="2"]');
     await visitor.press('[aria-label="To R3"] .choice-option:last-child input');
-    await visitor.see('[data-replica="2"][aria-label*="liar"]');
+    await visitor.see('[data-replica="2"][aria-label*="lying"]');
     // One liar cannot fork four replicas, so the judge must find that the try has failed.
     await expect(async () => {
       await visitor.settle();

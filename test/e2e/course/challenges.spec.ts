@@ -22,7 +22,7 @@ async function tell(page: Page, liar: number, receiver: number, name: string) {
   await replica(page, liar).click();
   await expect(page.getByRole('heading', { name: `You are R${liar}.` })).toBeVisible();
   await option(page, receiver, name).click();
-  await expect(replica(page, liar)).toHaveAccessibleName(/liar/);
+  await expect(replica(page, liar)).toHaveAccessibleName(/liar|lying/);
   await waitUntilIdle(page);
   await expect(option(page, receiver, name)).toBeChecked();
 }
@@ -63,13 +63,13 @@ test(
       await waitUntilIdle(page);
       await toSandbox(page);
       await expect(page.locator('main.course')).toBeHidden();
-      await expect(replica(page, 2)).toHaveAccessibleName(/liar/);
+      await expect(replica(page, 2)).toHaveAccessibleName(/liar|lying/);
       await page.goBack();
       await page.reload();
       await expect(page.getByText('1 liar, 1 move')).toBeVisible();
       await waitUntilIdle(page);
       await button(page, 'Undo').click();
-      await expect(replica(page, 2)).not.toHaveAccessibleName(/liar/);
+      await expect(replica(page, 2)).not.toHaveAccessibleName(/liar|lying/);
       await waitUntilIdle(page);
     },
     'a try fails, and the next one is solved with a hint, handed in and shown on its card': async (page) => {
@@ -92,7 +92,7 @@ test(
       ).toBeVisible();
     },
     'a hidden liar is hidden in the sandbox too, and a hand-in needs the run of its name': async (page) => {
-      const telling = page.getByRole('button', { name: /^R\d, .*(liar|down|crashed)/ });
+      const telling = page.getByRole('button', { name: /^R\d, .*(liar|lying|down|crashed)/ });
       const asked = [0, 1, 2].map((id) => `R${id}: Ask what it was told`);
       const seed = seedOfName('Bob', challenge('name-the-liar').title);
       // A new visit knows no name.
@@ -114,7 +114,7 @@ test(
       await expect(page.locator('[data-conflicts=true]')).toHaveCount(2);
       await toSandbox(page);
       await expect(page.locator('main.course')).toBeHidden();
-      await expect(replica(page, hiddenLiar(5, 4))).toHaveAccessibleName(/liar/);
+      await expect(replica(page, hiddenLiar(5, 4))).toHaveAccessibleName(/liar|lying/);
       await page.goBack();
       await page.getByRole('textbox', { name: 'Your name' }).fill('Bob');
       await button(page, 'Play my own run').click();
