@@ -53,3 +53,9 @@ it.each([
   const again = await call(`run ${property}/${files[0]} --with ${property}.ts`);
   expect([again.code, again.err]).toEqual([exitCode, expect.stringMatching(/certificates|planted/)]);
 });
+
+it('only warns if a user’s protocol falls silent while a replica is behind', async () => {
+  writeFileSync(join(folder, 'silent.ts'), template.replace(/'catch-up': .*/, ''));
+  const { code, err } = await call('swarm --deep --protocol silent.ts --seeds 49..49 --cores 1');
+  expect([code, err.match(/^Warning: /gm)?.length]).toEqual([0, 1]);
+});
