@@ -172,7 +172,7 @@ test(
         isSoak ? challenges.at(-1) : undefined,
         challenges.find(({ adversary }) => adversary.length > 0),
         challenges.find(({ scene }) =>
-          scene.some(({ key, text }) => key === 'show' && !/ring|both/.test(text)),
+          scene.some(({ key, text }) => key === 'show' && !/ring|both|accounts/.test(text)),
         ),
       ];
       for (const example of new Set(kinds.flatMap((kind) => kind ?? []))) {
