@@ -125,9 +125,10 @@ export type Wait = readonly [amount: Amount, subject: string];
 type Cluster = Pick<ConditionSetting, 'replicas' | 'faults' | 'liars'>;
 
 /** The end of the reason of a condition that counts more crashes than f. Otherwise it is empty. */
-export function explainCrashes({ faults, liars = faults }: Cluster, crashes: number): string {
+export function explainCrashes({ replicas, faults, liars = faults }: Cluster, crashes: number): string {
   if (crashes <= Math.max(faults, liars)) return '';
-  return ` Although f is ${faults}, the paper’s quorum survives ${formatCount(crashes, 'crash', 'crashes')}.`;
+  const survived = formatCount(crashes, 'crash', 'crashes');
+  return ` Although f is ${faults}, a quorum of ${replicas - crashes} would survive ${survived}.`;
 }
 
 /** No threshold may need a faulty replica. The condition names the first that does, or else the largest. */

@@ -2,7 +2,7 @@
 
 import { getManifest } from '../../assembly/loaded.ts';
 import { clusterWith } from '../../core/kernel/cluster.ts';
-import { type OwnOptions, roleOfOption } from '../../core/kernel/options.ts';
+import type { OwnOptions } from '../../core/kernel/options.ts';
 import { resolveOptions } from '../../core/run/plan.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
 import { evaluateConditions } from '../../session/inspection/conditions.ts';
@@ -13,7 +13,7 @@ import type { DeepSetting } from './setting.ts';
 export async function changeThresholds(rng: Rng, setting: DeepSetting): Promise<DeepSetting> {
   const { scenario, known, tactic, distant } = setting;
   const { protocol } = scenario;
-  const names = drawNames(rng, known.options);
+  const names = listThresholds(known.options);
   const isPlain = tactic === null && distant === null && protocol.weights === undefined;
   if (names.length === 0 || !isPlain || !rng.chance('changes-thresholds', 0.1)) return setting;
   for (let tries = 0; tries < limits.thresholdTries; tries++) {
@@ -30,18 +30,10 @@ export async function changeThresholds(rng: Rng, setting: DeepSetting): Promise<
   return setting;
 }
 
-/**
- * An option without a role also changes how many replicas may crash. The conditions on single thresholds do
- * not count those further crashes, so a run changes only one of the two kinds.
- */
-function drawNames(rng: Rng, options: OwnOptions = {}): readonly string[] {
-  const all = Object.entries(options).flatMap(([name, option]) =>
+function listThresholds(options: OwnOptions = {}): readonly string[] {
+  return Object.entries(options).flatMap(([name, option]) =>
     option.kind === 'count' && option.essential ? name : [],
   );
-  if (all.length === 0) return [];
-  const hasRole = (name: string): boolean => roleOfOption(options[name]) !== undefined;
-  const first = rng.pick('first-threshold', all);
-  return all.filter((name) => hasRole(name) === hasRole(first));
 }
 
 async function hasSoundChange(scenario: Scenario): Promise<boolean> {

@@ -61,6 +61,8 @@ it.each([
 
 it.each([
   ['pbft', { quorum: 4 }, {}, ['progress']],
+  ['pbft', { quorum: 3, viewChangeQuorum: 4 }, { replicas: 5 }, ['progress']],
+  ['pbft', { quorum: 3 }, { replicas: 5 }, []],
   ['pbft', { viewChangeQuorum: 3 }, { replicas: 3 }, ['progress']],
   ['pbft', { joinThreshold: 2 }, { replicas: 3 }, ['join-reached']],
   ['pbft', { joinThreshold: 1 }, { replicas: 3 }, []],
@@ -76,7 +78,7 @@ it.each([1, 2, 3, 5, 6, 7])('the paper’s numbers meet every condition among %i
 it('does not call PBFT safe if a liar alone can sign a checkpoint', async () => {
   const own = { quorum: 1, prepareQuorum: 3, commitQuorum: 3, viewChangeQuorum: 3 };
   expect(await answer('pbft', own, { faults: 1 })).toMatchObject({
-    failed: ['honest-checkpoint'],
+    failed: ['honest-checkpoint', 'progress', 'join-reached'],
     safeBy: null,
   });
 });

@@ -15,6 +15,7 @@ import {
 import { arrangeAbsent, type Seat } from '../../../core/proof/groups.ts';
 import { byzantineCluster } from '../../kit/index.ts';
 import { tentativeNeeded } from '../client.ts';
+import { configuredQuorum } from '../options.ts';
 import { quorumOf } from '../turn.ts';
 
 const units = {
@@ -30,7 +31,9 @@ export const argument: Argument<keyof typeof units> = {
   listConditions({ prepareQuorum, commitQuorum, viewChangeQuorum, joinThreshold, replyThreshold }, setting) {
     const { replicas, options, liars = setting.faults } = setting;
     // A larger quorum lowers the run's f, which would hide its cost. So progress counts the paper's crashes.
-    const crashes = replicas - byzantineCluster.quorum(replicas, byzantineCluster.faultsOf(replicas));
+    // A smaller one promises to survive more, and the verdicts hold the run to that.
+    const paperQuorum = byzantineCluster.quorum(replicas, byzantineCluster.faultsOf(replicas));
+    const crashes = replicas - Math.min(paperQuorum, configuredQuorum(setting));
     const silent = Math.max(liars, crashes);
     const checkpoints = createAmount('quorum', quorumOf(setting), 'CHECKPOINT');
     const waits: readonly Wait[] = [
