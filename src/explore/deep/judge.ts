@@ -57,8 +57,12 @@ export async function judge(
     const violation = broken && { property: broken.property, event: broken.event, because: broken.because };
     missed ??= findSilence(harness, report);
     const failure = violation ?? (await checkModel(harness, trace));
-    if (loaded.customIds.includes(scenario.protocol.id)) return { harness, report, failure, warning: missed };
-    return { harness, report, failure: failure ?? missed, warning: null };
+    if (!loaded.customIds.includes(scenario.protocol.id))
+      return { harness, report, failure: failure ?? missed, warning: null };
+    // We cannot know whether the time limit of a user's miners allows for bad luck.
+    if (failure?.property === 'progress' && harness.parts.manifest.cluster.work !== undefined)
+      return { harness, report, failure: null, warning: failure };
+    return { harness, report, failure, warning: missed };
   } catch (error) {
     const because = error instanceof Error ? error.message : String(error);
     return {
