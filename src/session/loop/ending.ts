@@ -31,7 +31,7 @@ export async function findEnding(
 function quoteRules(rules: readonly string[]): string {
   return rules.length === 0
     ? 'The rules are those of the paper again.'
-    : `This is what ends the loop: “${rules.join(' ')}”`;
+    : `This applies again: “${rules.join(' ')}”`;
 }
 
 async function findDecision(run: PageRun, from: number, executed: readonly Slot[]) {

@@ -2,6 +2,7 @@
 
 import { Play, Repeat } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { describeLoop } from '../../../core/text/loop.ts';
 import type { RuleRun, SearchNews } from '../../../explore/page-search/types.ts';
 import type { RuleAnswer } from '../../../session/inspection/rule-answer.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
@@ -158,6 +159,8 @@ interface DroppedRulesProps {
 function DroppedRules({ answer, run, onWatch }: DroppedRulesProps): ReactNode {
   const named = useNamed();
   const isAnswered = answer.prepared?.isHarmless === false;
+  const viewWord = useUi(({ info }) => info?.protocol.viewWord);
+  const needs = answer.prepared?.needs;
   return (
     <div className="rule-answer-dropped flex-column">
       {answer.dropped.length === 0 && (
@@ -173,7 +176,12 @@ function DroppedRules({ answer, run, onWatch }: DroppedRulesProps): ReactNode {
           )}
         </p>
       ))}
-      {run?.loop && answer.prepared?.needs && <p>This run needs {answer.prepared.needs}.</p>}
+      {run?.loop && (
+        <p>
+          {needs && `This run needs ${needs}. `}
+          {describeLoop(run.loop, viewWord)}
+        </p>
+      )}
       {run && !run.told.table && <p>{named(run.told.facts)}</p>}
       {run?.told.table && (
         <AttackTableView
