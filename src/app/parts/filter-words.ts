@@ -35,7 +35,10 @@ export function typeChoices(info: RunInfo): readonly Choice[] {
 export function endChoices({ replicas, clients }: RunInfo, names?: DisplayNames): readonly Choice[] {
   return [
     ...Array.from({ length: replicas }, (_, id): Choice => [String(id), replicaName(id, names)]),
-    ...Array.from({ length: Math.min(clients, MAX_CLIENTS) }, (_, id): Choice => [`c${id}`, `c${id}`]),
+    ...Array.from(
+      { length: Math.min(clients, MAX_CLIENTS) },
+      (_, id): Choice => [`c${id}`, applyNames(`c${id}`, names)],
+    ),
   ];
 }
 

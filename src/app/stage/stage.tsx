@@ -150,7 +150,7 @@ export function Stage(props: StageProps) {
   );
 }
 
-function useClientSides(frame: Frame | null, layout: Layout | null): Layout | null {
+export function useClientSides(frame: Frame | null, layout: Layout | null): Layout | null {
   const isRing = frame !== null && layout !== null && layout.replicas.length < MATRIX_FROM;
   const sides = JSON.stringify(isRing ? findClientSides(frame, layout) : []);
   return useMemo(() => layout && placeClientsOnSides(layout, JSON.parse(sides)), [layout, sides]);

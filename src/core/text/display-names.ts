@@ -13,6 +13,9 @@ export interface FrameNames extends DisplayNames {
 /** The name of a single client that acts for several people. */
 export const ONLY_CLIENT = 'the client';
 
+/** The names of such clients, if the run has two. */
+export const TWO_CLIENTS: readonly string[] = ['the first client', 'the second client'];
+
 /** "S3", or "R2". */
 export function replicaName(replica: ReplicaId, names: DisplayNames | undefined): string {
   return names?.replicas?.[replica] ?? `R${replica}`;
@@ -64,7 +67,8 @@ export function applyNames(text: string, names: FrameNames | undefined): string 
   return text.replace(NUMBERED, (found, client, replica, account, slotWord, at: number) => {
     if (client !== undefined) {
       const name = names.clients?.[client] ?? found;
-      return name === ONLY_CLIENT && /(^|\. )$/.test(text.slice(0, at)) ? 'The client' : name;
+      const isOurs = name === ONLY_CLIENT || TWO_CLIENTS.includes(name);
+      return isOurs && /(^|\. )$/.test(text.slice(0, at)) ? name.replace('the', 'The') : name;
     }
     if (replica !== undefined) return names.replicas?.[replica] ?? found;
     if (account !== undefined) return names.accounts?.[account] ?? found;

@@ -176,8 +176,10 @@ export class PageRun {
 
   frame(cursor: number): Frame {
     const frame = buildFrame(this.recording.pictureAt(cursor), this.frameSource(cursor));
-    const { names, workload } = this.session.scenario;
-    const keepsIds = names && listTexts(this.session.scenario).some(mentionsClientId);
+    const { scenario, notes } = this.session;
+    const { names, workload } = scenario;
+    const keepsIds =
+      names && [...listTexts(scenario), ...notes.map(({ text }) => text)].some(mentionsClientId);
     return {
       ...frame,
       ...(names && { names: keepsIds ? names : addClientNames(names, frame.clients) }),

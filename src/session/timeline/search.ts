@@ -29,11 +29,10 @@ export interface EventQuery {
 /** The cursors just after matching events, in ascending order, at most {@link limits.searchResults}. */
 export function searchEvents(run: PageRun, query: EventQuery): readonly number[] {
   const words = query.words?.toLowerCase();
+  const names = words === undefined ? undefined : run.frame(run.length).names;
   const says = (event: TraceEvent): boolean =>
     words === undefined ||
-    applyNames(explainEvent(event, run.wording).sentence, run.session.scenario.names)
-      .toLowerCase()
-      .includes(words);
+    applyNames(explainEvent(event, run.wording).sentence, names).toLowerCase().includes(words);
   const candidates = findCandidates(run, query);
   if (candidates === null) return withWords(run, says);
   const isSure = words === undefined && isNamed(run, query);

@@ -6,6 +6,7 @@
 
 import { expect, type Page } from '@playwright/test';
 import { packs } from '../../../src/assembly/protocols.ts';
+import { rulesId } from '../../../src/course/challenges/model/versions.ts';
 import { readLesson } from '../../../src/course/lessons/model/lesson.ts';
 import { DECISIONS } from '../../../src/course/practice/model/round.ts';
 import { listPractice } from '../../../src/course/practice/service/protocols.ts';
@@ -158,7 +159,7 @@ test(
         await visit(page, `#/challenge/${id}`);
         if (challenge.seed === 'by name') await page.getByRole('button', { name: 'Only practise' }).click();
         await look(page, id);
-        const game = { ...(await solutionOf(challenge)), hints: 0 };
+        const game = { ...(await solutionOf(challenge)), hints: 0, rules: rulesId(challenge) };
         const games = JSON.stringify([{ id, game }]);
         await page.evaluate((text) => localStorage.setItem('quorumscope.games.1', text), games);
         // The same address would show the game that the page has left.

@@ -27,13 +27,13 @@ export function SettingRow({ label, title, unit, inputs }: SettingRowProps): Rea
   const firstProblem = inputs.find(({ problem }) => problem !== undefined)?.problem;
   return (
     <div className="settings-row flex-row" title={named(title)}>
-      <label htmlFor={`${id}0`}>{label}</label>
+      <label htmlFor={`${id}0`}>{named(label)}</label>
       {inputs.map(({ name = label, problem, ...input }, index) => (
         <Fragment key={name}>
           {index > 0 && <span className="hint">to</span>}
           <NumberInput
             id={`${id}${index}`}
-            aria-label={unit === undefined ? name : `${name}, ${unit}`}
+            aria-label={named(unit === undefined ? name : `${name}, ${unit}`)}
             aria-invalid={problem !== undefined}
             aria-describedby={problem && id}
             style={{ minWidth: `${Math.min(input.value.length, 16) + 3}ch` }}

@@ -11,6 +11,7 @@ import {
 } from '../../../explore/explain/text/table.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
 import { withKeys } from '../../widgets/keyed.ts';
+import { useNamed } from '../../widgets/names.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import '../../parts/value-chip.css';
 import './table.css';
@@ -29,6 +30,7 @@ interface Props<Entry extends TableEntry> {
 }
 
 export function AttackTableView<Entry extends TableEntry>(props: Props<Entry>): ReactNode {
+  const named = useNamed();
   const { columns, notes } = props.table;
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? Number.POSITIVE_INFINITY;
@@ -43,13 +45,14 @@ export function AttackTableView<Entry extends TableEntry>(props: Props<Entry>): 
         <TablePart key={first} {...props} columns={indexes.slice(first, first + perPart)} />
       ))}
       {notes.map((note) => (
-        <p key={note}>{note}</p>
+        <p key={note}>{named(note)}</p>
       ))}
     </div>
   );
 }
 
 function TablePart<Entry extends TableEntry>(props: Props<Entry> & { readonly columns: readonly number[] }) {
+  const named = useNamed();
   const { table, columns, colourOf } = props;
   return (
     <table aria-label={tableWords.name}>
@@ -58,7 +61,7 @@ function TablePart<Entry extends TableEntry>(props: Props<Entry> & { readonly co
           <td style={{ width: NAME_WIDTH }} />
           {columns.map((column) => (
             <th key={column} scope="col">
-              {table.columns[column]}
+              {named(table.columns[column])}
             </th>
           ))}
         </tr>
@@ -67,7 +70,8 @@ function TablePart<Entry extends TableEntry>(props: Props<Entry> & { readonly co
         {[...table.replicas.entries()].map(([replica, { role, input }]) => (
           <tr key={replica}>
             <th scope="row">
-              <span translate="no">R{replica}</span> {role === 'liar' && <span className="muted">liar</span>}
+              <span translate="no">{named(`R${replica}`)}</span>{' '}
+              {role === 'liar' && <span className="muted">liar</span>}
               {input !== null && (
                 <span className="muted">
                   input <Chip name={input} colour={colourOf(input)} />
@@ -85,6 +89,7 @@ function TablePart<Entry extends TableEntry>(props: Props<Entry> & { readonly co
 }
 
 function Cell<Entry extends TableEntry>(props: Props<Entry> & { readonly entries: readonly Entry[] }) {
+  const named = useNamed();
   const { table, entries, colourOf, isCurrent, onChoose } = props;
   const mark = props.mark ?? (table.isCauseUnknown ? explanationWords.failure : explanationWords.fatal);
   const [value, ...rivals] = new Set(entries.flatMap((entry) => entry.value ?? []));
@@ -102,11 +107,11 @@ function Cell<Entry extends TableEntry>(props: Props<Entry> & { readonly entries
           onClick={() => onChoose(entry)}
         >
           {entry.kind === 'lock' && <Lock size="1em" />}{' '}
-          {entry.sentence ?? (
+          {named(entry.sentence) ?? (
             <>
-              {entry.label}{' '}
+              {named(entry.label)}{' '}
               {entry.value !== null && <Chip name={entry.value} colour={colourOf(entry.value)} />}{' '}
-              {joinGroups(entry.detail)}
+              {named(joinGroups(entry.detail))}
             </>
           )}{' '}
           {entry.isFatal && <strong>{mark}</strong>}

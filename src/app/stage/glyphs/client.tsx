@@ -53,6 +53,8 @@ export function Clients(props: ClientsProps) {
         // Equal icons are told apart by the letters of their requests.
         const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
         const letter = letters?.[client.id] ?? ownLetter;
+        const hasNeighbour = layout.clients[index + 1]?.y === y;
+        const tagX = hasNeighbour ? half - 1 : half + 5;
         const more = index === CLIENTS_SHOWN - 1 && hidden > 0 ? ` and ${hidden} more` : '';
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
@@ -83,9 +85,7 @@ export function Clients(props: ClientsProps) {
             ) : (
               <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>
             )}
-            {letter && (
-              <ValueTag letter={letter} colour={valueColour(frame, letter)} x={half + 5} y={-half} />
-            )}
+            {letter && <ValueTag letter={letter} colour={valueColour(frame, letter)} x={tagX} y={-half} />}
           </g>
         );
       })}

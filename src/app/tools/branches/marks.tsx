@@ -3,6 +3,7 @@
 import { useMemo, useRef } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import { useClientSides } from '../../stage/stage.tsx';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout, stageLayout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
@@ -29,10 +30,11 @@ export function Marks({ frame, differing, focus }: MarksProps) {
   const seats = new Set([...differing.map(({ seat }) => seat), ...(focus === null ? [] : [focus])]);
   const replicas = frame.replicas.length;
   const clients = frame.clients.length;
-  const layout = useMemo(
+  const usualLayout = useMemo(
     () => (size === null ? null : stageLayout(replicas, clients, size.width, size.height)),
     [size, replicas, clients],
   );
+  const layout = useClientSides(frame, usualLayout);
   const drawn = layout !== null && replicas < MATRIX_FROM;
   return (
     <div className="pair-marks" ref={findStage} style={{ height: size?.height }}>

@@ -2,7 +2,7 @@
  * Calls clients after the people for whom they act, so that no sentence says "c0" beside a picture of Alice.
  */
 import type { DisplayNames } from '../../../core/kernel/ids.ts';
-import { clientName, type FrameNames, ONLY_CLIENT } from '../../../core/text/display-names.ts';
+import { clientName, type FrameNames, ONLY_CLIENT, TWO_CLIENTS } from '../../../core/text/display-names.ts';
 import type { ClientFrame } from '../frame.ts';
 
 export function addClientNames(names: DisplayNames, clients: readonly ClientFrame[]): FrameNames {
@@ -21,12 +21,18 @@ function chooseName(
   names: DisplayNames,
 ): string | null {
   const owner = clientName(client.onlyAccount, names);
-  if (owner === null) return clients.length === 1 ? ONLY_CLIENT : null;
+  if (owner === null) return nameByPlace(client, clients);
   const others = clients.filter((other) => other !== client && other.request?.account === client.onlyAccount);
   if (others.length === 0) return owner;
   const payee = clientName(payeeOf(client), names);
   const isDistinct = client.submitted === 1 && others.every((other) => payeeOf(other) !== payeeOf(client));
   return payee !== null && isDistinct ? `${owner} (paying ${payee})` : `${owner} (${client.id})`;
+}
+
+function nameByPlace(client: ClientFrame, clients: readonly ClientFrame[]): string | null {
+  if (clients.length === 1) return ONLY_CLIENT;
+  if (clients.length > TWO_CLIENTS.length || client.request === null) return null;
+  return TWO_CLIENTS[clients.indexOf(client)] ?? null;
 }
 
 export function payeeOf({ request }: ClientFrame): number | undefined {
