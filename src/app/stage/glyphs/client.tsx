@@ -53,8 +53,9 @@ export function Clients(props: ClientsProps) {
         // Equal icons are told apart by the letters of their requests.
         const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
         const letter = letters?.[client.id] ?? ownLetter;
-        const hasNeighbour = layout.clients[index + 1]?.y === y;
-        const tagX = hasNeighbour ? half - 1 : half + 5;
+        // In a row, the tag must clear the next client, and the words above or below the row.
+        const isInRow = layout.clients.some((other) => other.y === y && other.x !== x);
+        const tag = isInRow ? { x: half - 1, y: hasClientColumn ? -half : half } : { x: half + 5, y: -half };
         const more = index === CLIENTS_SHOWN - 1 && hidden > 0 ? ` and ${hidden} more` : '';
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
@@ -85,7 +86,7 @@ export function Clients(props: ClientsProps) {
             ) : (
               <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>
             )}
-            {letter && <ValueTag letter={letter} colour={valueColour(frame, letter)} x={tagX} y={-half} />}
+            {letter && <ValueTag letter={letter} colour={valueColour(frame, letter)} {...tag} />}
           </g>
         );
       })}

@@ -86,12 +86,15 @@ interface BalanceCardProps {
 /** A balance that has changed is bold. One that has grown lies on the colour of its payment. */
 function BalanceCard({ id, accounts, frame, box }: BalanceCardProps): ReactNode {
   const width = box.right - box.left;
+  const balances = accounts.balances[id] ?? [];
+  const changed = balances.filter(({ before, now }) => now !== before).map(({ account }) => account);
   return (
     <g className="account-card" transform={`translate(${box.left} ${box.top})`}>
       <rect width={width} height={box.bottom - box.top} rx={PADDING} />
-      {accounts.balances[id]?.map(({ account, before, now }, index) => {
+      {balances.map(({ account, before, now }, index) => {
         const isChanged = now !== before;
-        const payment = isChanged && accounts.payments.find(({ payee }) => payee === account);
+        const received = accounts.payments.filter(({ payee }) => payee === account);
+        const payment = isChanged && (received.find(({ payer }) => changed.includes(payer)) ?? received[0]);
         const [number = ''] = now.split(/\s/);
         const amount = width < CURRENCY_FROM ? number : now;
         return (
