@@ -231,3 +231,12 @@ it.each(everyNth(pairs, 4))('the homework needs the cut of %s beside the lie of 
   expect(await play('lose-a-transfer', `${lie}; ${cut}: Cut it off`)).toBe('solved');
   expect(await play('lose-a-transfer', lie)).toBe('failed');
 });
+
+it('the first challenge is won by a split vote, as its text says', async () => {
+  const first = challenge('nobody-numbers');
+  const { scene } = await runRehearsal(await beginGame(first), first.solution);
+  const { replicas } = scene.run.frame(scene.cursor);
+  const shown = replicas.map(({ glyph }) => glyph.slots.find(({ slot }) => slot === first.slot));
+  expect(shown.map(({ rings }) => rings[0].count)).toEqual([2, 2, 2, 2]);
+  expect(new Set(shown.map(({ digest }) => digest)).size).toBe(2);
+});

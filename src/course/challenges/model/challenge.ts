@@ -36,6 +36,8 @@ export interface Challenge extends CourseFile {
   /** What one try may use. */
   readonly budget: Score;
   readonly tries: number;
+  /** The slot that the pictures show. Null lets them follow the run. */
+  readonly slot: number | null;
   readonly head: ScriptLine;
   readonly scene: readonly ScriptLine[];
   readonly goal: readonly GoalItem[];
@@ -74,12 +76,21 @@ export interface TryExplanation {
 const SECTIONS = ['Goal', 'Acts', 'Adversary', 'Commentary', 'Explanations', 'Solution'];
 const SCENE = ['scenario', 'with', 'do', 'until', 'let', 'check', 'show'];
 const CARD = ['says', 'level', 'protocol', 'lesson', 'licence', 'language'];
-const WORDS = ['task', 'how', 'question', 'answer', 'note', 'success'];
+const WORDS = ['task', 'how', 'question', 'answer', 'note', 'slot', 'success'];
 const RULES = ['end', 'wait', 'liars', 'moves', 'tries', 'seed', 'par'];
 const ACT = ['for', 'which', 'types', 'if', 'most', 'say'];
 const EXPLANATION = ['when', 'if', 'missed', 'hopeless', 'explain', 'focus'];
 
-const MAX = { items: 8, acts: 20, explanations: 20, ms: 86_400_000, tries: 10, moves: 200, liars: 1_000 };
+const MAX = {
+  items: 8,
+  acts: 20,
+  explanations: 20,
+  ms: 86_400_000,
+  tries: 10,
+  moves: 200,
+  liars: 1_000,
+  slot: 1_000_000,
+};
 
 export function readChallenge(file: CourseFile): Challenge {
   const { head, sections } = readScript(file.text);
@@ -109,6 +120,7 @@ export function readChallenge(file: CourseFile): Challenge {
       moves: parseNumber(singleLine(head.lines, 'moves'), 1, MAX.moves) ?? 50,
     },
     tries: parseNumber(singleLine(head.lines, 'tries'), 1, MAX.tries) ?? 1,
+    slot: parseNumber(singleLine(head.lines, 'slot'), 1, MAX.slot) ?? null,
     head,
     scene: head.lines.filter(({ key }) => SCENE.includes(key)),
     ...classifySections(head, sections),

@@ -11,13 +11,16 @@ interface GamePictureProps extends Omit<RunPictureProps, 'shot'> {
   readonly game: GameView;
 }
 
-export function GamePicture({ game: { shot, standing }, ...gestures }: GamePictureProps): ReactNode {
+export function GamePicture({
+  game: { shot, standing, challenge },
+  ...gestures
+}: GamePictureProps): ReactNode {
   const { showLessonStep } = useActions();
   const { focus } = shot;
   useLayoutEffect(() => {
-    showLessonStep({ isAsking: false, pinnedSlot: null, focus });
+    showLessonStep({ isAsking: false, pinnedSlot: challenge.slot, focus });
     return () => showLessonStep({ isAsking: false, pinnedSlot: null, focus: null });
-  }, [showLessonStep, focus]);
+  }, [showLessonStep, challenge.slot, focus]);
   return (
     <StepPicture
       {...gestures}
