@@ -24,7 +24,14 @@ const min = {
 const parts = {
   title: 'A title',
   story: ['A sentence.'],
-  names: { accounts: { 1: 'Alice' }, replicas: { 0: 'S1' }, slotOffset: 19, viewOffset: 4, viewDecimals: 1 },
+  names: {
+    accounts: { 1: 'Alice' },
+    replicas: { 0: 'S1' },
+    slotOffset: 19,
+    viewOffset: 4,
+    viewDecimals: 1,
+    keepClientIds: true,
+  },
   seed: 7,
   $schema: 'scenario.schema.json',
   hidden: 'equivocate',
