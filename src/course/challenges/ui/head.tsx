@@ -40,7 +40,8 @@ export function Head({ game, scores, children }: HeadProps): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the end of a turn brings new text.
   useLayoutEffect(() => {
     if (!box.current || !task.current || !news.current) return;
-    const isPinned = box.current.clientHeight - task.current.offsetHeight >= MIN_NEWS_HEIGHT;
+    const hasRoom = box.current.clientHeight - task.current.offsetHeight >= MIN_NEWS_HEIGHT;
+    const isPinned = hasRoom && verdict !== 'solved';
     task.current.toggleAttribute('data-pinned', isPinned);
     const top = news.current.offsetTop - (isPinned ? task.current.offsetHeight : 0);
     box.current.scrollTo({ top: played > 0 || aside ? top : 0 });
