@@ -6,6 +6,7 @@ import { findScenario } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
 import { sizeOf } from '../../../src/core/kernel/crypto/hash.ts';
 import { paddedSize } from '../../../src/core/kernel/message-size.ts';
+import { reportGuarantees } from '../../../src/core/run/guarantees.ts';
 import { validateScenario } from '../../../src/core/scenario/validate.ts';
 import { limits } from '../../../src/core/sim/limits.ts';
 import { createReport } from '../../../src/core/sim/report.ts';
@@ -44,6 +45,7 @@ async function run(changes) {
   const sent = events.flatMap((event) => event.sent);
   const sentOf = (type) => sent.filter(({ message }) => message.type === type);
   return {
+    assembly,
     report,
     events,
     sent,
@@ -129,13 +131,21 @@ describe('an uplink', () => {
 });
 
 describe('the verdicts', () => {
-  it.each(sampleLogIds)('wait for %s, although sending outlasts its timeouts', async (id) => {
-    const { open } = await run({
-      protocol: { id, options: {} },
-      ...payments(4, 500_000),
-      until: { ms: 30_000 },
-    });
+  const slowSending = (id) =>
+    run({ protocol: { id, options: {} }, ...payments(4, 500_000), until: { ms: 30_000 } });
+  const voting = sampleLogIds.filter((id) => id !== 'nakamoto');
+
+  it.each(voting)('wait for %s, although sending outlasts its timeouts', async (id) => {
+    const { open } = await slowSending(id);
     expect(open.filter((verdict) => verdict.endsWith('violated'))).toEqual([]);
+  });
+
+  it.runIf(logIds.includes('nakamoto'))('blame slow sending for a fork between honest miners', async () => {
+    const { open, report, assembly } = await slowSending('nakamoto');
+    expect(open).toEqual(['agreement violated', 'prefix violated', 'progress pending', 'catch-up pending']);
+    const { manifest, engine } = assembly;
+    const { guarantees } = reportGuarantees(manifest, engine.state.monitor, report.verdicts);
+    expect(guarantees.safety.broken.map(({ kind }) => kind)).toContain('delay');
   });
 
   it('still find a real stall', async () => {
