@@ -78,8 +78,6 @@ describe.runIf(isSoak)('installed from git', () => {
     createProject(fromGit);
     const install = readCommands('docs/install.md', /^npm install .*git\+file.*$/m);
     followManual(fromGit, install.replace('/path/to/quorumscope', `"${repository}"`));
-    const listFiles = (project: string) =>
-      readdirSync(join(project, 'node_modules/quorumscope'), { recursive: true }).sort();
     expect(listFiles(fromGit)).toEqual(listFiles(fromTarball));
     const command = join(fromGit, 'node_modules/.bin/quorumscope');
     const report = execFileSync(command, ['run', 'first-light', '--json'], { encoding: 'utf8' });
@@ -296,6 +294,15 @@ function linkable(name: string): string {
     if (file !== 'package.json') symlinkSync(join(real, file), join(standIn, file));
   writeFileSync(join(standIn, 'package.json'), JSON.stringify(manifest));
   return standIn;
+}
+
+/**
+ * The installed files, without the hashes in their names. The bundler orders some imports by their paths,
+ * and here the dependencies are outside the clones, so the hashes depend on where the checkout is.
+ */
+function listFiles(project: string): string[] {
+  const paths = readdirSync(join(project, 'node_modules/quorumscope'), { recursive: true, encoding: 'utf8' });
+  return paths.map((path) => path.replace(/[0-9a-f]{8,}(?=\.\w+$)/, '')).sort();
 }
 
 function createProject(project: string): void {
