@@ -14,7 +14,8 @@ import type { StallContext } from './context.ts';
  * The replicas must draw, and must not follow a leader already. A removed rule, a liar or a replica that is
  * only partly connected may spoil every draw. Without draws, even unequal timeouts can fall into step.
  */
-export function explainByChance(moment: StallContext): Chance | FixedTimeouts | null {
+export function explainByChance(given: StallContext): Chance | FixedTimeouts | null {
+  const moment = asElection(given);
   const { manifest, config, bugs, wait, world, stateOf, waitingOf } = moment;
   const luck = manifest.badLuck?.(config.options);
   if (!luck || !needsElection(moment) || bugs.length > 0 || everyone(world).some(world.hasLied)) return null;
@@ -27,6 +28,12 @@ export function explainByChance(moment: StallContext): Chance | FixedTimeouts | 
   if (waits) return wait.limit === 'ahead' || showsBadLuck(moment) ? { kind: 'chance', luck } : null;
   const areFixed = manifest.heartbeats !== undefined && !wait.replicas.some(draws);
   return areFixed && wait.limit === 'passed' ? { kind: 'fixed-timeouts', replicas: wait.replicas } : null;
+}
+
+/** Where a leader sends heartbeats, only it repairs logs. So a laggard waits for its group's election. */
+function asElection(moment: StallContext): StallContext {
+  const { group, limit } = moment.wait;
+  return group && moment.manifest.heartbeats ? { ...moment, wait: { replicas: group, limit } } : moment;
 }
 
 /** A time limit allows for at least twenty elections, so fewer contested campaigns do not explain a stall. */

@@ -104,7 +104,8 @@ function tooLate(
   world: TraceWorld,
 ): FirstViolation {
   const late = laggards(memory, watch, watch.target);
-  const reason = waitPolicy.explain({ replicas: late, goal: 'catch-up', limit: 'passed' }, world);
+  const { group } = watch;
+  const reason = waitPolicy.explain({ replicas: late, group, goal: 'catch-up', limit: 'passed' }, world);
   const verb = late.length === 1 ? 'has' : 'have';
   const waited = `${replicaNames(late)} ${verb} not executed slot ${watch.target}`;
   const others = `which another replica had executed ${inMs(event.at - watch.since)} before`;

@@ -9,6 +9,8 @@ export interface OpenWait {
   readonly replicas: readonly ReplicaId[];
   /** Absent: one decision or a delivery. */
   readonly goal?: Goal;
+  /** The connected replicas from which these could learn. Only an overdue `catch-up` names them. */
+  readonly group?: readonly ReplicaId[];
   /** The client that waits, if one does. */
   readonly client?: ClientId;
   /** When the wait began. Absent: at the start of the run. */

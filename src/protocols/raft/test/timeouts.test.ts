@@ -77,6 +77,23 @@ it.each([{ random: false }, { electionMs: [400, 500, 700] }])(
   },
 );
 
+it('names fixed timeouts also when no request waits, but a laggard needs a leader', async () => {
+  const { report } = await runWritten({
+    protocol: { id: 'raft', replicas: 3, options: { own: { random: false } } },
+    network: { delayMs: 120, links: [{ from: 1, to: 0, delayMs: 20 }] },
+    workload: { count: 0 },
+    commands: [
+      { atMs: 0, do: 'crash', replica: 0 },
+      { atMs: 1300, do: 'crash', replica: 1 },
+      { atMs: 1300, do: 'recover', replica: 0 },
+    ],
+    until: { quiet: false, ms: 90_000 },
+  });
+  const { verdict, stall } = report.verdicts.find(({ property }) => property === 'catch-up');
+  expect([verdict, findBrokenPromises(report)]).toEqual(['violated', []]);
+  expect(stall.causes).toContainEqual({ kind: 'fixed-timeouts', replicas: [0, 2] });
+});
+
 it.each([
   [{ electionMs: { min: 200, max: 100 } }, 'electionMs/max'],
   [{ electionMs: [100, 0] }, 'electionMs/1'],
