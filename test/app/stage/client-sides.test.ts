@@ -38,3 +38,10 @@ it('leaves a client in its place if it reaches both sides, or the replicas are n
   for (const frame of [split([0, 1], [2, 3]), split(['c0'], [2, 3])])
     expect(placeClientsOnSides(usual, findClientSides(frame, usual))).toBe(usual);
 });
+
+it('leaves no label under a client on a crowded phone', () => {
+  const usual = stageLayout(5, 2, 374, 260, 0, false, true);
+  const sides = findClientSides(split([2, 3, 'c0'], [0, 1, 4, 'c1']), usual);
+  const { clients, labels } = placeClientsOnSides(usual, sides);
+  expect(labels.filter((label) => clients.some((at) => gapTo(label, at) === 0))).toEqual([]);
+});

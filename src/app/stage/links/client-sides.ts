@@ -56,8 +56,10 @@ export function placeClientsOnSides(layout: Layout, sides: ClientSides): Layout 
     return box ? figureIn(box, layout) : usual;
   });
   const labels = layout.labels.map((label, id) => {
-    const isInTheWay = [...movedClients.values()].some((box) => intersects(box, label));
-    return (isInTheWay && tight.labels[id]) || label;
+    const inTheWay = [...movedClients.values()].filter((box) => intersects(box, label));
+    const narrow = (inTheWay.length > 0 && tight.labels[id]) || label;
+    const covering = inTheWay.find((box) => gapTo(narrow, figureIn(box, layout)) === 0);
+    return covering ? shortenLabel(narrow, covering) : narrow;
   });
   return { ...layout, clients, labels, movedClients };
 }
@@ -67,6 +69,13 @@ function trimLabel(label: Box, replica: Point): Box {
   if (replica.x < label.left) return { ...label, right: Math.min(label.right, label.left + LABEL_WIDTH) };
   if (replica.x > label.right) return { ...label, left: Math.max(label.left, label.right - LABEL_WIDTH) };
   return label;
+}
+
+/** If a client had to stand on a label, the label keeps its larger part above or below the client. */
+function shortenLabel(label: Box, client: Box): Box {
+  return client.top - label.top > label.bottom - client.bottom
+    ? { ...label, bottom: Math.max(label.top, client.top) }
+    : { ...label, top: Math.min(label.bottom, client.bottom) };
 }
 
 function figureIn({ left, right, top }: Box, { clientRadius }: Layout): Point {
