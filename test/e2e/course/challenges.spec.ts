@@ -3,7 +3,6 @@ import { expect, type Page } from '@playwright/test';
 import { hiddenLiar } from '../../../src/core/scenario/hidden.ts';
 import { seedOfName } from '../../../src/course/challenges/model/seed.ts';
 import { challenge, challenges, gradeFile, solutionOf } from '../../support/challenges.ts';
-import { isSoak } from '../../support/suite.ts';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { judgement, openCourse, pressTurns, waitUntilIdle } from '../support/course.ts';
 import { resize } from '../support/geometry.ts';
@@ -25,6 +24,15 @@ async function tell(page: Page, liar: number, receiver: number, name: string) {
   await expect(replica(page, liar)).toHaveAccessibleName(/liar|lying/);
   await waitUntilIdle(page);
   await expect(option(page, receiver, name)).toBeChecked();
+}
+
+/** A replica opens its pickers if it has a message to choose, and otherwise its menu. */
+async function pressOtherAction(page: Page, id: number, name: string) {
+  const others = button(page, 'Other actions…');
+  await replica(page, id).click();
+  await expect(others.or(button(page, name))).toBeVisible();
+  if (await others.isVisible()) await others.click();
+  await pressTurns(page, [name]);
 }
 
 async function handIn(page: Page) {
@@ -164,12 +172,9 @@ test(
       await tell(page, 0, 1, 'retreat');
       await expect(page.locator('.challenge-scores strong')).toHaveText('1 liar, 1 move');
     },
-    'on a phone: challenges with an adversary, without a ring, and (in the soak) the hardest': async (
-      page,
-    ) => {
+    'on a phone: challenges with an adversary, and without a ring': async (page) => {
       await resize(page, 390, 844);
       const kinds = [
-        isSoak ? challenges.at(-1) : undefined,
         challenges.find(({ adversary }) => adversary.length > 0),
         challenges.find(({ scene }) =>
           scene.some(({ key, text }) => key === 'show' && !/ring|both|accounts/.test(text)),
@@ -182,6 +187,19 @@ test(
         await pressTurns(page, (await solutionOf(example)).turns);
         await expectOutcome(page, 'solved');
       }
+    },
+    'on a phone: the hardest is won with the pickers and the menu': async (page) => {
+      await resize(page, 390, 844);
+      await page.goto('./#/challenge/fork-tendermint');
+      await expect(page.locator('.crumbs')).toContainText(challenge('fork-tendermint').title);
+      await waitUntilIdle(page);
+      // An earlier step has dropped the PROPOSAL to R1, and then made one move too early.
+      await pressTurns(page, ['Undo', 'Deliver']);
+      await pressOtherAction(page, 3, 'Drop every PRECOMMIT from it');
+      await pressOtherAction(page, 0, 'Ignore its lock');
+      await pressOtherAction(page, 2, 'Ignore its lock');
+      await pressTurns(page, ['Wait', 'Wait']);
+      await expectOutcome(page, 'solved');
     },
     'a hopeless try is explained below its task, and the player goes back or plays on': async (page) => {
       await resize(page, 390, 664);
