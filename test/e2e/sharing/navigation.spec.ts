@@ -111,6 +111,12 @@ test('an unknown setting is named above its screen', async ({ page }) => {
     });
 });
 
+test('a protocol’s page does not scroll past that notice', async ({ page }) => {
+  await visit(page, '#/pbft?colour=red');
+  await expect(page.locator('.protocol-parts')).toBeAttached();
+  await expect(page.getByText('"colour"')).toBeInViewport({ ratio: 1 });
+});
+
 test('an exam returns by a link, and neither the address nor the history has its seed', async ({ page }) => {
   await visit(page, '#/teach/quiz');
   await generateExam(page);

@@ -43,7 +43,8 @@ export function Reading({ place, about, runs, listing, isAtRun }: ReadingProps) 
   // The lists of runs may come last, and the parts below them then move.
   const isRead = algorithm !== null && runs.length > 0;
   useEffect(() => {
-    if (isAtRun) document.getElementById('run')?.scrollIntoView();
+    // A notice about the address may stand above the run.
+    if (isAtRun) document.querySelector('.screen')?.scrollTo({ top: 0 });
     else if (isRead && place.part) show(place.part);
   }, [isRead, isAtRun, place.part]);
   if (protocol === undefined || algorithm === null) return <div aria-busy />;
