@@ -30,7 +30,7 @@ export function explainByChance(given: StallContext): Chance | FixedTimeouts | n
   return areFixed && wait.limit === 'passed' ? { kind: 'fixed-timeouts', replicas: wait.replicas } : null;
 }
 
-/** Where a leader sends heartbeats, only it repairs logs. So a laggard waits for its group's election. */
+/** In a protocol with heartbeats, a laggard learns only from a leader, so its group must elect one first. */
 function asElection(moment: StallContext): StallContext {
   const { group, limit } = moment.wait;
   return group && moment.manifest.heartbeats ? { ...moment, wait: { replicas: group, limit } } : moment;
