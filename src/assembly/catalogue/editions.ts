@@ -15,9 +15,19 @@ import { edition5 } from './editions/edition-5.ts';
 import { edition6 } from './editions/edition-6.ts';
 import { edition7 } from './editions/edition-7.ts';
 import { edition8 } from './editions/edition-8.ts';
+import { edition9 } from './editions/edition-9.ts';
 
 /** The last entry is `EDITION`. */
-const editions: readonly Edition[] = [edition2, edition3, edition4, edition5, edition6, edition7, edition8];
+const editions: readonly Edition[] = [
+  edition2,
+  edition3,
+  edition4,
+  edition5,
+  edition6,
+  edition7,
+  edition8,
+  edition9,
+];
 
 /** Turns a scenario of the current catalogue into that of an earlier edition. */
 export function asOfEdition<S extends Pick<Scenario, 'id'>>(scenario: S, edition: number): S {
