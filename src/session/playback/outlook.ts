@@ -36,10 +36,13 @@ export function watchForEnd(run: PageRun, waitsForSilence = false): () => boolea
  */
 export function isSettled({ assembly: { engine, plan, manifest }, session }: PageRun): boolean {
   const { now, nextCommand, clients, replicas, monitor, agenda } = engine.state;
-  const { changedAt, settledAt, spec } = monitor.world;
+  const { changedAt, settledAt, spec, cluster } = monitor.world;
   if (session.interventions.length === 0 || spec.solves !== 'log' || !engine.atRest) return false;
   if (nextCommand < plan.commands.length || clients.some(isBusy)) return false;
-  const liars = replicas.filter(({ status, behaviour }) => status === 'up' && behaviour !== 'honest');
+  const running = replicas.filter(({ status }) => status === 'up');
+  // A miner needs nobody else to decide, so even one that is cut off can still change the outcome.
+  if (cluster.work && !running.every((miner) => hasOnlyIdleTimers(miner, manifest))) return false;
+  const liars = running.filter(({ behaviour }) => behaviour !== 'honest');
   const isTwin = ({ behaviour }: ReplicaWorld): boolean => TWINS.includes(behaviour);
   // Any other liar with a timer may still carry out its plan.
   if (!liars.every((liar) => isTwin(liar) || hasOnlyIdleTimers(liar, manifest))) return false;
