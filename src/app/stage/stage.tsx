@@ -4,6 +4,8 @@
  */
 
 import { type ReactNode, type RefObject, useCallback, useContext, useMemo, useRef, useState } from 'react';
+import { endpointName } from '../../core/text/names.ts';
+import { takesMessages } from '../../session/frames/fault-tools.ts';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Flight, Frame } from '../../session/frames/frame.ts';
 import { formatFlights } from '../../session/frames/text/flights.ts';
@@ -57,6 +59,7 @@ const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage')
 /** Home's first screen shows the clients, and gives way only to a page that is no longer busy. */
 const BUSY = <span aria-busy hidden />;
 const ClientReplies = lazyPart(() => import('./glyphs/client-column.tsx'), 'ClientReplies', BUSY);
+const HighlightBands = lazyPart(() => import('./links/highlight-bands.tsx'), 'HighlightBands');
 const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
 const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
 const ReasonLayer = lazyPart(() => import('./reason/reason-layer.tsx'), 'ReasonLayer');
@@ -275,7 +278,13 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const tip = useRef<HTMLOutputElement>(null);
-  const onHover = useCallback((target: Target | null) => showTip(tip.current, target, layout), [layout]);
+  const aimsAtMessages = useUi(({ activeTool }) => activeTool !== null && takesMessages(activeTool.tool));
+  const [hovered, setHovered] = useState<string | null>(null);
+  const onHover = (target: Target | null): void => {
+    const flight = aimsAtMessages ? frame.inFlight.find(({ id }) => id === target?.id) : undefined;
+    setHovered(flight?.id ?? null);
+    showTip(tip.current, target && flight ? withEnds(target, flight) : target, layout);
+  };
   const [cures, setCures] = useState<readonly Box[]>([]);
   const buttons = useOpenChoice() === null ? cures : pickers;
   const { operators, replacesBoard } = telling;
@@ -286,6 +295,9 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
   const layer = useMessageLayer(canvas, { frame, info, layout }, onHover, taken, telling.bubble ?? null);
   const pointer = useStagePointer(layer, layout);
   const walk = useWalk(root, frame);
+  const aimed = aimsAtMessages ? (walk.message?.id ?? hovered) : null;
+  const chosen = useUi((state) => state.highlight);
+  const highlight = aimed === null ? chosen : { messages: [aimed], links: [], replicas: [] };
   const drawUnderlay = useContext(UnderlayContext);
   const onMenu = (id: string, opener: HTMLElement) =>
     editable && pointer.setMenu({ id, anchor: opener, opener });
@@ -302,6 +314,7 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
       }}
     >
       <svg className="stage-svg" viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden="true">
+        {highlight !== null && <HighlightBands {...{ highlight, frame, layout }} />}
         <Links showsDirections={!!telling.unused?.length} {...{ frame, layout }} hovered={pointer.link} />
         <OperatorBands operators={telling.operators} layout={layout} />
         {drawUnderlay?.({ telling, layout })}
@@ -403,6 +416,10 @@ function StrokeView({ stroke, layout }: { readonly stroke: ShownStroke; readonly
       </text>
     </svg>
   );
+}
+
+function withEnds(target: Target, { from, to }: Flight): Target {
+  return { ...target, text: `From ${endpointName(from)} to ${endpointName(to)}: ${target.text}` };
 }
 
 /** Places the tooltip of the mark under the pointer on the side with room for it. */

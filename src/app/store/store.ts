@@ -59,6 +59,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       },
       editLie: (lieTarget) => set({ side: 'compose', lieTarget, faultMenu: null }),
       openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
+      setHighlight: (highlight) => set({ highlight }),
       coverStage: (cover) => set({ cover }),
       setGoal: (goal) => set({ goal }),
       setSwapped: (swapped) =>

@@ -35,6 +35,7 @@ const CALM = {
   selection: null,
   reasonChoice: null,
   activeTool: null,
+  highlight: null,
   offersChoices: false,
   cover: null,
   mode: 'paused',

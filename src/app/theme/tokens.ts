@@ -28,6 +28,7 @@ export type TokenName =
   | 'onAccent'
   | 'onHue'
   | 'contra'
+  | 'pointed'
   | ValueColour
   | Hue;
 
@@ -50,6 +51,7 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     vote3: '#5C003C',
     change: '#BD4EDC',
     contra: '#B20429',
+    pointed: '#FFE680',
     neutral: '#5F636C',
     valueA: '#2150CE',
     valueB: '#D9710A',
@@ -72,6 +74,7 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     vote3: '#B04A83',
     change: '#FAC0FD',
     contra: '#EE6167',
+    pointed: '#4A4012',
     neutral: '#9FA8B5',
     valueA: '#5087F7',
     valueB: '#FFBA58',

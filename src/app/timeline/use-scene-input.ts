@@ -176,6 +176,7 @@ const FORCED: Palette = {
   onAccent: 'HighlightText',
   onHue: 'Canvas',
   contra: 'Mark',
+  pointed: 'Mark',
   neutral: 'CanvasText',
   proposal: 'Highlight',
   vote1: 'CanvasText',

@@ -58,6 +58,8 @@ export interface FrameSource extends ReplySource {
   readonly next: TraceEvent | null;
   /** The message that the last event dropped, if that event is a command. */
   readonly dropped?: Envelope;
+  /** The messages that the commands just before it dropped, at the same moment. */
+  readonly droppedEarlier?: readonly Envelope[];
   /** The latest violation up to the cursor; absent: none. */
   readonly broken?: Broken;
   readonly violated?: string;
@@ -82,6 +84,9 @@ export function buildFrame(picture: Picture, source: FrameSource): Frame {
     withTallies(buildClientFrame(id, client, source), picture, replicas, source),
   );
   const task = taskOf(source.manifest);
+  const earlierDrops = (source.droppedEarlier ?? []).map((envelope) =>
+    asDropped(toFlight(envelope, source, idle), picture.at),
+  );
   return {
     cursor: picture.cursor,
     ...(task && { task }),
@@ -92,6 +97,7 @@ export function buildFrame(picture: Picture, source: FrameSource): Frame {
     inFlight,
     sent: picture.sent,
     fates: last === null ? [] : messageFates(last, source, idle),
+    ...(earlierDrops.length > 0 && { earlierDrops }),
     cuts: listCutLinks(picture, config.replicas),
     links: [...picture.links.values()].map(linkFrame),
     ...(picture.rules?.[0] && { rules: picture.rules }),
@@ -202,10 +208,7 @@ function messageFates(
     const flight = toFlight(event.envelope, source, idle);
     fates.push({ ...flight, fate: 'dropped', why: 'sender crashed', share: shareAt(flight, event.at) });
   } else if (event.kind === 'lost') add(event.envelope, 'crashed', 'crashed');
-  if (source.dropped !== undefined) {
-    const flight = toFlight(source.dropped, source, idle);
-    fates.push({ ...flight, fate: 'dropped', why: 'by hand', share: shareAt(flight, event.at) });
-  }
+  if (source.dropped !== undefined) fates.push(asDropped(toFlight(source.dropped, source, idle), event.at));
   for (const envelope of event.sent)
     if (envelope.lost !== null)
       add(
@@ -214,6 +217,10 @@ function messageFates(
         envelope.transmissions === 0 && envelope.lost === 'cut' ? 'no route' : envelope.lost,
       );
   return fates;
+}
+
+function asDropped(flight: Flight, at: TimeUs): FlightEnd {
+  return { ...flight, fate: 'dropped', why: 'by hand', share: shareAt(flight, at) };
 }
 
 /** How far a message had travelled, from 0 to 1. */

@@ -53,6 +53,8 @@ export interface Frame {
   readonly wayHidden?: true;
   /** What the last event did to messages: received, refused, dropped. */
   readonly fates: readonly FlightEnd[];
+  /** What the commands just before the last one dropped, at the same moment. Absent: nothing. */
+  readonly earlierDrops?: readonly FlightEnd[] | undefined;
   /** Cut links, single or by partition, as ordered pairs. */
   readonly cuts: readonly (readonly [Endpoint, Endpoint])[];
   /** Links that differ from the network's default in delay, loss or duplication. */

@@ -25,7 +25,9 @@ export function localFrame(
 ): Frame {
   const own = frame.replicas[viewer];
   // A single replica cannot know whether a property of the whole cluster is violated.
-  const { broken: _, violated: _violated, members: _members, rules: _rules, sent: _sent, ...seen } = frame;
+  const { broken: _, violated: _violated, members: _members, rules: _rules, sent: _sent, ...rest } = frame;
+  // Nor can it know what the network has dropped.
+  const { earlierDrops: _drops, ...seen } = rest;
   return {
     ...seen,
     viewer,

@@ -31,7 +31,8 @@ import type { FirstView } from '../history/timeline-mark.ts';
 import { PRACTICE_SCENARIO } from '../history/value-log.ts';
 import { versionAfter } from '../history/versions.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
-import { createWording, findCommandMessage, isScripted } from './command-words.ts';
+import { createWording, isScripted } from './command-words.ts';
+import { findDropped } from './dropped.ts';
 import { firstRecording, remakingOf } from './first-recording.ts';
 import { decisionAt } from './inputs.ts';
 import { createMark } from './marks.ts';
@@ -301,16 +302,9 @@ export class PageRun {
       decisionOf: (replica) => decisionAt(this, replica, cursor)?.name,
       last: recording.event(cursor - 1) ?? null,
       next: recording.event(cursor) ?? null,
-      ...this.droppedAt(cursor),
+      ...findDropped(recording, cursor),
       ...this.brokenAt(cursor),
     };
-  }
-
-  private droppedAt(cursor: number): Pick<FrameSource, 'dropped'> {
-    const last = this.recording.event(cursor - 1);
-    if (last?.kind !== 'command' || last.command.do !== 'drop' || last.refused !== null) return {};
-    const dropped = findCommandMessage(this.recording, last);
-    return dropped === null ? {} : { dropped };
   }
 
   private brokenAt(cursor: number): Pick<FrameSource, 'broken' | 'violated'> {

@@ -19,7 +19,7 @@ const SIDE = MARGIN + 40;
 const CELL = 10;
 
 /** The calls of a pen, with where. */
-async function drawn(changes: Partial<Frame>, chosen: number | null = null) {
+async function drawn(changes: Partial<Frame>, chosen: number | null = null, highlight = null) {
   const opened = await createFakeEngine().open({ kind: 'catalogue', id: 'first-light' }, 'inline');
   if ('problem' in opened) throw new Error(opened.problem);
   const info: RunInfo = opened.info;
@@ -38,6 +38,7 @@ async function drawn(changes: Partial<Frame>, chosen: number | null = null) {
     info,
     newest: newestByLink(frame),
     chosen,
+    highlight,
     palette: PALETTES.light,
     side: SIDE,
   });
@@ -74,6 +75,12 @@ describe('the matrix of links', () => {
   it('leaves out the numbers that would touch that of the chosen replica', async () => {
     const numbers = (await drawn({}, 1)).filter((call) => call.startsWith('fillText'));
     expect(numbers.map((call) => call.split(' ')[1])).toEqual(['1', '1']);
+  });
+
+  it('lights the cell of a link, and the row of a replica', async () => {
+    const calls = await drawn({}, null, { messages: [], links: [[1, 3]], replicas: [2] });
+    expect(calls).toContain(`fillRect ${MARGIN + 3 * CELL - 3} ${MARGIN + CELL - 3} 16 16`);
+    expect(calls).toContain(`fillRect 0 ${MARGIN + 2 * CELL - 3} ${SIDE} 16`);
   });
 
   it('strikes a cut link through, and marks one with a delay or a loss of its own', async () => {

@@ -10,7 +10,6 @@ export const PRINT_COLOURS: Readonly<Record<string, string>> = {
   '--holds': '#11704A',
   '--holds-tint': '#E0F4EA',
   '--contra-tint': '#FDE8EA',
-  '--pointed': '#FFE680',
 };
 
 /** Runs `look` while the page has its print styles. The browser never paints them. */

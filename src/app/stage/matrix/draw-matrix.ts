@@ -9,12 +9,16 @@ import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { createLetterLookup, letterOfMessage } from '../../format/values.ts';
+import type { Highlight } from '../../store/state/tools.ts';
 import { type Palette, SANS, type ValueColour } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import { type Brush, type Pen, type Sized, writeMarks } from '../../widgets/canvas/sprites.ts';
+import { listLitLinks } from '../links/highlight.ts';
 
 /** Room for the replicas' numbers, px. */
 export const MARGIN = 28;
+/** How far a highlight reaches beyond a cell, so that a message does not hide it, px. */
+const LIT_MARGIN = 3;
 
 interface MatrixDrawing {
   readonly frame: Frame;
@@ -22,6 +26,7 @@ interface MatrixDrawing {
   readonly newest: NewestByLink;
   /** The selected replica, or the id of the selected message. */
   readonly chosen: number | string | null;
+  readonly highlight?: Highlight | null;
   readonly palette: Palette;
   /** Side of the square, px. */
   readonly side: number;
@@ -75,6 +80,23 @@ export function drawMatrix(pen: Pen, drawing: MatrixDrawing): void {
   drawSeats(pen, drawing, cell);
   drawLinks(pen, drawing, cell);
   drawChosen(pen, drawing, cell);
+  drawHighlight(pen, drawing, cell);
+}
+
+/** Lights the cells of links, and the row of each replica. A client has no cell, so its replica's is lit. */
+function drawHighlight(pen: Pen, { highlight, frame, palette, side }: MatrixDrawing, cell: number): void {
+  if (!highlight) return;
+  const corner = (index: number): number => MARGIN + index * cell - LIT_MARGIN;
+  const size = cell + 2 * LIT_MARGIN;
+  pen.globalCompositeOperation = 'destination-over';
+  pen.fillStyle = palette.pointed;
+  for (const [from, to] of listLitLinks(highlight, frame)) {
+    const row = typeof from === 'number' ? from : Number(to);
+    const column = typeof to === 'number' ? to : row;
+    pen.fillRect(corner(column), corner(row), size, size);
+  }
+  for (const replica of highlight.replicas) pen.fillRect(0, corner(replica), side, size);
+  pen.globalCompositeOperation = 'source-over';
 }
 
 function drawLinks(pen: Pen, { frame, palette }: MatrixDrawing, cell: number): void {

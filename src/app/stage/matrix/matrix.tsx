@@ -127,6 +127,7 @@ function useDrawing(
   drawing: Drawing,
 ): void {
   const palette = usePalette();
+  const highlight = useUi((state) => state.highlight);
   const { frame, info, newest, chosen } = drawing;
   useEffect(() => {
     const pen = canvas.current?.getContext('2d');
@@ -139,13 +140,13 @@ function useDrawing(
     canvas.current.style.width = `${side * zoom}px`;
     canvas.current.style.height = `${side * zoom}px`;
     pen.setTransform(scale, 0, 0, scale, 0, 0);
-    drawMatrix(pen, { frame, info, newest, chosen, palette, side });
+    drawMatrix(pen, { frame, info, newest, chosen, highlight, palette, side });
     registerPrintable(canvas.current, () => ({
       width: side,
       height: side,
       draw: (other, colours) => drawMatrix(other, { frame, info, newest, chosen, palette: colours, side }),
     }));
-  }, [canvas, side, zoom, frame, info, newest, chosen, palette]);
+  }, [canvas, side, zoom, frame, info, newest, chosen, highlight, palette]);
 }
 
 function selectedId(selection: Selection | null): number | string | null {

@@ -34,14 +34,15 @@ export function fateMarks(
   { frame, layout }: { readonly frame: Frame; readonly layout: Layout },
   age: number,
 ): FateMark[] {
-  return frame.fates.flatMap((fate) => {
+  const { earlierDrops = [], fates } = frame;
+  return [...fates, ...earlierDrops].flatMap((fate, index) => {
     if (fate.fate === 'taken') return [];
     const { from, to } = legAt(fate, fate.endedAt ?? fate.dueAt);
     const curve = curveForLink(layout, from, to);
     const refused = fate.fate === 'refused';
     // A message is lost part of the way along its link, but a crashed receiver loses it at its own rim.
     const at = pointAt(curve, fate.share ?? (refused || fate.fate === 'crashed' ? 0.97 : 0.5));
-    const passed = age / (refused ? BOUNCE_MS : DROP_MS);
+    const passed = index < fates.length ? age / (refused ? BOUNCE_MS : DROP_MS) : 1;
     const back = pointAt(curve, 0.97 - 0.12 * Math.min(1, passed));
     const moving = passed >= 1 ? null : refused ? back : { x: at.x, y: at.y + 22 * passed * passed };
     const why = fate.why ?? fate.fate;

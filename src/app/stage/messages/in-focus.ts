@@ -20,6 +20,7 @@ export function withoutUnused(frame: Frame, focus: StepFocus): Frame {
     ...frame,
     inFlight: frame.inFlight.filter(isShown).map(asNew),
     fates: frame.fates.filter(isShown),
+    earlierDrops: undefined,
     ...(unused.includes('timers') && {
       replicas: frame.replicas.map((replica) => ({ ...replica, timers: [] })),
     }),

@@ -255,6 +255,7 @@ function withoutLastRun({ side, cover, goal, activeTool }: UiState, info: Moved[
     search: null,
     minimising: null,
     faultMenu: null,
+    highlight: null,
     // A tool that was picked in the sandbox while the run was loading is meant for the new run.
     activeTool: activeTool && !activeTool.task ? { tool: activeTool.tool, side: [] } : null,
     lieTarget: null,

@@ -87,7 +87,16 @@ export interface ActiveTool {
   readonly task?: { readonly replicas: readonly ReplicaId[]; readonly onFault: (fault: Fault) => void };
 }
 
+/** What the stage lights while the user points at a choice. */
+export interface Highlight {
+  /** The ids of messages that are in flight, or were just lost. */
+  readonly messages: readonly string[];
+  readonly links: readonly (readonly [Endpoint, Endpoint])[];
+  readonly replicas: readonly ReplicaId[];
+}
+
 export interface ToolState {
+  readonly highlight: Highlight | null;
   /** Null is Inspect. */
   readonly activeTool: ActiveTool | null;
   readonly goal: UntilGoal;
@@ -112,6 +121,7 @@ export interface ToolActions {
   pickTool(tool: FaultTool | null): void;
   /** Uses the active tool on this target. Without one, it selects the target. */
   pickTarget(target: FaultTarget): Promise<void>;
+  setHighlight(highlight: Highlight | null): void;
   /** Opens the editor of lies. */
   editLie(target: LieTarget): void;
   /** Opens the view Order of arrival for this receiver. */
@@ -133,6 +143,7 @@ export interface ToolActions {
 }
 
 export const INITIAL_TOOLS: ToolState = {
+  highlight: null,
   activeTool: null,
   goal: { kind: 'commit' },
   progress: null,
