@@ -368,9 +368,13 @@ function inFlightWords({ inFlight }: StageScene['frame']): string {
  */
 function useWalk(box: RefObject<HTMLElement | null>, frame: Frame) {
   /** The message that has the keyboard focus. */
-  const [message, setMessage] = useState<string | null>(null);
+  const [message, setMessage] = useState<{ readonly id: string; readonly index: number } | null>(null);
+  const isToolUsed = useUi(({ activeTool }) => activeTool?.isUsed === true);
   const flights = useIsChoiceAlone() ? [] : frame.inFlight.slice(0, MESSAGES_WALKED);
-  const at = flights.findIndex(({ id }) => id === message);
+  const found = flights.findIndex(({ id }) => id === message?.id);
+  // When Drop has taken the message, the focus goes on to the next one.
+  const at =
+    found < 0 && message !== null && isToolUsed ? Math.min(message.index, flights.length - 1) : found;
 
   const walk = (by: number, { target }: { readonly target: EventTarget }) => {
     if (!(target instanceof Element)) return false;
@@ -380,7 +384,7 @@ function useWalk(box: RefObject<HTMLElement | null>, frame: Frame) {
     const here = target.closest('[data-message]') === null ? figures.indexOf(target) : figures.length + at;
     const next = (here + by + total) % total;
     const flight = flights[next - figures.length];
-    setMessage(flight?.id ?? null);
+    setMessage(flight ? { id: flight.id, index: next - figures.length } : null);
     if (flight === undefined) (figures[next] as SVGGElement | undefined)?.focus();
     return true;
   };

@@ -58,3 +58,25 @@ it.each(FAULT_TOOLS)('%s asks once more for its target, and then lets the run go
   expect(await actions.move(DELIVER)).toBe(true);
   expect(state().activeTool).toBeNull();
 });
+
+it('Crash and Drop take several targets, also if the clicks come faster than the answers', async () => {
+  const { actions, state } = await withTool('drop');
+  const [first, second, third] = state().frame.inFlight;
+  await Promise.all([first, second].map(({ id }) => actions.pickTarget({ kind: 'message', id })));
+  expect(state().frame.inFlight).toEqual([third]);
+  actions.pickTool('crash');
+  for (const replica of [1, 2]) await actions.pickTarget({ kind: 'replica', replica });
+  expect(state().frame.replicas.map(({ status }) => status)).toEqual(['up', 'crashed', 'crashed', 'up']);
+});
+
+it.each([
+  ['Deliver', (actions) => actions.move(DELIVER)],
+  ['Back', (actions) => actions.move({ ...DELIVER, back: true })],
+  ['a jump', (actions) => actions.jumpTo(1)],
+  ['Undo', (actions) => actions.undo()],
+])('%s puts a used tool away without asking', async (_, press) => {
+  const { actions, state } = await withTool('delay', 0);
+  expect(state().activeTool).toMatchObject({ tool: 'delay', isUsed: true });
+  expect(await press(actions)).toBe(true);
+  expect(state().activeTool).toBeNull();
+});

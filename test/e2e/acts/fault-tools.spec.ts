@@ -1,7 +1,7 @@
 /** The fault tools: pick a tool, pick a target, and cure the fault again. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../support/axe.ts';
-import { clickOn, middleOf } from '../support/geometry.ts';
+import { clickOn, middleOf, stillBox } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { button, caption, cursor, expectCursor, replica, round, spoken, useTool } from '../support/page.ts';
@@ -67,6 +67,31 @@ test(
       await pollFrame(page, 'inFlight').toHaveLength(1);
       await button(page, 'Heal the network').click();
       await pollFrame(page, 'cuts').toEqual([]);
+    },
+    'Drop names both ends of a message, and stays in hand for mouse and keys until Deliver': async (page) => {
+      await openPage(page);
+      for (let done = 0; done < 3; done++) await round(page);
+      await pollFrame(page, 'inFlight').toHaveLength(12);
+      await button(page, 'Drop').press('Enter');
+      await expect(replica(page, 0)).toBeFocused();
+      await page.keyboard.press('ArrowUp');
+      for (const left of [11, 10]) {
+        await expect(page.locator('.message-stop')).toBeFocused();
+        await page.keyboard.press('Enter');
+        await pollFrame(page, 'inFlight').toHaveLength(left);
+      }
+      await expect(hint(page)).toBeHidden();
+      await expect(caption(page)).toBeVisible();
+      const { x, y, width, height } = await stillBox(page.locator('.message-stop'));
+      await replica(page, 0).focus();
+      await expect(page.locator('.highlight path')).toHaveCount(0);
+      await page.mouse.move(x + width / 2, y + height / 2);
+      await expect(page.locator('.ring-stage .stage-tip')).toContainText(/R\d to R\d/);
+      await expect(page.locator('.highlight path')).toHaveCount(1);
+      await page.mouse.click(x + width / 2, y + height / 2);
+      await pollFrame(page, 'earlierDrops').toHaveLength(2);
+      await round(page);
+      await expect(button(page, 'Inspect')).toHaveAttribute('aria-pressed', 'true');
     },
     'Lie says that it is at work, and takes no second target meanwhile': async (page) => {
       await openPage(page);

@@ -60,9 +60,15 @@ export function ToolHint(): ReactNode {
   const side = active?.side ?? [];
   const chosen = side.length > 2 ? formatCount(side.length, 'replica') : endpointNames(side);
   const spoken = `${title} ${detail}${side.length > 0 ? ` You have chosen ${chosen}.` : ''}`;
-  useEffect(() => announce(spoken), [announce, spoken]);
+  // Once the tool has acted, the caption tells what it did.
+  const isHidden = active?.isUsed === true && active.refusal === undefined;
+  useEffect(() => announce(isHidden ? '' : spoken), [announce, isHidden, spoken]);
   useEffect(() => restoreFocus, []);
-  if (active === null || frame === null) return null;
+  // The last message takes the focus with it when it is dropped.
+  useEffect(() => {
+    if (isHidden && frame?.inFlight.length === 0) restoreFocus();
+  }, [isHidden, frame]);
+  if (active === null || frame === null || isHidden) return null;
   const half = [...frame.replicas.keys()].slice(Math.ceil(frame.replicas.length / 2));
   const commands = [partitionOff(side.length > 0 ? side : half, frame)];
   return (

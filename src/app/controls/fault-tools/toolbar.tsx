@@ -41,7 +41,8 @@ interface SandboxToolProps {
 function SandboxTool({ tool, isActive }: SandboxToolProps): ReactNode {
   const named = useNamed();
   const reason = useUi(({ frame }) => tool && frame && whyUnavailable(tool, frame));
-  const putsAway = useUi(({ activeTool }) => isActive && !activeTool?.isBusy);
+  // Whoever picks the tool again for the next target must still have it afterwards.
+  const putsAway = useUi(({ activeTool }) => isActive && !activeTool?.isBusy && !activeTool?.isUsed);
   const { pickTool } = useActions();
   return (
     <ToolButton

@@ -1,6 +1,6 @@
 /**
- * Lies over the sandbox's stage. While a tool is active, it shows the targets. Otherwise it shows the cure of
- * each standing fault, and the button for the selected replica's menu.
+ * Lies over the sandbox's stage. While a tool is active, it shows the targets. Unless the tool waits for its
+ * first target, it shows the cure of each standing fault, and the button for the selected replica's menu.
  */
 
 import {
@@ -66,6 +66,7 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
   const active = useUi(({ activeTool }) => (activeTool?.isBusy ? null : activeTool));
   const { frame, layout } = scene;
   const isChoosing = useOpenChoice() !== null;
+  const showsButtons = active === null ? !isChoosing : active.isUsed === true;
   const targets =
     active &&
     (layer ? (
@@ -75,7 +76,8 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
     ));
   return (
     <div className={layer ? 'fault-overlay' : 'fault-overlay is-list'} data-not-in-figure>
-      {targets ?? (!isChoosing && <StageButtons {...scene} />)}
+      {targets}
+      {showsButtons && <StageButtons {...scene} />}
     </div>
   );
 }

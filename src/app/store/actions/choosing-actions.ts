@@ -2,11 +2,13 @@
 import { brokenHere } from '../../../session/frames/broken-here.ts';
 import { type ChoosingActions, FIRST_CHOICE, selectCanChoose } from '../state/choosing.ts';
 import { selectIsCompared, type UiStore } from '../state/state.ts';
+import { putUsedToolAway } from './fault-tool-actions.ts';
 
 const HIDDEN_CHOICE =
   'Your liar is about to speak. Press Deliver to send what is selected, or leave this view to choose.';
 
-export function createChoosingActions({ getState: get, setState: set, subscribe }: UiStore): ChoosingActions {
+export function createChoosingActions(store: UiStore): ChoosingActions {
+  const { getState: get, setState: set, subscribe } = store;
   subscribe(({ landed }, { landed: before }) => {
     if (landed === before || landed?.choices === undefined) return;
     // A selection adds an event, so the time tells whether these are still the same choices.
@@ -22,7 +24,10 @@ export function createChoosingActions({ getState: get, setState: set, subscribe 
   });
   return {
     setOffersChoices: (offersChoices) => set({ offersChoices }),
-    showChoice: (index) => set({ choosing: { ...get().choosing, index, isClosed: false } }),
+    showChoice: (index) => {
+      putUsedToolAway(store);
+      set({ choosing: { ...get().choosing, index, isClosed: false } });
+    },
     closeChoice: () => set({ choosing: { ...FIRST_CHOICE, isClosed: true } }),
   };
 }

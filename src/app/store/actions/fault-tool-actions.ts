@@ -1,11 +1,24 @@
 /** Picking a fault tool, and then its target. */
 import { endpointNames } from '../../../core/text/names.ts';
-import { partitionOff, whyNotTarget, whyUnavailable } from '../../../session/frames/fault-tools.ts';
+import {
+  type FaultTool,
+  partitionOff,
+  whyNotTarget,
+  whyUnavailable,
+} from '../../../session/frames/fault-tools.ts';
 import { selectCanChoose } from '../state/choosing.ts';
 import { selectPlaying, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
 
 const NO_TARGET = 'You have not chosen anything yet. Press again to go on without this fault.';
+
+/** These tools stay in hand after a click. */
+const REPEATING_TOOLS: readonly FaultTool[] = ['crash', 'delay', 'drop'];
+
+/** A tool that has acted stays in hand only for the moment at which it did so. */
+export function putUsedToolAway({ getState: get, setState: set }: UiStore): void {
+  if (get().activeTool?.isUsed) set({ activeTool: null });
+}
 
 /** Cuts off the replicas that Partition has collected. The engine answers any later call after this one. */
 export function applyChosenSide({ getState: get }: UiStore): void {
@@ -20,6 +33,7 @@ export function applyChosenSide({ getState: get }: UiStore): void {
  */
 export function finishTool(store: UiStore): boolean {
   applyChosenSide(store);
+  putUsedToolAway(store);
   const { activeTool, frame } = store.getState();
   if (activeTool === null) return true;
   const { tool, task, isBusy, refusal } = activeTool;
@@ -57,6 +71,7 @@ export function createFaultToolActions(store: UiStore): Pick<ToolActions, 'pickT
         const byHand = tool === 'lie' && selectCanChoose(get());
         const applied = actions.applyFault({ tool, target, ...(byHand && { byHand }) });
         if (tool === 'lie') set({ activeTool: { tool, side: [], isBusy: true } });
+        if (REPEATING_TOOLS.includes(tool)) set({ activeTool: { tool, side: [], isUsed: true } });
         await applied;
         if (get().activeTool?.isBusy) set({ activeTool: null });
         return;

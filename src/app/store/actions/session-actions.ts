@@ -25,7 +25,7 @@ import {
   withNotice,
 } from '../state/state.ts';
 import { INITIAL_TOOLS } from '../state/tools.ts';
-import { applyChosenSide, finishTool } from './fault-tool-actions.ts';
+import { applyChosenSide, finishTool, putUsedToolAway } from './fault-tool-actions.ts';
 
 export function createSessionActions(dependencies: Dependencies, store: UiStore): MoveActions & RunActions {
   const controller = new PlaybackController(dependencies, store);
@@ -42,6 +42,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
   return {
     move: async (goal) => {
       closeLoop();
+      putUsedToolAway(store);
       // The user may look for the right moment with a tool in hand.
       const isSeeking = goal.back || goal.kind === 'event';
       if (!isSeeking && !finishTool(store)) return false;
@@ -59,6 +60,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       return controller.move(fromStart(goal, get().info?.start));
     },
     untilGoal: async (back) => {
+      putUsedToolAway(store);
       const { goal, selection } = get();
       const wanted = moveTo(goal, back, selection);
       if (wanted !== null) return (back || finishTool(store)) && controller.move(wanted);
@@ -67,13 +69,16 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       return false;
     },
     stopSearch: () => controller.stopSearch(),
-    jumpTo: (target, displayTime) =>
-      controller.jump(
+    jumpTo: (target, displayTime) => {
+      putUsedToolAway(store);
+      return controller.jump(
         'transport',
         () => engine.move(selectCursor(get()), { kind: 'event', target }),
         () => (displayTime === undefined ? {} : { displayTime }),
-      ),
+      );
+    },
     scrubTo: (target, kind = 'event') => {
+      putUsedToolAway(store);
       const waiting = scrubGoal !== null;
       let goal: PlayheadMove = { kind, target };
       scrubGoal = goal;

@@ -161,7 +161,7 @@ export interface RunActions {
   intervene(intervention: Intervention, control?: ControlId): Promise<boolean>;
   /** Several parts as one act: announced and undone together. Ends at the first part that is refused. */
   interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
-  /** Uses a fault tool, and puts it away. A cut or a rule also catches the messages in flight. */
+  /** Applies a fault, and puts the tool away. A cut or a rule also catches the messages in flight. */
   applyFault(fault: Fault, control?: ControlId): Promise<boolean>;
   /** Goes on to the next consequence of a corrupted ledger. */
   followCorruption(): Promise<boolean>;

@@ -81,6 +81,8 @@ export interface ActiveTool {
   readonly side: readonly ReplicaId[];
   /** Why the last target was refused. */
   readonly refusal?: string;
+  /** Set once the tool has acted. It stays in hand for more targets, until the run moves. */
+  readonly isUsed?: true;
   /** Set while the engine tries out lies for the chosen replica, which can take a second. */
   readonly isBusy?: true;
   /** A lesson's task says which replicas are targets, and receives the fault in place of the open run. */
