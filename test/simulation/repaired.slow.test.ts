@@ -94,7 +94,7 @@ describe('faults in turn', () => {
   });
 
   it('a former liar still counts', async () => {
-    const commands = ['silent', 'honest'].map((as, atMs) => ({ atMs, do: 'behave', replica: 3, as }));
+    const commands = ['silent', 'honest'].map((as, at) => ({ atMs: 25 * at, do: 'behave', replica: 3, as }));
     const { report } = await runSource(scenario(commands));
     expect(report.faulty).toEqual([3]);
     says(report.tolerance.because);

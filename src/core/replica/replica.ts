@@ -43,6 +43,8 @@ export interface ReplicaOutcome {
   readonly applied: readonly Applied[];
   /** The root of the committed application state, if it changed. */
   readonly root: Digest | null;
+  /** True if a liar sent, withheld or decided anything in this step, or its lie changed the step. */
+  readonly usesLie?: boolean;
 }
 
 export interface Replica {
@@ -142,11 +144,13 @@ export function createReplica(config: ReplicaConfig): Replica {
     const turn = { before: before.protocol, state, memory, parameters, ctx, input, effects, again };
     const told = lie.outbound(turn);
     const behaviour = before.behaviour && { ...before.behaviour, memory: told.memory };
+    const isChanged = !hears || start !== given || (told.state ?? state) !== state;
     return {
       state: createReplicaState({ ...inside, protocol: told.state ?? state }, behaviour, drawn()),
       effects: told.effects,
       applied,
       root: newRoot(before, inside),
+      usesLie: isChanged || !staysSilent(effects, told.effects),
     };
   }
 
@@ -186,6 +190,14 @@ function wrapCopy(inside: Inside): Copy {
 function needsNoApplication({ kind }: Effect): boolean {
   return kind !== 'commit' && kind !== 'execute' && kind !== 'rollback' && kind !== 'restore';
 }
+
+/** True if a liar keeps all effects of the honest step, and nobody else can notice any of its own. */
+function staysSilent(honest: readonly Effect[], told: readonly Effect[]): boolean {
+  const isLocal = ({ kind }: Effect): boolean => LOCAL_EFFECTS.includes(kind);
+  return told.every(isLocal) && honest.every((effect) => effect.kind === 'cite' || told.includes(effect));
+}
+
+const LOCAL_EFFECTS: readonly Effect['kind'][] = ['arm', 'disarm', 'persist', 'cite', 'execute', 'rollback'];
 
 /** The outcome of an input that does not concern the application, as nearly all votes do. */
 function plainOutcome(

@@ -98,6 +98,8 @@ export class InlineHost implements Host {
     invariant(signedAs !== undefined, 'expected a host that signs made-up messages, found one that cannot');
     const liars = findLiars(this.parts, control.liars, (id) => this.memory(id), control.heard);
     const message = signedAs(control.content, control.replica, liars);
+    // The message may carry the signature of any liar.
+    if ('message' in message) for (const id of control.liars) this.at(id).hasUsedLie = true;
     return { note: null, root: null, ...('message' in message ? { refused: null, ...message } : message) };
   }
 

@@ -38,7 +38,7 @@ export class PairedHost implements Host {
 
   async control(control: Control): Promise<ControlResult> {
     const result = this.inline.control(control);
-    // These change no state, and both sides would compute the same answer.
+    // These change nothing that a step reads, and both sides would compute the same answer.
     if (control.do === 'alter' || control.do === 'say') return result;
     const saved = this.inline.mark()[control.replica];
     if (saved !== undefined && result.refused === null) await this.workers.control(control, saved);

@@ -53,6 +53,7 @@ export interface SavedProcess {
   readonly behaviour: ChosenLie | null;
   /** True if it was paused before it could read its disk. */
   readonly isNew?: true;
+  readonly hasUsedLie?: true;
 }
 
 /** An outcome with the resulting state, for the history. */
@@ -83,6 +84,8 @@ export class ReplicaProcess {
   private readonly hashes: boolean;
   /** True for a new process that has not yet read its disk. */
   private isNew = false;
+  /** True once the replica has done anything that matters while it was a liar. */
+  hasUsedLie = false;
 
   constructor(parts: HostParts, self: ReplicaId) {
     const { plan, manifest, authenticator, hashes } = parts;
@@ -113,13 +116,15 @@ export class ReplicaProcess {
   /** The current state of the process, with a copy of the disk. */
   get saved(): SavedProcess {
     if (this.disk.size > PLAIN_DISK && this.disk instanceof Map) this.disk = SharedMap.of(this.disk);
-    const { state, behaviour, isNew } = this;
-    return { state, disk: copyDisk(this.disk), behaviour, ...(isNew && { isNew }) };
+    const { state, behaviour, isNew, hasUsedLie } = this;
+    const disk = copyDisk(this.disk);
+    return { state, disk, behaviour, ...(isNew && { isNew }), ...(hasUsedLie && { hasUsedLie }) };
   }
 
-  set saved({ state, disk, behaviour, isNew }: SavedProcess) {
+  set saved({ state, disk, behaviour, isNew, hasUsedLie }: SavedProcess) {
     this.state = state;
     this.isNew = isNew ?? false;
+    this.hasUsedLie = hasUsedLie ?? false;
     this.disk = copyDisk(disk);
     this.behaviour = behaviour;
   }
@@ -147,7 +152,9 @@ export class ReplicaProcess {
     return inputs.map((input) => {
       if (input.kind === 'timer' && moved?.has(input.timer)) return null;
       if (this.state === null) broken(`expected R${this.self} to be up for an input, found it crashed`);
-      const { state, effects, applied, root } = this.replica.step(this.state, this.asInput(input), at);
+      const outcome = this.replica.step(this.state, this.asInput(input), at);
+      const { state, effects, applied, root } = outcome;
+      if (outcome.usesLie) this.hasUsedLie = true;
       this.state = state;
       this.isNew = false;
       for (const effect of effects) {
@@ -214,7 +221,9 @@ export class ReplicaProcess {
     }
     if (!also || first === undefined) {
       this.setLie(as === 'honest' ? null : { as, parameters }, null);
-      return first && as !== 'honest' ? { ...done, replaced: before.map((lie) => lie.as) } : done;
+      if (first === undefined) return done;
+      if (as !== 'honest') return { ...done, replaced: before.map((lie) => lie.as) };
+      return this.hasUsedLie ? done : { ...done, endsUnusedLie: true };
     }
     if (before.length >= limits.lies)
       return { ...done, refused: `R${this.self} has ${limits.lies} lies already` };
@@ -236,7 +245,9 @@ export class ReplicaProcess {
   private alter({ message, edits, at }: ProcessControl & { do: 'alter' }): ControlResult {
     if (this.state === null) return { ...done, refused: `R${this.self} is down: it signs nothing` };
     const lie = this.replica.alter(this.state, message, edits, at);
-    return 'refused' in lie ? { ...done, refused: lie.refused } : { ...done, message: lie };
+    if ('refused' in lie) return { ...done, refused: lie.refused };
+    this.hasUsedLie = true;
+    return { ...done, message: lie };
   }
 
   private goDown(): void {

@@ -46,7 +46,7 @@ export interface HostOutcome {
 
 export type Control = ProcessControl | SayControl;
 
-/** Asks for this message with all its signatures, if the liars can make it. Changes nothing. */
+/** Asks for this message with all its signatures, if the liars can make it. */
 export interface SayControl {
   readonly do: 'say';
   readonly replica: ReplicaId;
@@ -90,6 +90,7 @@ export interface ControlResult {
   readonly root: Digest | null;
   /** As in `CommandEvent`. */
   readonly replaced?: readonly string[];
+  readonly endsUnusedLie?: true;
   /** The message of a liar, signed. */
   readonly message?: Message;
 }

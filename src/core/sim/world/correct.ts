@@ -11,7 +11,7 @@ import type { LostDiskRule, LostProgress, Regained } from '../../kernel/verdicts
 
 /** The standing of one replica; immutable. */
 export interface FaultStatus {
-  /** True if the replica was ever told to lie. */
+  /** True if the replica was ever told to lie, unless it was stopped before it used the lie. */
   readonly lied: boolean;
   /** The roots of a damaged state since the damage, by slot. Null for an undamaged state. */
   readonly damaged: ReadonlyMap<Slot, Digest> | null;
@@ -61,7 +61,6 @@ export function wasFaulty({ lied, wasDamaged, hasLostDisk }: FaultStatus = hones
   return wasDamaged ?? hasLostDisk ?? lied;
 }
 
-/** A lie ends correctness for good. */
 export function afterLie(standing: FaultStatus): FaultStatus {
   return standing.lied ? standing : { ...standing, lied: true };
 }

@@ -41,6 +41,7 @@ import { afterArm } from './timers.ts';
 import type { SlotExecution, TraceWorld, Voted, WorldConfig } from './trace-world.ts';
 import {
   applyCommand,
+  forgetUnusedLie,
   isChainAbsent,
   noteFalseReply,
   updateFaultStatus,
@@ -80,6 +81,7 @@ export function beginEvent(
     case 'command':
       if (event.refused !== null) return 0;
       applyCommand(state, event.command, config);
+      if (event.endsUnusedLie && event.command.do === 'behave') forgetUnusedLie(state, event.command.replica);
       // A delay adds to the time that the message still needed.
       if (event.delayed) state.settledAt = Math.max(state.settledAt, event.delayed.dueAt);
       if (config.cluster.work !== undefined) state.wasAbsent ||= isChainAbsent(state);

@@ -193,6 +193,12 @@ export function applyCommand(state: WorldState, command: SimCommand, config: Wor
   }
 }
 
+/** A liar that is stopped before it has sent or withheld anything is no fault. */
+export function forgetUnusedLie(state: WorldState, replica: ReplicaId): void {
+  state.speeds = state.speeds.with(replica, 1);
+  updateFaultStatus(state, replica, (standing) => ({ ...standing, lied: false }));
+}
+
 /** True if replicas are up, and each lacks more than one slot that an honest one has executed. */
 export function isChainAbsent({ timeline, running, paused, standings }: WorldState): boolean {
   const honestOnes = [...standings.keys()].filter((id) => isHonest(standings[id]));
