@@ -39,7 +39,7 @@ export function AlgorithmCards({ isAlone }: { readonly isAlone: boolean }): Reac
   const whyFixed = algorithm?.hasFixedNumbers ? FIXED : undefined;
   const close = (): void => setPanel('algorithm', false);
   const change = async (changes: RestartWith | Promise<RestartWith>): Promise<void> => {
-    if (await restart(await changes, 'algorithm')) setWantsAnswer(true);
+    if (await restart(changes, 'algorithm')) setWantsAnswer(true);
   };
   const strike = (bug: string, isStruck: boolean): void =>
     void change({ bugs: isStruck ? [...bugs, bug] : bugs.filter((other) => other !== bug) });

@@ -47,6 +47,38 @@ describe('opening', () => {
     expect(store.getState().notices).toEqual({});
   });
 
+  it('removes the problems of the run before', async () => {
+    const { store, actions } = pageOnFake();
+    await actions.open(FIRST_LIGHT);
+    actions.notify('algorithm', { tone: 'problem', text: 'This option is unknown.' });
+    await actions.open(FIRST_LIGHT);
+    expect(store.getState().notices).toEqual({});
+  });
+
+  it('ignores what was meant for the run that it replaces', async () => {
+    const { store, actions } = pageOnFake();
+    await actions.open(FIRST_LIGHT);
+    const calls = [
+      actions.open(FIRST_LIGHT),
+      actions.restart(Promise.resolve({ replicas: 7 })),
+      actions.intervene({ do: 'crash', replica: 0 }),
+    ];
+    actions.scrubTo(3);
+    expect(await Promise.all(calls)).toEqual([true, false, false]);
+    await flushPromises();
+    expect(store.getState()).toMatchObject({ frame: { cursor: 0 }, info: { interventions: [] } });
+    actions.scrubTo(4);
+    await flushPromises();
+    expect(store.getState().frame.cursor).toBe(4);
+  });
+
+  it('keeps an act if the next run cannot be opened', async () => {
+    const { actions } = pageOnFake();
+    await actions.open(FIRST_LIGHT);
+    void actions.open({ kind: 'catalogue', id: 'nothing' });
+    expect(await actions.intervene({ do: 'crash', replica: 0 })).toBe(true);
+  });
+
   it('lets go of whoever the run before had a lie or a mailbox open for', async () => {
     const { store, actions } = pageOnFake();
     await actions.open(FIRST_LIGHT);

@@ -83,15 +83,21 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       let goal: PlayheadMove = { kind, target };
       scrubGoal = goal;
       if (waiting) return;
+      let isAsked = false;
       const question = () => {
+        isAsked = true;
         goal = scrubGoal ?? goal;
         scrubGoal = null;
         return engine.move(selectCursor(get()), goal);
       };
       // Between two events, the messages are shown part of the way along their links.
-      void controller.jump('transport', question, (moved) => ({
+      const jumped = controller.jump('transport', question, (moved) => ({
         ...(goal.kind === 'time' && moved.stopped === null && { displayTime: goal.target ?? 0 }),
       }));
+      void jumped.then(() => {
+        // A jump that was left out has not taken its goal, which would block all later ones.
+        if (!isAsked) scrubGoal = null;
+      });
     },
     play: () => {
       closeLoop();
@@ -151,11 +157,11 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       const question = async () =>
         seenBy(engine, viewer, await openWithEntry(engine, store, source, cursor), keepsLetters);
       putToolAway();
-      return controller.jump('scenario', question, anew);
+      return controller.open(question, anew);
     },
     restart: (changes, control = 'parameters') => {
       putToolAway();
-      return controller.jump(control, () => engine.restart(changes, selectCursor(get())), anew);
+      return controller.jump(control, async () => engine.restart(await changes, selectCursor(get())), anew);
     },
     intervene: (intervention, control) => get().actions.interveneAll([intervention], control),
     interveneAll: (parts, control = 'faults') => {
@@ -210,11 +216,20 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   };
 }
 
+/** The controls whose notices are about the page or a file, and not about the open run. */
+const OUTLASTS_RUN: readonly string[] = [
+  'own',
+  'page',
+  'files',
+  'unopened',
+  'progress',
+] satisfies ControlId[];
+
 /** Replaces the notices about the run that was open before. */
 function noticesOnOpening({ notices }: UiState, { corrected, nameWarnings = [] }: Moved): UiState['notices'] {
-  const { address: _address, edition: _edition, names: _names, ...others } = notices;
+  const others = Object.entries(notices).filter(([control]) => OUTLASTS_RUN.includes(control));
   return {
-    ...others,
+    ...Object.fromEntries(others),
     ...(corrected && { edition: { tone: 'info', text: correctedWords(corrected) } }),
     ...(nameWarnings.length > 0 && { names: { tone: 'info', text: nameWarnings.join(' ') } }),
   };

@@ -28,6 +28,11 @@ const STRIDE_MS = { min: 120, max: 320 } as const;
 /** Playing that begins within this time after a run was opened has begun by itself, ms. */
 const FRESH_MS = 200;
 
+type Question = () => Promise<Moved | Problem>;
+
+/** What else changes in the state when an answer arrives. */
+type StateChanges = (moved: Moved) => Partial<UiState>;
+
 export class PlaybackController {
   /** Absent until a second stage is asked for. Only the sandbox has one, so other screens do not load it. */
   beside: BesideBranch | undefined;
@@ -38,6 +43,7 @@ export class PlaybackController {
   private endClip: (hasArrived: boolean) => void = () => {};
   private stopAsked = false;
   private arrivedAt = 0;
+  private runsOpened = 0;
 
   constructor(dependencies: Dependencies, store: UiStore) {
     this.dependencies = dependencies;
@@ -80,25 +86,21 @@ export class PlaybackController {
     });
   }
 
-  /**
-   * Immediate move to the frame of the answer.
-   * @param more further changes of the state
-   */
-  jump(
-    control: ControlId,
-    question: () => Promise<Moved | Problem>,
-    more?: (moved: Moved) => Partial<UiState>,
-  ): Promise<boolean> {
-    this.endClip(false);
-    this.stopSearch();
-    if (this.isPlaying) this.send('pause');
-    return this.calls.enqueue(async () => {
-      const moved = await this.calls.ask(control, question);
-      if (moved === null) return false;
-      this.send('opened');
-      await this.arrive(moved, more?.(moved));
-      return true;
-    });
+  /** Replaces the open run with that of the answer. */
+  open(question: Question, more: StateChanges): Promise<boolean> {
+    return this.interrupt(() =>
+      this.jumpNow('scenario', question, (moved) => {
+        // What is asked for before the first run is shown can only be meant for that run.
+        if (this.store.getState().info !== null) this.runsOpened++;
+        return more(moved);
+      }),
+    );
+  }
+
+  /** Immediate move to the frame of the answer. It is left out if another run opens before its turn. */
+  jump(control: ControlId, question: Question, more?: StateChanges): Promise<boolean> {
+    const meantFor = this.runsOpened;
+    return this.interrupt(async () => meantFor === this.runsOpened && this.jumpNow(control, question, more));
   }
 
   /** At a liar's choice, playing begins only if the user has asked to send it. */
@@ -119,6 +121,21 @@ export class PlaybackController {
 
   stopSearch(): void {
     this.stopAsked = true;
+  }
+
+  private interrupt(task: () => Promise<boolean>): Promise<boolean> {
+    this.endClip(false);
+    this.stopSearch();
+    if (this.isPlaying) this.send('pause');
+    return this.calls.enqueue(task);
+  }
+
+  private async jumpNow(control: ControlId, question: Question, more?: StateChanges): Promise<boolean> {
+    const moved = await this.calls.ask(control, question);
+    if (moved === null) return false;
+    this.send('opened');
+    await this.arrive(moved, more?.(moved));
+    return true;
   }
 
   private send(event: PlayerEvent): void {

@@ -156,7 +156,7 @@ export interface MoveActions {
 export interface RunActions {
   /** With a `viewer`, even the first picture shows only what that replica knows. */
   open(source: SessionSource, at?: number, viewer?: ReplicaId, keepsLetters?: boolean): Promise<boolean>;
-  restart(changes: RestartWith, control?: ControlId): Promise<boolean>;
+  restart(changes: RestartWith | Promise<RestartWith>, control?: ControlId): Promise<boolean>;
   /** Acts at the playhead. A future that was seen or planned there is kept as a branch. */
   intervene(intervention: Intervention, control?: ControlId): Promise<boolean>;
   /** Several parts as one act: announced and undone together. Ends at the first part that is refused. */
