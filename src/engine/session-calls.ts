@@ -17,6 +17,7 @@ import { fileService } from '../session/loading/file-service.ts';
 import { localViewService } from '../session/local-view/service.ts';
 import { loopService } from '../session/loop/service.ts';
 import { reasonService } from '../session/narration/reasons/service.ts';
+import { outcomeService } from '../session/outcome/service.ts';
 import { timelineService } from '../session/timeline/service.ts';
 
 export const sessionServices = [
@@ -26,6 +27,7 @@ export const sessionServices = [
   branchService,
   comparisonService,
   withoutFaultService,
+  outcomeService,
   timelineService,
   inspectionService,
   algorithmService,

@@ -25,7 +25,7 @@ import {
   withRowsFor,
 } from './grid/fit.ts';
 import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
-import { fitBoth, withColumnsOf } from './grid/pair.ts';
+import { findDifferingSlot, fitBoth, withColumnsOf } from './grid/pair.ts';
 import { BalancesContext, withBalances } from './parts/balances.ts';
 import { LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
@@ -147,7 +147,8 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   const balances = useContext(BalancesContext);
   const whole = other ? withColumnsOf(own, other) : withBalances(own, balances);
   const hidesCounts = useUi((state) => selectIsNarrated(state) && state.enlarged !== 'board');
-  const pinned = useUi((state) => state.pinnedSlot ?? selectToldSlot(state));
+  const differing = other && findDifferingSlot(own, other);
+  const pinned = useUi((state) => state.pinnedSlot ?? differing ?? selectToldSlot(state));
   const earlier = useBoardBefore(whole);
   // A lesson with balances points at the changes itself, so it has no dots.
   const before = balances.length > 0 ? undefined : earlier;

@@ -14,7 +14,6 @@ import { frameAt } from '../local-view/shown.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { describeOutcome } from './outcome.ts';
 import { shareLetters } from './shared-letters.ts';
 
 const divergedAt = new WeakMap<PageRun, WeakMap<PageRun, number>>();
@@ -46,10 +45,7 @@ export async function framesOfOtherRun(
   const frames = evenCursors(first, last, max).map((cursor) =>
     withRepairs(other, withBoard(other, other.frame(cursor), here?.board)),
   );
-  const there = frames.at(-1);
-  const outcomes = here &&
-    there && { here: describeOutcome(open, here), there: describeOutcome(other, there) };
-  return { frames, outcomes, behind: !isFar() && other.ended === null };
+  return { frames, behind: !isFar() && other.ended === null };
 }
 
 /** Branches differ in protocol only when the user has asked for that. */

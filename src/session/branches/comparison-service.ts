@@ -1,6 +1,7 @@
 /** The calls that show another branch beside the open one, and compare the two. */
 
 import type { TimeUs } from '../../core/kernel/ids.ts';
+import type { OutcomePair } from '../frames/outcome-report.ts';
 import { type FaultLeftOut, type WayBeside, WITHOUT_FAULT } from '../frames/way.ts';
 import { localInfo, visibleFrame } from '../local-view/visible.ts';
 import type { KeptBranch, RunWithout } from '../open/branches.ts';
@@ -65,6 +66,16 @@ export const comparisonService = (session: OpenSession) => ({
         ...(way.info && { info: localInfo(way.info, replica, run) }),
       };
     },
+  }),
+  /** How the open run and the one beside it end. Null in a local view. */
+  outcomesBeside: defineCall({
+    async full(id: number): Promise<OutcomePair | Problem | null> {
+      const branch = await branchBeside(session, id);
+      if ('problem' in branch) return branch;
+      const { compareEnds } = await import('../outcome/report.ts');
+      return compareEnds(session, branch.run);
+    },
+    local: () => null,
   }),
   /** The verdicts of the run beside the open one, at one of its own cursors. */
   verdictsBeside: defineCall({

@@ -45,7 +45,7 @@ export async function stopAtChoice(run: PageRun, departure: Departure, arrival: 
 }
 
 /** Commands that come last in the instant are the user's later acts, and are not part of it here. */
-async function endOfInstant(run: PageRun, event: number): Promise<number> {
+export async function endOfInstant(run: PageRun, event: number): Promise<number> {
   const { index } = run.recording.log;
   const at = index.timeOf(event);
   await run.extend(() => index.timeOf(run.length - 1) > at);

@@ -20,13 +20,8 @@ export interface FaultLeftOut {
   readonly leftOut: readonly string[];
 }
 
-/** What has come of each of two runs, as a clause in which the names of values are marked. */
-export type Outcomes = Readonly<Record<'here' | 'there', string>>;
-
 /** Frames of another branch at the open branch's times. */
 export interface WayBeside {
-  /** At the last frame. A local view has none. */
-  readonly outcomes?: Outcomes | undefined;
   /** In ascending order, at least one. */
   readonly frames: readonly Frame[];
   /** True when the other branch is not yet simulated as far as the open one: call again. */

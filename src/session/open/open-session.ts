@@ -128,6 +128,13 @@ export class OpenSession {
     this.turningPoints.set(run, new TurningPoints(run, await commentary));
     return run;
   }
+
+  /** A session of its own, without workers, in which a run can be tried out. */
+  async openCopy(session: PageSession, after: Parameters<OpenSession['begin']>[1]): Promise<OpenSession> {
+    const copy = new OpenSession(null, this.keeping, this.narratorsOf);
+    copy.branches.startOver(await copy.begin(session, after), []);
+    return copy;
+  }
 }
 
 /** The seed and the cluster size determine the liar, so both are part of the key. */

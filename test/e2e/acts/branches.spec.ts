@@ -89,7 +89,7 @@ test(
       await waitForMove(page, () => button(page, 'Deliver').click());
       await expect(without).toContainText('1 request answered');
       await expect(page.locator('.pair-sent')).toHaveText([/^\d+ message/, /^\d+ message/]);
-      await expect(page.locator('.pair-headline')).toContainText(/R0’s crash.*no payment.*executed A/);
+      await expect(page.locator('.pair-headline')).toContainText(/R0’s crash.*820 ms.*leader.*100 ms/);
       await expect.poll(() => overlaps(page)).toEqual([]);
       await expectNoAxeViolations(areas(page, 'stage'));
       await button(page, 'Close the comparison').click();

@@ -152,9 +152,10 @@ it('does not call a repaired replica corrupted in a comparison', async () => {
   const page = await corrupted([2]);
   await page.act(page.now().frame.replicas[2].repairs);
   const { info, frame } = page.now();
-  const { frames, outcomes } = await page.engine.wayBeside(info.branches[0].id, 0, frame.cursor, 1);
+  const { frames } = await page.engine.wayBeside(info.branches[0].id, 0, frame.cursor, 1);
   expect(frames.at(-1).replicas[2].corrupted).toBe(false);
-  expect(outcomes.here).toBe(outcomes.there);
+  const { here, there } = await page.engine.outcomesBeside(info.branches[0].id);
+  expect([here.corrupted, there.corrupted]).toEqual([[], []]);
 });
 
 it('ends without a repair if no hash has a quorum', async () => {

@@ -1,8 +1,8 @@
 /** The ring, the board, Inside and both halves of a comparison are about the same thing. */
 import { expect, it, onTestFinished } from 'vitest';
-import { fitBoth, withColumnsOf } from '../../../src/app/board/grid/pair.ts';
+import { findDifferingSlot, fitBoth, withColumnsOf } from '../../../src/app/board/grid/pair.ts';
 import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
-import { splitAtValues } from '../../../src/session/narration/text/values.ts';
+import { compareOutcomes } from '../../../src/session/outcome/text/comparison.ts';
 import { narrated } from '../../support/app/narrated.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
@@ -29,7 +29,7 @@ async function failedLie(): Promise<Sandbox> {
 async function compare({ engine, now }: Sandbox) {
   const { cursor, board } = now().frame;
   good(await engine.leaveOutFault(cursor, (await engine.listFaults()).at(-1).id));
-  const { frames, outcomes } = good(await engine.wayBeside(WITHOUT_FAULT, cursor, cursor, 1));
+  const { frames } = good(await engine.wayBeside(WITHOUT_FAULT, cursor, cursor, 1));
   const other = frames[0].board;
   expect([other.holdings, other.accounts]).toEqual([board.holdings, board.accounts]);
   for (const width of board.columns ? [300, 380, 520] : []) {
@@ -37,7 +37,7 @@ async function compare({ engine, now }: Sandbox) {
       fitBoth(withColumnsOf(own, theirs), theirs, { width, height: 300, font: 12 });
     expect(place(other, board).columns).toEqual(place(board, other).columns);
   }
-  return outcomes;
+  return good(await engine.outcomesBeside(WITHOUT_FAULT));
 }
 
 it('follows the replicas that commit, and shows one copy of the liar', async () => {
@@ -51,10 +51,15 @@ it('follows the replicas that commit, and shows one copy of the liar', async () 
   expect(rules.join()).not.toMatch(/commit/);
 });
 
-it('compares what has been paid with and without a lie', async () => {
-  const { here, there } = await compare(await failedLie());
-  expect([here, there].map((clause) => splitAtValues(clause)[1])).toEqual(['B', 'A']);
-  expect(here.match(/R\d/g)).toEqual(['R2', 'R3']);
+it('compares what is paid with and without a lie, and shows the slot that differs', async () => {
+  const page = await failedLie();
+  await page.play();
+  const { here, there } = await compare(page);
+  expect([here, there].map(({ values }) => values[0].name)).toEqual(['B', 'A']);
+  const { board, cursor } = page.now().frame;
+  const [{ board: other }] = good(await page.engine.wayBeside(WITHOUT_FAULT, cursor, cursor, 1)).frames;
+  expect([findDifferingSlot(board, other), findDifferingSlot(other, board)]).toEqual([1, 1]);
+  expect(findDifferingSlot(board, board)).toBeUndefined();
 });
 
 it('compares a fork by the same account, and not by what liars tell each other', async () => {
@@ -63,8 +68,7 @@ it('compares a fork by the same account, and not by what liars tell each other',
   await lie(page, 1);
   await page.play(6);
   const { here, there } = await compare(page);
-  const violation = page.now().frame.broken.headline.slice(1);
-  expect([here, there].map((clause) => clause.includes(violation))).toEqual([true, false]);
+  expect([here.violation.property, there.violation]).toEqual([page.now().frame.broken.property, null]);
   expect(JSON.stringify(await page.engine.compare(WITHOUT_FAULT))).not.toContain('ASIDE');
 });
 
@@ -76,7 +80,8 @@ it.each(firstScenarios)(
     await page.use('crash', 1);
     expect(page.now().frame.subject.replica).toBe(1);
     await page.play(5);
-    expect(JSON.stringify(await compare(page))).not.toMatch(/undefined|null/);
+    const sides = { here: 'Here', there: 'There' };
+    expect(compareOutcomes(await compare(page), sides)).not.toMatch(/undefined|null|NaN/);
   },
 );
 

@@ -36,7 +36,7 @@ export async function narrateMixedFaults(protocol: string, seed: number) {
 }
 
 /** A tool on a replica or a message, an entry of a replica's menu, or a standing rule. */
-function drawFault({ frame, info }: Moved, rng: Rng): object {
+export function drawFault({ frame, info }: Moved, rng: Rng): object {
   const { id: replica, timers } = rng.pick('replica', frame.replicas);
   const onReplica = { tool: rng.pick('tool', FAULT_TOOLS), target: { kind: 'replica', replica } };
   const entries = replicaFaults(frame, info, replica)

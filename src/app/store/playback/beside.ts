@@ -195,8 +195,6 @@ export class BesideBranch {
       const { info, without } = way as BranchBeside;
       if (without !== undefined) this.update(beside, { without });
       if (info !== undefined) this.update(beside, { info });
-      // The headline must not tell the end of a move that is still to be shown.
-      if (from === to) this.update(beside, { outcomes: way.outcomes });
       if (!way.behind || looks === LOOKS - 1) return way.frames;
     }
     return [];

@@ -11,7 +11,7 @@ import type { LieTarget } from '../../../session/choices/editor/lie-sheet.ts';
 import type { Fault, FaultTarget, FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { LoopEnding } from '../../../session/frames/loop.ts';
-import type { FaultLeftOut, Outcomes } from '../../../session/frames/way.ts';
+import type { FaultLeftOut } from '../../../session/frames/way.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { EventQuery } from '../../../session/timeline/search.ts';
 import type { PageVerdict } from '../../../session/verdicts/obstacle.ts';
@@ -35,7 +35,6 @@ export interface MoveProgress {
 
 /** The second stage, which shows another branch at the same time on the clock. */
 export interface Beside {
-  readonly outcomes?: Outcomes | undefined;
   /** The time of the difference to which the user has stepped last. */
   readonly walkedTo?: TimeUs;
   readonly branch: number;

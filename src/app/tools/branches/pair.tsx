@@ -7,13 +7,12 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatCount, sentenceCase } from '../../../core/text/names.ts';
 import type { BranchDifference } from '../../../session/branches/compare.ts';
-import { answeredWords, compareOutcomes, unplayedWords } from '../../../session/branches/text/beside.ts';
+import { answeredWords, unplayedWords } from '../../../session/branches/text/beside.ts';
 import { divergenceWords, type SideWords } from '../../../session/branches/text/differences.ts';
 import { leftOutWords } from '../../../session/branches/text/fault-names.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { IndicatorFace, useJudgedMoment } from '../../guarantees/indicator.tsx';
 import { type JudgedMoment, STATUS_OF } from '../../guarantees/status.ts';
-import { withChips } from '../../parts/value-chip.tsx';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { branchName, comparedWords, sideWords } from '../../store/playback/branch-names.ts';
 import { reachedDifferences, shownDifference } from '../../store/playback/step-differences.ts';
@@ -26,6 +25,7 @@ import { BesideStage } from './beside-stage.tsx';
 import { differingSeats } from './differing.ts';
 import { Marks } from './marks.tsx';
 import { useBesideFrame } from './other-store.ts';
+import { PairHeadline } from './pair-headline.tsx';
 import './branches.css';
 
 /** The first difference explains the outcome. A later one is shown only if the user has stepped to it. */
@@ -35,7 +35,8 @@ function selectShownDifference(state: UiState): BranchDifference | null {
   return shownDifference(differences, { cursor: selectCursor(state), at: state.displayTime });
 }
 
-export function PairHead(): ReactNode {
+/** @param tellsFuture if false, the outcomes appear only when the open run has ended */
+export function PairHead({ tellsFuture }: { readonly tellsFuture: boolean }): ReactNode {
   const named = useNamed();
   const beside = useUi((state) => state.beside);
   const info = useUi((state) => state.info);
@@ -49,11 +50,7 @@ export function PairHead(): ReactNode {
   return (
     <section className="pair-head flex-line" aria-label="Two runs compared">
       <div className="pair-sentence">
-        {beside.outcomes && (
-          <p className="pair-headline">
-            {withChips(compareOutcomes(beside.outcomes, nameSides(beside, info)))}
-          </p>
-        )}
+        <PairHeadline branch={beside.branch} sides={nameSides(beside, info)} tellsFuture={tellsFuture} />
         <p className="hint">
           {shown === null ? named(comparedWords(beside)) : <Difference beside={beside} difference={shown} />}
         </p>

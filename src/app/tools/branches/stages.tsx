@@ -19,7 +19,7 @@ export function Stages({ editable = true }: { readonly editable?: boolean }) {
   if (viewer !== undefined) return <KnownAndTrue viewer={viewer} editable={editable} />;
   return (
     <div className={beside ? 'stages is-pair' : 'stages'} data-figure={beside ? 'two branches' : undefined}>
-      {beside && <PairHead />}
+      {beside && <PairHead tellsFuture={editable} />}
       <div className="stages-seat">
         {beside && <HereTitle />}
         <Picture editable={editable}>{beside && <HereMarks />}</Picture>

@@ -1,15 +1,9 @@
-/** Two runs side by side: what came of each, and what one protocol leaves out of the other one's script. */
+/** Two runs side by side: their answers so far, and what one protocol leaves out of the other's script. */
 
 import { lieWords } from '../../../core/text/lies.ts';
 import { endpointNames, fieldName, formatCount, joinWithAnd } from '../../../core/text/names.ts';
 import type { Frame } from '../../frames/frame.ts';
 import type { ReplacedLie, Unplayed } from '../../frames/unplayed.ts';
-import type { Outcomes } from '../../frames/way.ts';
-
-/** @param sides how a sentence begins for each run: "With R0’s lie" */
-export function compareOutcomes({ here, there }: Outcomes, sides: Outcomes): string {
-  return here === there ? `In both runs, ${here}.` : `${sides.here}, ${here}. ${sides.there}, ${there}.`;
-}
 
 /** "2 requests answered". Empty before the first answer. */
 export function answeredWords({ clients }: Frame): string {

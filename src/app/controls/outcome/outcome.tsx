@@ -1,0 +1,79 @@
+/** "How does it end?" The answer is hidden until it is asked for or reached, so a class can predict it. */
+import { FastForward } from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { divergenceWords, WITH_AND_WITHOUT } from '../../../session/branches/text/differences.ts';
+import type { Consequence } from '../../../session/frames/outcome-report.ts';
+import { answerSentence, describeEffect, listCaveats } from '../../../session/outcome/text/report.ts';
+import { withChips } from '../../parts/value-chip.tsx';
+import { useAsk } from '../../store/hooks/use-ask.ts';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { selectHasEnded } from '../../store/playback/run-end.ts';
+import { Button } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
+import { goToConsequence } from './go-to-consequence.ts';
+import { getOutcomeStore } from './outcome-store.ts';
+import './outcome.css';
+
+export function FaultsOutcome(): ReactNode {
+  const named = useNamed();
+  const store = getOutcomeStore(usePage().store);
+  const { key, isAsked, report } = useStore(store);
+  const hasEnded = useUi(selectHasEnded);
+  const isLocal = useUi(({ info }) => info?.viewer !== undefined);
+  const answer = useRef<HTMLParagraphElement>(null);
+  const isWanted = !isLocal && (isAsked || hasEnded);
+  // The user may have played beyond the limit of an earlier try, so the end of the run asks again.
+  const { value, loading } = useAsk(isWanted ? `${hasEnded} ${key}` : null, async (engine) => ({
+    key,
+    report: await engine.outcome(),
+  }));
+  useEffect(() => {
+    if (!loading && value?.key === store.getState().key) store.setState({ report: value.report });
+  }, [store, value, loading]);
+  if (isLocal) return null;
+
+  const ask = (): void => {
+    store.setState({ isAsked: true });
+    // The button is about to disappear, and the keyboard must not lose its place.
+    answer.current?.focus({ preventScroll: true });
+  };
+  return (
+    <div className="faults-outcome flex-line">
+      <p ref={answer} className="outcome-answer" role="status" tabIndex={-1}>
+        {report === null && isAsked && <span className="hint">Playing the run to its end…</span>}
+        {report !== null && (
+          <>
+            <strong>{withChips(answerSentence(report))}</strong>{' '}
+            <span className="hint">{named(listCaveats(report).join(' '))}</span>
+          </>
+        )}
+      </p>
+      {report === null && !isAsked && (
+        <Button onClick={ask}>
+          <FastForward size={14} /> How does it end?
+        </Button>
+      )}
+      {report?.consequence && <ConsequenceButton consequence={report.consequence} />}
+    </div>
+  );
+}
+
+/** What one fault has changed, in a few words. Nothing while the outcome is hidden. */
+export function FaultEffect({ id }: { readonly id: string }): ReactNode {
+  const report = useStore(getOutcomeStore(usePage().store), (state) => state.report);
+  const effect = report?.effects.find((candidate) => candidate.id === id);
+  if (report === null || effect === undefined) return null;
+  return <span className="fault-effect hint">{withChips(describeEffect(effect, report.outcome))}</span>;
+}
+
+function ConsequenceButton({ consequence }: { readonly consequence: Consequence }): ReactNode {
+  const named = useNamed();
+  const { store } = usePage();
+  const sentence = divergenceWords(consequence.what, WITH_AND_WITHOUT);
+  return (
+    <Button title={named(sentence)} onClick={() => void goToConsequence(store, consequence.at, sentence)}>
+      First consequence
+    </Button>
+  );
+}

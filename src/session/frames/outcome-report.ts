@@ -1,0 +1,32 @@
+/** What the engine answers to "How does it end?" */
+import type { TimeUs } from '../../core/kernel/ids.ts';
+import type { WhatDiffers } from './difference.ts';
+import type { Outcome, OutcomeKind } from './outcome.ts';
+
+export interface OutcomeReport {
+  readonly kind: OutcomeKind;
+  readonly outcome: Outcome;
+  /** Of the run without any fault. */
+  readonly usual: Outcome;
+  readonly effects: readonly EffectOfFault[];
+  /** The number of faults that were not left out one at a time. */
+  readonly untried: number;
+  readonly consequence: Consequence | null;
+}
+
+export interface EffectOfFault {
+  readonly id: string;
+  /** Of the run without this fault. */
+  readonly without: Outcome;
+  /** True for a delay that would matter, or would change the leader, only if it were longer. */
+  readonly isTooShort: boolean;
+}
+
+/** The first moment at which a replica acts differently than in the run without faults. */
+export interface Consequence {
+  readonly at: TimeUs;
+  readonly what: WhatDiffers;
+}
+
+/** Of the open run, and of the run beside it. */
+export type OutcomePair = Readonly<Record<'here' | 'there', Outcome>>;

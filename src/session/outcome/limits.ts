@@ -1,0 +1,16 @@
+/** How far the copies of a run are played to find out how it ends. */
+export const outcomeLimits = {
+  /** The most events that one copy simulates, and what it may add for each pair of replicas. */
+  events: 6_000,
+  eventsPerPair: 20,
+  /** The most events for any number of replicas. */
+  mostEvents: 20_000,
+  /** A run without a quorum is stuck after this many request timeouts in which nothing was executed. */
+  timeoutsToStall: 8,
+  /** Any other wait is followed for this many. */
+  timeoutsToGiveUp: 32,
+  /** The most faults that are left out one at a time. */
+  singleFaults: 6,
+  /** A delay is tried again with this many request timeouts, to see whether its length matters. */
+  timeoutsOfLongDelay: 4,
+} as const;

@@ -1,0 +1,81 @@
+/** Plays the open run with all its faults, with none, and without each of the first few. */
+import { compareWithout } from '../branches/compare.ts';
+import { shareLetters } from '../branches/shared-letters.ts';
+import { listFaults, type RunFault } from '../branches/without/faults.ts';
+import { simulateWithout } from '../branches/without/run-without.ts';
+import { classifyOutcome, isSameOutcome, type Outcome } from '../frames/outcome.ts';
+import type { EffectOfFault, OutcomePair, OutcomeReport } from '../frames/outcome-report.ts';
+import type { OpenSession } from '../open/open-session.ts';
+import { cursorAt } from '../playback/moves.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { outcomeLimits } from './limits.ts';
+import { combineFaults, lengthenDelay } from './other-faults.ts';
+import { type PlayedCopy, playToEnd } from './play-to-end.ts';
+import { readOutcome } from './read-outcome.ts';
+
+export async function reportOutcome(session: OpenSession): Promise<OutcomeReport> {
+  const played = await playOpenRun(session);
+  const outcome = readOutcome(played);
+  // This copy stands in for the open run, which `simulateWithout` would otherwise extend.
+  const original = await session.openCopy(session.run.session, findSeenPast(session, session.run));
+  const playWithout = async (fault: RunFault): Promise<PlayedCopy> =>
+    playBeside(session, played, (await simulateWithout(original, fault)).run);
+
+  const faults = listFaults(original.run);
+  const [first, ...others] = faults;
+  const sound =
+    first === undefined ? played : await playWithout(await combineFaults(original, [first, ...others]));
+  const usual = readOutcome(sound);
+
+  const effects: EffectOfFault[] = [];
+  // Each further copy of a run that has reached the limit would probably take just as long.
+  const tried = faults.slice(0, outcome.ending === 'limit' ? 0 : outcomeLimits.singleFaults);
+  for (const fault of tried) {
+    const without = faults.length === 1 ? usual : readOutcome(await playWithout(fault));
+    const isMild = outcome.ending === 'finished' && outcome.leaderChanges === without.leaderChanges;
+    const longer = isMild ? lengthenDelay(original.run, fault) : null;
+    const withLonger = longer && readOutcome(await playWithout(longer));
+    const isTooShort = withLonger !== null && doesLengthMatter(outcome, without, withLonger);
+    effects.push({ id: fault.id, without, isTooShort });
+  }
+
+  const comparison = sound === played ? null : await compareWithout(played.run, sound.run, 0);
+  return {
+    kind: classifyOutcome(outcome, usual),
+    outcome,
+    usual,
+    effects,
+    untried: faults.length - tried.length,
+    consequence: comparison?.differences[0] ?? null,
+  };
+}
+
+/** How the open run ends, and how another one does that stands beside it. */
+export async function compareEnds(session: OpenSession, other: PageRun): Promise<OutcomePair> {
+  const here = await playOpenRun(session);
+  const there = await playBeside(session, here, other);
+  return { here: readOutcome(here), there: readOutcome(there) };
+}
+
+function doesLengthMatter(outcome: Outcome, without: Outcome, withLonger: Outcome): boolean {
+  if (isSameOutcome(outcome, without)) return !isSameOutcome(outcome, withLonger);
+  return withLonger.leaderChanges > outcome.leaderChanges;
+}
+
+function playOpenRun(session: OpenSession): Promise<PlayedCopy> {
+  const { run, seen } = session.branches.current;
+  return playToEnd(session, run.session, { run, cursor: Math.min(seen, run.length) });
+}
+
+/** A payment gets the same letter as in the first run. */
+async function playBeside(session: OpenSession, first: PlayedCopy, run: PageRun): Promise<PlayedCopy> {
+  const played = await playToEnd(session, run.session, findSeenPast(session, run));
+  shareLetters(first.run, played.run);
+  return played;
+}
+
+/** The part of a run up to the time that the user has seen of the open one. */
+function findSeenPast({ branches: { current } }: OpenSession, run: PageRun) {
+  const seen = Math.min(current.seen, current.run.length);
+  return { run, cursor: cursorAt(run, current.run.recording.log.index.timeOf(seen - 1)) };
+}

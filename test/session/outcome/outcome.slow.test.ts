@@ -1,0 +1,117 @@
+/** "How does it end?" for the faults of a lecture. */
+import { expect, it } from 'vitest';
+import { createEngine } from '../../../src/engine/engine.ts';
+import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
+import { outcomeLimits } from '../../../src/session/outcome/limits.ts';
+import { answerTime, isSameOutcome } from '../../../src/session/frames/outcome.ts';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { good } from '../../support/pages.ts';
+
+const inMs = (outcome) => answerTime(outcome) / 1000;
+
+function lie({ engine, now, press }: Sandbox, replica: number): Promise<void> {
+  const target = { kind: 'replica', replica };
+  return press(engine.applyFault(now().frame.cursor, { tool: 'lie', target, byHand: true }));
+}
+
+async function reportOn(scenario: object) {
+  const engine = createEngine();
+  const value = { version: 1, id: 'own', protocol: { id: 'pbft', replicas: 4 }, ...scenario };
+  good(await engine.open({ kind: 'json', value: { workload: { count: 1 }, ...value } }, 'inline'));
+  return engine.outcome();
+}
+
+it('tells what the crash of the leader costs, and leaves the open run as it is', async () => {
+  const page = await sandbox('first-light');
+  await page.use('crash', 0);
+  const { cursor } = page.now().frame;
+  const readOpenRun = async () => (await page.engine.move(cursor, { kind: 'event', target: cursor })).info;
+  const before = await readOpenRun();
+  const { kind, outcome, usual, consequence } = await page.engine.outcome();
+  expect([kind, inMs(outcome), outcome.leaderChanges]).toEqual(['late', 820, 1]);
+  expect([inMs(usual), usual.leaderChanges]).toEqual([100, 0]);
+  expect(consequence).toMatchObject({ at: 20_000, what: { replica: 0 } });
+  expect(await readOpenRun()).toEqual(before);
+
+  good(await page.engine.leaveOutFault(cursor, '1'));
+  const { here, there } = await page.engine.outcomesBeside(WITHOUT_FAULT);
+  expect([here, there]).toEqual([outcome, usual]);
+});
+
+it('leaves out each of two faults that take the quorum away', async () => {
+  const page = await sandbox('first-light');
+  await page.use('crash', 0);
+  await page.use('crash', 3);
+  const { kind, effects, usual } = await page.engine.outcome();
+  expect([kind, inMs(usual), ...effects.map(({ without }) => inMs(without))]).toEqual([
+    'stuck',
+    100,
+    100,
+    820,
+  ]);
+});
+
+it('names a replica that stays behind, and counts no change of leader for its timeouts', async () => {
+  const page = await sandbox('first-light');
+  await page.play(2);
+  await page.use('partition', 3);
+  const { kind, outcome } = await page.engine.outcome();
+  expect([kind, outcome.behind, outcome.leaderChanges]).toEqual(['behind', [3], 0]);
+});
+
+it.each([
+  { replica: 0, makesDifference: true, isTooShort: true },
+  // No delay of one backup matters, however long it is.
+  { replica: 3, makesDifference: false, isTooShort: false },
+])('calls a delay of replica $replica too short only if a longer one would do more', async (wanted) => {
+  const page = await sandbox('first-light');
+  await page.play(1);
+  await page.use('delay', wanted.replica);
+  const { outcome, usual, effects } = await page.engine.outcome();
+  expect(!isSameOutcome(outcome, usual)).toBe(wanted.makesDifference);
+  expect(effects[0].isTooShort).toBe(wanted.isTooShort);
+});
+
+it('foresees the fork that only the preselected choices of two liars bring about', async () => {
+  const page = await sandbox('first-light');
+  await lie(page, 0);
+  await lie(page, 1);
+  await page.play(1);
+  const { cursor, choices } = page.now().frame;
+  const [{ liar, about }] = choices;
+  await page.press(page.engine.choose(cursor, { liar, about, hears: { 2: 'a', 3: 'silence' } }));
+  const { kind, outcome } = await page.engine.outcome();
+  await page.play();
+  expect([kind, outcome.at, outcome.playedLiars.toSorted()]).toEqual([
+    'violated',
+    page.now().frame.at,
+    [0, 1],
+  ]);
+});
+
+it('claims no end, and no lack of difference, for a run that is too long', async () => {
+  const { kind, outcome, usual, effects } = await reportOn({
+    workload: { count: 300 },
+    commands: [{ atMs: 0, do: 'crash', replica: 3 }],
+  });
+  expect([kind, effects, isSameOutcome(outcome, usual)]).toEqual(['limit', [], false]);
+});
+
+it('tries only the first faults singly, and takes all of them out of the usual run', async () => {
+  const commands = Array.from({ length: 10 }, (_, index) => [
+    { atMs: 10 * index, do: 'crash', replica: 0 },
+    { atMs: 10 * index + 5, do: 'recover', replica: 0 },
+  ]).flat();
+  const { effects, untried, usual } = await reportOn({ commands, network: { lossRate: 0.2 } });
+  expect([effects.length, untried]).toEqual([outcomeLimits.singleFaults, 11 - outcomeLimits.singleFaults]);
+  expect(usual).toEqual((await reportOn({})).outcome);
+});
+
+it('reveals nothing in a local view, or while a liar is hidden', async () => {
+  const page = await sandbox('first-light');
+  await page.use('crash', 0);
+  good(await page.engine.setLocalView(1, 0));
+  const hidden = await sandbox('hidden-liar');
+  expect([await page.engine.outcome(), await hidden.engine.outcome()]).toEqual([null, null]);
+  expect(await page.engine.outcomesBeside(WITHOUT_FAULT)).toBeNull();
+});
