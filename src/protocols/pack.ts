@@ -12,8 +12,10 @@ export interface Pack<S = unknown> {
   /** The place in lists. The lowest comes first. */
   readonly order: number;
   readonly definition: Manifest<S>;
-  /** In the order in which they are taught. The address `#/ID` opens the first. */
+  /** An address that names no scenario, such as `#/ID?at=60`, means the first. So add new ones at the end. */
   readonly scenarios: readonly ScenarioSource[];
+  /** The id of the scenario that the menu of protocols and the protocol's page open. Absent: the first. */
+  readonly opensOn?: string;
   /** The ids of the few scenarios that the sandbox offers first. */
   readonly featured?: readonly string[];
   /** At most one scenario for each planted bug. Each is in the catalogue, and has captions. */

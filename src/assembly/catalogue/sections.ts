@@ -11,6 +11,8 @@ export type ScenarioKind = 'normal' | 'faults' | 'lies' | 'members' | 'bugs';
 export interface CataloguePlacement {
   readonly kind: ScenarioKind;
   readonly featured: boolean;
+  /** True for the scenario on which its protocol opens. Absent for all, if that is the protocol's first. */
+  readonly isDefault?: true;
   /** The id of the lab that brings it; absent for a protocol's own. */
   readonly lab?: string;
 }
@@ -18,7 +20,13 @@ export interface CataloguePlacement {
 export function toCatalogueListing(scenario: Scenario): CataloguePlacement {
   const lab = labs.find(({ scenarios }) => scenarios?.some(({ id }) => id === scenario.id));
   const featured = [...loaded.packs, ...labs].some((owner) => owner.featured?.includes(scenario.id));
-  return { kind: classifyScenario(scenario), featured, ...(lab && { lab: lab.id }) };
+  const isDefault = loaded.packs.some(({ opensOn }) => opensOn === scenario.id);
+  return {
+    kind: classifyScenario(scenario),
+    featured,
+    ...(isDefault && { isDefault }),
+    ...(lab && { lab: lab.id }),
+  };
 }
 
 /** Follows from what the scenario does. Of several kinds the rarest counts. */

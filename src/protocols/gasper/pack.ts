@@ -2,13 +2,15 @@
 import { definePack } from '../pack.ts';
 import { gasper as definition } from './index.ts';
 import { gasperBugs } from './scenarios/bugs.ts';
+import { payment } from './scenarios/payment.ts';
 import { gasperRuns } from './scenarios/runs.ts';
 
 export const gasper = definePack({
   order: 9.2,
   definition,
-  scenarios: gasperRuns,
-  featured: ['gasper-first'],
+  scenarios: [...gasperRuns, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'gasper-first'],
   plantedBugs: gasperBugs,
   shownBy: { finality: 'gasper-first', liars: 'gasper-double-vote', network: 'gasper-cut' },
   final: 'later',

@@ -3,14 +3,16 @@ import { definePack } from '../pack.ts';
 import { hotstuff as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
 import { endlessRun } from './scenarios/endless.ts';
+import { payment } from './scenarios/payment.ts';
 import { runs } from './scenarios/runs.ts';
 
 export const hotstuff = definePack({
   order: 7,
   definition,
   hasLocks: true,
-  scenarios: [...runs, endlessRun],
-  featured: ['hotstuff-first'],
+  scenarios: [...runs, endlessRun, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'hotstuff-first'],
   exam: () => import('./practice/exam.ts'),
   practice: () => import('./practice/practice.ts'),
   shownBy: { finality: 'hotstuff-lock-holds', liars: 'hotstuff-fork' },

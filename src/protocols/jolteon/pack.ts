@@ -2,13 +2,15 @@
 import { definePack } from '../pack.ts';
 import { jolteon as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
+import { payment } from './scenarios/payment.ts';
 import { runs } from './scenarios/runs.ts';
 
 export const jolteon = definePack({
   order: 8,
   definition,
-  scenarios: runs,
-  featured: ['jolteon-first'],
+  scenarios: [...runs, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'jolteon-first'],
   shownBy: { finality: 'jolteon-proof-holds', liars: 'jolteon-fork' },
   conditions: () => import('./proof/conditions.ts'),
   plantedBugs: bugs,

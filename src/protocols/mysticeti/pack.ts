@@ -2,13 +2,15 @@
 import { definePack } from '../pack.ts';
 import { mysticeti as definition } from './index.ts';
 import { mysticetiBugs } from './scenarios/bugs.ts';
+import { payment } from './scenarios/payment.ts';
 import { mysticetiRuns } from './scenarios/runs.ts';
 
 export const mysticeti = definePack({
   order: 9.1,
   definition,
-  scenarios: mysticetiRuns,
-  featured: ['mysticeti-first'],
+  scenarios: [...mysticetiRuns, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'mysticeti-first'],
   plantedBugs: mysticetiBugs,
   formulas: {
     messages: 'n(n − 1)',

@@ -9,13 +9,15 @@ import {
   secretChain,
   selfishMiner,
 } from './scenarios/nakamoto.ts';
+import { payment } from './scenarios/payment.ts';
 
 export const nakamoto = definePack({
   order: 5,
   definition,
   isLeaderless: true,
-  scenarios: [nakamotoFirst, cutLongestChain, secretChain, nakamotoMajority, selfishMiner],
-  featured: ['nakamoto-first', 'secret-chain'],
+  scenarios: [nakamotoFirst, cutLongestChain, secretChain, nakamotoMajority, selfishMiner, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'nakamoto-first', 'secret-chain'],
   final: 'never',
   shownBy: {
     finality: 'secret-chain',

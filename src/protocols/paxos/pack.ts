@@ -2,13 +2,15 @@
 import { definePack } from '../pack.ts';
 import { paxos as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
+import { payment } from './scenarios/payment.ts';
 import { scenarios } from './scenarios/runs.ts';
 
 export const paxos = definePack({
   order: 6,
   definition,
-  scenarios,
-  featured: ['paxos-first', 'paxos-nobody-knows'],
+  scenarios: [...scenarios, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'paxos-first', 'paxos-nobody-knows'],
   exam: () => import('./practice/exam.ts'),
   practice: () => import('./practice/practice.ts'),
   conditions: () => import('./proof/conditions.ts'),

@@ -2,13 +2,15 @@
 import { definePack } from '../pack.ts';
 import { simplex as definition } from './index.ts';
 import { simplexBugs } from './scenarios/bugs.ts';
+import { payment } from './scenarios/payment.ts';
 import { simplexRuns } from './scenarios/runs.ts';
 
 export const simplex = definePack({
   order: 9,
   definition,
-  scenarios: simplexRuns,
-  featured: ['simplex-first'],
+  scenarios: [...simplexRuns, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'simplex-first'],
   shownBy: { finality: 'simplex-final-stays', liars: 'simplex-fork' },
   plantedBugs: simplexBugs,
   formulas: {

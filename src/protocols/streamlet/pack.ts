@@ -3,13 +3,15 @@
 import { definePack } from '../pack.ts';
 import { streamlet as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
+import { payment } from './scenarios/payment.ts';
 import { scenarios } from './scenarios/runs.ts';
 
 export const streamlet = definePack({
   order: 2,
   definition,
-  scenarios,
-  featured: ['streamlet-first'],
+  scenarios: [...scenarios, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'streamlet-first'],
   shownBy: { finality: 'streamlet-short-chain', liars: 'streamlet-fork' },
   plantedBugs,
   timing: ({ deltaMs, timerMs = 2 * deltaMs }) => ({

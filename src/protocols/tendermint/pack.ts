@@ -4,14 +4,16 @@ import { tendermint as definition } from './index.ts';
 import { tendermintBugs } from './scenarios/bugs.ts';
 import { endlessRun } from './scenarios/endless.ts';
 import { tendermintMembers } from './scenarios/members.ts';
+import { payment } from './scenarios/payment.ts';
 import { tendermintFirst, tendermintLies } from './scenarios/runs.ts';
 
 export const tendermint = definePack({
   order: 4,
   definition,
   hasLocks: true,
-  scenarios: [tendermintFirst, ...tendermintLies, ...tendermintMembers, endlessRun],
-  featured: ['tendermint-first', 'tendermint-hidden-lock'],
+  scenarios: [tendermintFirst, ...tendermintLies, ...tendermintMembers, endlessRun, payment],
+  opensOn: payment.id,
+  featured: [payment.id, 'tendermint-first', 'tendermint-hidden-lock'],
   exam: () => import('./practice/exam.ts'),
   practice: () => import('./practice/practice.ts'),
   conditions: () => import('./proof/conditions.ts'),

@@ -1,10 +1,12 @@
-/** The menu of protocols. It opens the first scenario of another one, or runs that beside the open run. */
+/** The menu of protocols. It opens another protocol, or runs that beside the open run. */
 
 import { DropdownMenu } from 'radix-ui';
 import type { ReactNode } from 'react';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { CLASSICS } from '../../routes/protocols.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { withDefaultFirst } from './sections.ts';
 
 const BESIDE = 'The same run and faults, side by side with';
 
@@ -66,9 +68,8 @@ function renderChoice({ protocol, protocolTitle = protocol, title }: CatalogueEn
   );
 }
 
-/** The first scenario of each protocol, in the catalogue's order. */
+/** The scenario on which each protocol opens, in the catalogue's order. */
 function firstOfEach(catalogue: readonly CatalogueEntry[]): readonly CatalogueEntry[] {
-  return catalogue.filter(
-    (entry, index) => catalogue.findIndex(({ protocol }) => protocol === entry.protocol) === index,
-  );
+  const byProtocol = groupBy(catalogue, ({ protocol }) => protocol);
+  return [...byProtocol.values()].flatMap((entries) => withDefaultFirst(entries).slice(0, 1));
 }

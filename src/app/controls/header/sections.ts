@@ -31,11 +31,19 @@ export function groupCatalogue(catalogue: readonly CatalogueEntry[]): readonly S
 
 /** A group for each protocol or lab, in the order of their first entries. */
 export function byOwner(entries: readonly CatalogueEntry[]): readonly ScenarioGroup[] {
-  return [...groupBy(entries, ownerOf)].map(([title, owned]) => ({ title, entries: owned }));
+  return [...groupBy(entries, ownerOf)].map(([title, owned]) => ({
+    title,
+    entries: withDefaultFirst(owned),
+  }));
 }
 
 function ownerOf({ lab, protocol, protocolTitle = protocol }: CatalogueEntry): string {
   return lab === undefined ? protocolTitle : `${sentenceCase(lab)}, on ${protocolTitle}`;
+}
+
+/** Puts the scenario on which a protocol opens before its others, which keep their order. */
+export function withDefaultFirst(entries: readonly CatalogueEntry[]): readonly CatalogueEntry[] {
+  return entries.toSorted((a, b) => Number(b.isDefault ?? false) - Number(a.isDefault ?? false));
 }
 
 export function byKind(all: readonly CatalogueEntry[]): readonly ScenarioGroup[] {

@@ -6,8 +6,9 @@ import { useId } from 'react';
 import type { About } from '../../../protocols/about.ts';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { Board } from '../../board/board.tsx';
-import { byKind, shortTitle } from '../../controls/header/sections.ts';
+import { byKind, shortTitle, withDefaultFirst } from '../../controls/header/sections.ts';
 import { Breadcrumbs } from '../../parts/breadcrumbs.tsx';
+import { ChangeRulesLink } from '../../parts/change-rules-link.tsx';
 import { Picture } from '../../picture/picture.tsx';
 import { Player } from '../../player/player.tsx';
 import { isEmbedded } from '../../routes/embed.ts';
@@ -41,7 +42,7 @@ export function ProtocolScreen() {
 }
 
 function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonly about: About }) {
-  const runs = useCatalogue(true, place.id) ?? [];
+  const runs = withDefaultFirst(useCatalogue(true, place.id) ?? []);
   const isOpen = useUi((state) => state.info?.protocol.id === place.id);
   const chosen = (runs.find(({ id }) => id === place.run) ?? runs[0])?.id;
   const isUnknown = chosen !== undefined && place.run !== undefined && place.run !== chosen;
@@ -52,11 +53,7 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
   const isAtRun = place.part === undefined || showsRules || (isBeside && place.part === 'idea');
   const toggleRules = (): void =>
     replaceAddress(protocolHash({ ...place, part: showsRules ? undefined : 'rules' }));
-  const changeLink = (
-    <a className="protocol-change" href={`#/${place.id}?open=algorithm`}>
-      Change these rules in the sandbox
-    </a>
-  );
+  const changeLink = <ChangeRulesLink protocol={place.id} className="protocol-change" />;
   const listing = isOpen && !isEmbedded() && (
     <>
       {changeLink}

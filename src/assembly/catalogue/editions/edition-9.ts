@@ -1,9 +1,22 @@
 /** What edition 9 changed in the catalogue and in the rules. */
 import { type Edition, isLie } from './concerns.ts';
 
+const ADDED_SCENARIOS = [
+  'streamlet-payment',
+  'tendermint-payment',
+  'nakamoto-payment',
+  'paxos-payment',
+  'hotstuff-payment',
+  'jolteon-payment',
+  'simplex-payment',
+  'mysticeti-payment',
+  'gasper-payment',
+  'generals-honest',
+];
+
 export const edition9: Edition = {
   before: {},
-  added: () => false,
+  added: ({ id }) => ADDED_SCENARIOS.includes(id),
   changed: [],
   corrected: [
     {

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { ListingView } from '../../../app/algorithm/listing-view.tsx';
 import { useAlgorithm } from '../../../app/algorithm/use-algorithm.ts';
+import { ChangeRulesLink } from '../../../app/parts/change-rules-link.tsx';
 import { abouts } from '../../../app/routes/protocols.ts';
 import { useUi } from '../../../app/store/hooks/use-store.ts';
 import { readSectionTitle } from '../../script/model/algorithm.ts';
@@ -22,7 +23,7 @@ export function AlgorithmPicture({ show }: { readonly show: string }): ReactNode
         dropped={info.bugs?.map(({ id }) => id) ?? []}
         paperUrl={abouts.get(algorithm.protocol)?.url}
       />
-      <a href={`#/${algorithm.protocol}?open=algorithm`}>Change these rules in the sandbox</a>
+      <ChangeRulesLink key={algorithm.protocol} protocol={algorithm.protocol} />
     </div>
   );
 }

@@ -1,32 +1,39 @@
 /** The captions of the scenarios of Gasper. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
+
+const firstSteps: readonly Caption[] = [
+  {
+    on: 'start',
+    say: 'This is Ethereum’s protocol, scaled down to 4 slots in an epoch. Each slot has a leader.',
+  },
+  {
+    on: 'gasper/tentative',
+    say:
+      'Payment A is in a block, but it is still tentative. ' +
+      'Each vote for this block, or for one that builds on it, adds to its weight.',
+  },
+  {
+    on: 'gasper/justified',
+    say:
+      'Two thirds of the stake has voted for the first block of epoch 2. ' +
+      'We say that this checkpoint is justified.',
+  },
+  {
+    on: 'gasper/final',
+    say:
+      'Two thirds of the stake has linked that checkpoint to the next one. ' +
+      'This makes it final, along with all earlier blocks.',
+  },
+];
 
 export const captions: Commentaries = {
+  'gasper-payment': {
+    captions: firstSteps,
+    conclusion: 'The payment entered a block within one slot, but it only became final epochs later.',
+  },
   'gasper-first': {
-    captions: [
-      {
-        on: 'start',
-        say: 'This is Ethereum’s protocol, scaled down to 4 slots in an epoch. Each slot has a leader.',
-      },
-      {
-        on: 'gasper/tentative',
-        say:
-          'Payment A is in a block, but it is still tentative. ' +
-          'Each vote for this block, or for one that builds on it, adds to its weight.',
-      },
-      {
-        on: 'gasper/justified',
-        say:
-          'Two thirds of the stake has voted for the first block of epoch 2. ' +
-          'We say that this checkpoint is justified.',
-      },
-      {
-        on: 'gasper/final',
-        say:
-          'Two thirds of the stake has linked that checkpoint to the next one. ' +
-          'This makes it final, along with all earlier blocks.',
-      },
-    ],
+    captions: firstSteps,
     conclusion:
       'Payment A entered a block at once, but it only became final epochs later. ' +
       'The chain kept growing in the meantime.',

@@ -2,6 +2,27 @@
 import type { Commentaries } from '../../../core/scenario/captions.ts';
 
 export const captions: Commentaries = {
+  'generals-honest': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'The commander R0 gives the order to attack. Nobody lies in this run, but the generals do ' +
+          'not know that.',
+      },
+      {
+        on: 'generals/hear',
+        say: 'Each lieutenant has its order. It cannot trust the commander, so it does not obey yet.',
+      },
+      { on: 'generals/relay', say: 'In round 2, each lieutenant tells the others which order it got.' },
+      {
+        on: 'generals/hear',
+        say: 'Each lieutenant has heard “attack” three times. It will decide when the round is over.',
+      },
+    ],
+    conclusion:
+      'All three lieutenants attack. The majority would have been the same if one of them had ' + 'lied.',
+  },
   'generals-first': {
     captions: [
       {

@@ -91,6 +91,15 @@ export const runs: readonly ScenarioSource[] = [
     commands: [twoFaced(1, [], [2, 3])],
     violated: 'validity',
   }),
+  run({
+    id: 'generals-honest',
+    title: 'Byzantine generals: nobody lies',
+    story: [
+      'The commander orders attack. The lieutenants cannot know that it has told all of them the same.',
+      'So each tells the others what it was ordered, and then follows the majority.',
+      'Any one of the four generals could lie, and the others would still agree.',
+    ],
+  }),
 ];
 
 export const bugs: readonly ScenarioSource[] = [

@@ -1,31 +1,40 @@
 /** The captions of the scenarios of HotStuff. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
+
+const firstSteps: readonly Caption[] = [
+  {
+    on: 'start',
+    say: 'Each view has one leader and one block. Votes go only to the leader of the next view.',
+  },
+  {
+    on: 'hotstuff/certified',
+    say: 'Three votes form a quorum certificate, or QC. The leader includes it in the next block.',
+  },
+  {
+    on: 'hotstuff/lock',
+    say:
+      'The second block now has a certificate too. ' +
+      'A replica that sees this certificate locks on the first block.',
+  },
+  {
+    on: 'decided',
+    slot: 1,
+    say:
+      'Three blocks in a row are certified, so the first is committed. ' +
+      'The other replicas learn this from the next proposal.',
+  },
+];
 
 export const captions: Commentaries = {
+  'hotstuff-payment': {
+    captions: firstSteps,
+    conclusion:
+      'The payment has been executed. It needed three certificates, so the leaders added empty ' +
+      'blocks after its own.',
+  },
   'hotstuff-first': {
-    captions: [
-      {
-        on: 'start',
-        say: 'Each view has one leader and one block. Votes go only to the leader of the next view.',
-      },
-      {
-        on: 'hotstuff/certified',
-        say: 'Three votes form a quorum certificate, or QC. The leader includes it in the next block.',
-      },
-      {
-        on: 'hotstuff/lock',
-        say:
-          'The second block now has a certificate too. ' +
-          'A replica that sees this certificate locks on the first block.',
-      },
-      {
-        on: 'decided',
-        slot: 1,
-        say:
-          'Three blocks in a row are certified, so the first is committed. ' +
-          'The other replicas learn this from the next proposal.',
-      },
-    ],
+    captions: firstSteps,
     conclusion:
       'All payments have been executed. ' +
       'Each round of votes certified one block, locked its parent and committed its grandparent.',

@@ -1,27 +1,36 @@
 /** The captions of the scenarios of Jolteon. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
+
+const firstSteps: readonly Caption[] = [
+  {
+    on: 'start',
+    say:
+      'Each view has a new leader, who proposes one block. ' +
+      'Votes go only to the leader of the next view.',
+  },
+  {
+    on: 'jolteon/certified',
+    say: 'Three votes form a quorum certificate, or QC. The next leader includes it in its own block.',
+  },
+  {
+    on: 'decided',
+    slot: 1,
+    say:
+      'Two blocks in a row are certified, so the first is committed. ' +
+      'The other replicas learn this from the next proposal.',
+  },
+];
 
 export const captions: Commentaries = {
+  'jolteon-payment': {
+    captions: firstSteps,
+    conclusion:
+      'The payment has been executed. It needed two certificates, so the leaders added empty ' +
+      'blocks after its own.',
+  },
   'jolteon-first': {
-    captions: [
-      {
-        on: 'start',
-        say:
-          'Each view has a new leader, who proposes one block. ' +
-          'Votes go only to the leader of the next view.',
-      },
-      {
-        on: 'jolteon/certified',
-        say: 'Three votes form a quorum certificate, or QC. The next leader includes it in its own block.',
-      },
-      {
-        on: 'decided',
-        slot: 1,
-        say:
-          'Two blocks in a row are certified, so the first is committed. ' +
-          'The other replicas learn this from the next proposal.',
-      },
-    ],
+    captions: firstSteps,
     conclusion:
       'All payments have been executed. Each round of votes certified one block and committed its parent.',
   },

@@ -1,5 +1,6 @@
 /** The captions of the scenarios of Mysticeti. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
 
 const onlyR3 = [
   {
@@ -20,29 +21,46 @@ const onlyR3 = [
   },
 ] as const;
 
+const firstSteps: readonly Caption[] = [
+  {
+    on: 'start',
+    say: 'Mysticeti builds a graph of blocks. Every replica adds one block in every round.',
+  },
+  {
+    on: 'mysticeti/propose',
+    say: 'R1 leads round 1, and its block carries payment A. The other blocks are empty.',
+  },
+  {
+    on: 'mysticeti/propose',
+    replica: 0,
+    say:
+      'The blocks of round 2 reference those of round 1. ' +
+      'A reference to the leader’s block counts as a vote for it.',
+  },
+  {
+    on: 'mysticeti/propose',
+    replica: 0,
+    say: 'Each block of round 3 references three votes. That makes it a certificate for A.',
+  },
+];
+
 export const captions: Commentaries = {
+  'mysticeti-payment': {
+    captions: [
+      ...firstSteps,
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'A has three certificates, so it is committed. Each replica executes the payment.',
+      },
+    ],
+    conclusion:
+      'The payment was committed after three rounds. The replicas needed no messages other than ' +
+      'the blocks themselves.',
+  },
   'mysticeti-first': {
     captions: [
-      {
-        on: 'start',
-        say: 'Mysticeti builds a graph of blocks. Every replica adds one block in every round.',
-      },
-      {
-        on: 'mysticeti/propose',
-        say: 'R1 leads round 1, and its block carries payment A. The other blocks are empty.',
-      },
-      {
-        on: 'mysticeti/propose',
-        replica: 0,
-        say:
-          'The blocks of round 2 reference those of round 1. ' +
-          'A reference to the leader’s block counts as a vote for it.',
-      },
-      {
-        on: 'mysticeti/propose',
-        replica: 0,
-        say: 'Each block of round 3 references three votes. That makes it a certificate for A.',
-      },
+      ...firstSteps,
       {
         on: 'decided',
         slot: 1,

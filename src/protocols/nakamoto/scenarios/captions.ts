@@ -1,37 +1,45 @@
 /** The captions of the scenarios of Nakamoto. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
+
+const firstSteps: readonly Caption[] = [
+  {
+    on: 'start',
+    say:
+      'This protocol has no leader and no votes. ' +
+      'Four miners search for a block with the payment, and chance decides who finds it first.',
+  },
+  {
+    on: 'nakamoto/found',
+    replica: 0,
+    say:
+      'R0 has found a block with the payment. ' +
+      'The payment is not safe yet, because a longer chain without it could still appear.',
+  },
+  {
+    on: 'nakamoto/found',
+    replica: 3,
+    say:
+      'R3 has built on R0’s block. ' +
+      'To undo the payment, a competing chain would now have to overtake two blocks.',
+  },
+  {
+    on: 'nakamoto/found',
+    replica: 1,
+    say:
+      'A third block has been found. ' +
+      'In this run, a payment counts as confirmed once two more blocks follow its own.',
+  },
+];
 
 export const captions: Commentaries = {
+  'nakamoto-payment': {
+    captions: firstSteps,
+    conclusion:
+      'The payment is confirmed, but it is not certain. A longer chain without it could still ' + 'appear.',
+  },
   'nakamoto-first': {
-    captions: [
-      {
-        on: 'start',
-        say:
-          'This protocol has no leader and no votes. ' +
-          'Four miners search for a block with the payment, and chance decides who finds it first.',
-      },
-      {
-        on: 'nakamoto/found',
-        replica: 0,
-        say:
-          'R0 has found a block with the payment. ' +
-          'The payment is not safe yet, because a longer chain without it could still appear.',
-      },
-      {
-        on: 'nakamoto/found',
-        replica: 3,
-        say:
-          'R3 has built on R0’s block. ' +
-          'To undo the payment, a competing chain would now have to overtake two blocks.',
-      },
-      {
-        on: 'nakamoto/found',
-        replica: 1,
-        say:
-          'A third block has been found. ' +
-          'In this run, a payment counts as confirmed once two more blocks follow its own.',
-      },
-    ],
+    captions: firstSteps,
     conclusion:
       'The payment is confirmed, but it is not certain. ' +
       'Each further block makes it harder to undo, although this never becomes impossible.',

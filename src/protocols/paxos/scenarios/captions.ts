@@ -1,5 +1,6 @@
 /** The captions of the scenarios of Paxos. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
 
 const paid = {
   on: 'crash',
@@ -20,45 +21,54 @@ const gap = {
   say: 'R0 crashes. Only R0 has accepted B in slot 2. C is chosen in slot 3, but no replica knows that.',
 };
 
+const firstSteps: readonly Caption[] = [
+  {
+    on: 'start',
+    say:
+      'There is no leader yet, and any replica may propose a value. ' + 'The client sends its payment to R0.',
+  },
+  {
+    on: 'paxos/prepare',
+    say: 'R0 begins ballot 1. Before it proposes, it asks what the others have accepted.',
+  },
+  {
+    on: 'paxos/promise',
+    replica: 1,
+    say:
+      'R1 and R2 promise to refuse any ballot lower than 1. ' +
+      'They have not accepted a value yet, so they have nothing to report.',
+  },
+  {
+    on: 'paxos/lead',
+    say:
+      'R0 has promises from a majority, so it is the leader. ' +
+      'Nobody has reported an earlier value, so it is free to propose payment A.',
+  },
+  {
+    on: 'paxos/accept',
+    replica: 1,
+    say:
+      'A majority has accepted A in the same ballot. ' +
+      'This means that A is chosen, although no replica knows it yet.',
+  },
+  {
+    on: 'paxos/chosen',
+    say:
+      'R0 counts the acceptances and learns that A is chosen. ' +
+      'It executes the payment and tells the others.',
+  },
+];
+
 export const captions: Commentaries = {
+  'paxos-payment': {
+    captions: firstSteps,
+    conclusion:
+      'The payment took two round trips, one for promises and one for acceptances. As long as ' +
+      'R0 leads, a further payment takes only one.',
+  },
   'paxos-first': {
     captions: [
-      {
-        on: 'start',
-        say:
-          'There is no leader yet, and any replica may propose a value. ' +
-          'The client sends its payment to R0.',
-      },
-      {
-        on: 'paxos/prepare',
-        say: 'R0 begins ballot 1. Before it proposes, it asks what the others have accepted.',
-      },
-      {
-        on: 'paxos/promise',
-        replica: 1,
-        say:
-          'R1 and R2 promise to refuse any ballot lower than 1. ' +
-          'They have not accepted a value yet, so they have nothing to report.',
-      },
-      {
-        on: 'paxos/lead',
-        say:
-          'R0 has promises from a majority, so it is the leader. ' +
-          'Nobody has reported an earlier value, so it is free to propose payment A.',
-      },
-      {
-        on: 'paxos/accept',
-        replica: 1,
-        say:
-          'A majority has accepted A in the same ballot. ' +
-          'This means that A is chosen, although no replica knows it yet.',
-      },
-      {
-        on: 'paxos/chosen',
-        say:
-          'R0 counts the acceptances and learns that A is chosen. ' +
-          'It executes the payment and tells the others.',
-      },
+      ...firstSteps,
       {
         on: 'paxos/propose',
         say: 'The next payment does not need a PREPARE, because the promises for ballot 1 cover every slot.',

@@ -1,25 +1,43 @@
 /** The captions of the scenarios of Simplex. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
 
 const onlyR3 = {
   on: 'simplex/notarised',
   say: 'Only R3 has three VOTEs for A. It sends a FINALIZE and its certificate, but they are lost.',
 } as const;
 
+const firstSteps: readonly Caption[] = [
+  { on: 'start', say: 'Simplex builds a chain one height at a time. Each height has a new leader.' },
+  {
+    on: 'simplex/propose',
+    say: 'R0 leads height 1 and proposes block A. Every replica will send a VOTE.',
+  },
+  {
+    on: 'simplex/notarised',
+    say:
+      'A gets three VOTEs before the timeout, so it is notarised. ' +
+      'Each replica sends a FINALIZE and moves on to height 2.',
+  },
+];
+
 export const captions: Commentaries = {
+  'simplex-payment': {
+    captions: [
+      ...firstSteps,
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'Three FINALIZEs make A final. Each replica executes the payment and answers the client.',
+      },
+    ],
+    conclusion:
+      'The block became final three message delays after its proposal. The replicas never ' +
+      'needed a lock.',
+  },
   'simplex-first': {
     captions: [
-      { on: 'start', say: 'Simplex builds a chain one height at a time. Each height has a new leader.' },
-      {
-        on: 'simplex/propose',
-        say: 'R0 leads height 1 and proposes block A. Every replica will send a VOTE.',
-      },
-      {
-        on: 'simplex/notarised',
-        say:
-          'A gets three VOTEs before the timeout, so it is notarised. ' +
-          'Each replica sends a FINALIZE and moves on to height 2.',
-      },
+      ...firstSteps,
       {
         on: 'decided',
         slot: 1,

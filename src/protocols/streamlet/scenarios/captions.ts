@@ -2,6 +2,49 @@
 import type { Commentaries } from '../../../core/scenario/captions.ts';
 
 export const captions: Commentaries = {
+  'streamlet-payment': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'Time is divided into epochs, each with a new leader. A leader proposes only when its ' +
+          'epoch begins.',
+      },
+      {
+        on: 'streamlet/request',
+        say:
+          'The payment arrives too late for epoch 1. Its leader R0 had nothing to propose, so all ' +
+          'wait for epoch 2.',
+      },
+      {
+        on: 'streamlet/propose',
+        say: 'R1 leads epoch 2. It proposes a block with the payment, and votes for it.',
+      },
+      {
+        on: 'streamlet/vote',
+        replica: 0,
+        say:
+          'The others vote for the block too. They also pass on each new message in an ECHO, so ' +
+          'that all see the same.',
+      },
+      {
+        on: 'streamlet/notarised',
+        say:
+          'Three of the four replicas have voted, so the block is notarised. It is not final yet, ' +
+          'because another branch could still overtake it.',
+      },
+      {
+        on: 'decided',
+        slot: 1,
+        say:
+          'The chain has three notarised blocks from consecutive epochs. This makes the middle one ' +
+          'final, along with the payment before it.',
+      },
+    ],
+    conclusion:
+      'The payment is final at all four replicas. The leaders had to add two empty blocks after ' +
+      'its own.',
+  },
   'streamlet-first': {
     captions: [
       {

@@ -1,34 +1,43 @@
 /** The captions of the scenarios of Tendermint. The engine loads this file when one of them is opened. */
 import type { Commentaries } from '../../../core/scenario/captions.ts';
+import type { Caption } from '../../../core/scenario/types.ts';
+
+const firstSteps: readonly Caption[] = [
+  {
+    on: 'start',
+    say:
+      'In Tendermint, the leader changes with every slot. ' +
+      'Each decision takes one proposal and two rounds of voting.',
+  },
+  {
+    on: 'tendermint/prevote',
+    replica: 1,
+    say: 'R0 has proposed a payment. Each replica responds by sending a PREVOTE to all the others.',
+  },
+  {
+    on: 'tendermint/lock',
+    say:
+      'Three PREVOTEs for one value are called a polka. ' +
+      'Each replica now locks on that value, so it will refuse other values for this slot.',
+  },
+  {
+    on: 'decided',
+    slot: 1,
+    say:
+      'Three PRECOMMITs decide the slot. ' +
+      'The replicas release their locks, and R1 takes over as the leader of slot 2.',
+  },
+];
 
 export const captions: Commentaries = {
+  'tendermint-payment': {
+    captions: firstSteps,
+    conclusion:
+      'The payment is decided after one proposal and two rounds of votes. The next slot has ' +
+      'another leader, although nothing has gone wrong.',
+  },
   'tendermint-first': {
-    captions: [
-      {
-        on: 'start',
-        say:
-          'In Tendermint, the leader changes with every slot. ' +
-          'Each decision takes one proposal and two rounds of voting.',
-      },
-      {
-        on: 'tendermint/prevote',
-        replica: 1,
-        say: 'R0 has proposed a payment. Each replica responds by sending a PREVOTE to all the others.',
-      },
-      {
-        on: 'tendermint/lock',
-        say:
-          'Three PREVOTEs for one value are called a polka. ' +
-          'Each replica now locks on that value, so it will refuse other values for this slot.',
-      },
-      {
-        on: 'decided',
-        slot: 1,
-        say:
-          'Three PRECOMMITs decide the slot. ' +
-          'The replicas release their locks, and R1 takes over as the leader of slot 2.',
-      },
-    ],
+    captions: firstSteps,
     conclusion:
       'Eight payments were decided, and each replica led twice. ' +
       'The leader changes all the time, so Tendermint needs no separate view change.',

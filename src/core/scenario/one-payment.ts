@@ -1,0 +1,17 @@
+/**
+ * The run on which a protocol with a ledger opens. All have the people, the network and the payment of
+ * PBFT's first run, so that a change of protocol changes only the protocol.
+ */
+import { balances, fixedDelay, people, transfer } from './builders.ts';
+import type { ScenarioSource } from './schema.ts';
+
+export function onePayment(own: Pick<ScenarioSource, 'id' | 'title' | 'story' | 'protocol'>): ScenarioSource {
+  return {
+    version: 1,
+    ...own,
+    names: people(2),
+    network: fixedDelay(20),
+    workload: { opening: balances({ 1: '100', 2: '50' }), commands: [transfer(1, 2, '25')] },
+    expect: { verdicts: { agreement: 'holds', progress: 'holds', 'state-root': 'holds' } },
+  };
+}
