@@ -4,6 +4,7 @@ import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import { type Beyond, endangersOnlyClients, listCounted } from '../../core/kernel/verdicts/tolerance.ts';
 import { tooFewReplicas } from '../../core/text/small-cluster.ts';
 import type { Frame, ReplicaFrame } from '../../session/frames/frame.ts';
+import { listUndecided } from '../../session/frames/undecided.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import type { Obstacle, PageVerdict } from '../../session/verdicts/obstacle.ts';
 import { formatCount, inMs } from '../format/names.ts';
@@ -149,9 +150,16 @@ export function livenessStatus({ frame, verdicts }: JudgedMoment): GuaranteeStat
   if (obstacle && frame.faulty.work && !hasLapsed) return { state: 'warning', prefix, text: 'no time limit' };
   if (obstacle !== undefined) return OBSTACLES[obstacle];
   if (hasLapsed) return OBSTACLES['no-guarantee'];
+  if (pending.length === 0 && awaitsFaultySender(frame))
+    return { state: 'warning', prefix, text: 'nothing promised' };
   if (pending.length === 0) return { state: 'holds', text: 'Liveness holds', word: 'Live' };
   const word = pending.every(({ property }) => property === 'catch-up') ? 'behind' : 'waiting';
   return { state: 'waiting', prefix, text: `${countWaiting(pending, frame)} ${word}`, word };
+}
+
+/** A broadcast need not end if its sender is faulty, so its verdicts hold although replicas still wait. */
+function awaitsFaultySender(frame: Frame): boolean {
+  return frame.faulty.now.some((id) => id === frame.task?.sender) && listUndecided(frame).length > 0;
 }
 
 function countWaiting(pending: readonly Verdict[], { clients }: Frame): string {

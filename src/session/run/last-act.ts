@@ -48,7 +48,17 @@ export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
   if (!hasEnded || parts.length === 0) return {};
   const act = faultWords(run, frame, events);
   if (act !== null) return { act };
-  return isEarly || parts.length > 1 ? { act: actWords(run, frame, events) } : {};
+  if (isEarly) return { act: `${actWords(run, frame, events)} ${unsentWords(events)}`.trim() };
+  return parts.length > 1 ? { act: actWords(run, frame, events) } : {};
+}
+
+/** A replica that stops at the start takes its first messages off the stage, which a later stop does not. */
+function unsentWords(events: readonly CommandEvent[]): string {
+  const stopped = events.flatMap(({ command }) =>
+    command.do === 'crash' || command.do === 'lose-disk' || command.do === 'pause' ? command.replica : [],
+  );
+  if (stopped.length === 0) return '';
+  return `This happens before ${plural(stopped.length, 'it has', 'they have')} sent anything.`;
 }
 
 /** What a fault tool or a repair did; null for any other action. */
