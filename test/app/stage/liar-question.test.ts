@@ -14,8 +14,8 @@ async function askAmongThree(id: string, liar: number) {
 }
 
 it('names a single receiver', async () => {
-  const { headline, rest } = await askAmongThree('generals-first', 2);
-  expect(`${headline} ${rest}`.match(/R\d/g).slice(-2)).toEqual(['R2', 'R1']);
+  const { headline } = await askAmongThree('generals-first', 2);
+  expect(headline.match(/R\d/g)).toEqual(['R2', 'R1']);
 });
 
 it('tells a false leader that it pretends, and what its message claims', async () => {
@@ -23,13 +23,15 @@ it('tells a false leader that it pretends, and what its message claims', async (
   expect(rest).toBe(`${frame.narration.sentences[0]} ${choice.situation}`);
 });
 
-it('begins with what the honest replicas have done while two liars take turns', async () => {
+it('asks first, and then tells what the honest replicas have done, while two liars take turns', async () => {
   const page = await sandbox('first-light');
   for (const liar of [0, 1]) await takeLiar(page, liar);
   for (const type of ['PREPARE', 'COMMIT']) {
     const choice = await playToChoice(page, type);
     const { frame } = page.now();
     expect(frame.narration.facts[0].who).toContain(2);
-    expect(askQuestion(choice, frame, {}).headline).toBe(frame.narration.sentences[0]);
+    const { headline, rest } = askQuestion(choice, frame, {});
+    expect(headline).toMatch(/\?$/);
+    expect(rest).toBe(frame.narration.sentences.join(' '));
   }
 });

@@ -32,7 +32,7 @@ const QUESTIONS: Readonly<Record<LiarChoice['kind'], Question>> = {
   },
 };
 
-/** If the others have just done something, the caption tells that as usual, and ends with the question. */
+/** The question is the headline. What the others have just done follows it, unless that raises an alarm. */
 export function askQuestion(
   { liar, kind, situation, receivers }: LiarChoice,
   frame: Frame,
@@ -49,7 +49,10 @@ export function askQuestion(
   const [news, ...details] = facts.some((fact) => isHonestNews(fact, frame)) ? sentences : [];
   if (news === undefined || pretence !== undefined)
     return { headline, rest: pretence ?? situation ?? question.rest };
-  return { headline: news, rest: [...(situation ? [situation] : details), headline].join(' ') };
+  const more = situation ? [situation] : details;
+  const isAlarm = frame.broken !== undefined && facts[0]?.kind === 'violation';
+  if (isAlarm) return { headline: news, rest: [...more, headline].join(' ') };
+  return { headline, rest: [news, ...more].join(' ') };
 }
 
 /** A false leader is told that it pretends, and then what its message claims or why the others listen. */
