@@ -1,9 +1,11 @@
 /** Tells a violated guarantee: what went wrong, between which replicas and values, and what allowed it. */
 import { isDigest } from '../../../core/kernel/form.ts';
 import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
+import { staysBroken } from '../../frames/broken-here.ts';
 import type { Broken } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { ShownReason } from '../../frames/reason.ts';
@@ -12,28 +14,59 @@ import { alarmHeadline } from '../../history/text/alarms.ts';
 import { explainFork, forkReason } from '../reasons/fork.ts';
 import type { Violation } from '../reasons/two-quorums.ts';
 import { citesOf, narrationOf } from '../replica-facts.ts';
+import { about } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
 import { factCause, quorumTrouble, waitingWords } from './causes.ts';
 import { factWords, letterOf, type Telling, valueNames } from './facts.ts';
+import { lostPaymentWords, returnedPaymentWords } from './lost-payments.ts';
 import { fooledWords } from './replies.ts';
 
 /** For a property without a headline. Only the Verdicts tab shows the names of properties. */
 const PLAIN_HEADLINE = 'A guarantee is violated';
+
+/** These violations describe the leaders of one moment. A fork, in contrast, stays. */
+const ABOUT_ONE_TERM = ['/leader-completeness', '/election-safety'];
 
 export function alarmWords(broken: Broken, telling: Telling): readonly string[] {
   const { faults } = brokenWords(broken, telling.frame);
   const fooled = broken.property === 'client-sound' ? fooledWords(telling.frame) : [];
   if (fooled.length > 0)
     return (broken.faulty.missing ?? broken.faulty.changed) && faults ? [...fooled, faults] : fooled;
-  // The evidence of a stall lists every replica and link, which is too much for a caption.
-  const isStall = broken.kind === 'eventually' && broken.template === undefined;
-  const stall = isStall && (quorumTrouble(telling) || waitingWords(telling, broken.replicas));
+  const cause = lieWords(broken, telling) || faults || '';
+  const lost = lostPaymentWords(broken, telling);
+  const stall = stallWords(broken, telling);
+  if (isOver(broken, stall, telling)) {
+    const at = inMs(telling.run.recording.log.index.timeOf(broken.event));
+    const recalled = [`A guarantee was violated at ${at}.`, broken.promise && `It reads “${broken.promise}”`];
+    return [...(lost ? [lost, returnedPaymentWords(telling)] : recalled), cause].flatMap(
+      (told) => told || [],
+    );
+  }
   return [
     `${broken.headline ?? PLAIN_HEADLINE}.`,
-    stall || forkWords(broken, telling) || evidenceWords(broken, broken.slot, telling),
+    lost || stall || forkWords(broken, telling) || evidenceWords(broken, broken.slot, telling),
     overlapWords(broken, telling),
-    lieWords(broken, telling) || faults || '',
+    cause,
   ].filter(Boolean);
+}
+
+/** The evidence of a stall lists every replica and link as they were, so the caption tells who waits now. */
+function stallWords(broken: Broken, telling: Telling): string {
+  const { task, replicas } = telling.frame;
+  if (broken.kind !== 'eventually') return '';
+  if (task === undefined || staysBroken(telling.frame))
+    return broken.template ? '' : quorumTrouble(telling) || waitingWords(telling, broken.replicas);
+  const undecided = broken.replicas.filter((id) => replicas[id]?.decided === undefined);
+  if (undecided.length === 0) return '';
+  const isWaiting = undecided.some((id) => replicas[id]?.status === 'up' && replicas[id].waiting);
+  return isWaiting ? waitingWords(telling, undecided) : about(undecided, `{who} {has|have} not ${task.did}.`);
+}
+
+/** True if the run has moved on from the state that the violation describes. */
+function isOver({ property, kind, event }: Broken, stall: string, { run, frame }: Telling): boolean {
+  if (frame.at <= run.recording.log.index.timeOf(event)) return false;
+  if (kind === 'eventually') return stall === '' && !staysBroken(frame);
+  return ABOUT_ONE_TERM.some((name) => property.endsWith(name));
 }
 
 /** Empty unless a liar has acted as a leader without an election, or was believed without proof. */
