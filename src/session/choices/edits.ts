@@ -1,5 +1,6 @@
 /** Picks edited versions for the ring: the second value of a lie, further votes, and a report that hides. */
 import { isSameStatement, statementOf } from '../../core/kernel/choice.ts';
+import { digestText } from '../../core/kernel/crypto/hash.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { LieEdits, LieField } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
@@ -17,6 +18,7 @@ import { listVersions, tryVersion, type Version } from './versions.ts';
 
 /** A field that names an earlier view has this number if there is none. */
 const NO_VIEW = -1;
+const INVENTED = digestText('a value that nobody has proposed');
 
 /**
  * A version with another value that the liar can sign. It prefers a rival of the same slot, then a new
@@ -71,7 +73,8 @@ function listRivals(run: PageRun, cursor: number, { event }: Spoken, own: Digest
   const place = contested.findLast(({ digest }) => digest === own);
   return contested
     .filter(({ slot, author, digest }) => slot === place?.slot && author === place.author && digest !== own)
-    .map(({ digest }) => digest);
+    .map(({ digest }) => digest)
+    .filter((digest) => digest !== INVENTED);
 }
 
 /**
@@ -101,6 +104,12 @@ export function listFurtherVotes(
     votes.push(version);
   }
   return votes.slice(0, limits.votesOnRing - offered.length);
+}
+
+/** A vote for a value that nobody has proposed. It is always the same one, so it takes only one letter. */
+export function findInventedVote(run: PageRun, draft: Draft): Version | undefined {
+  const versions = listVersions(draft, run.assembly.manifest, [INVENTED]);
+  return versions.find(({ message }) => findValue(run, message) === INVENTED);
 }
 
 /**

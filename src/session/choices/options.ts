@@ -7,9 +7,10 @@ import type { ChosenVersion, Side } from '../../core/kernel/choice.ts';
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { Message, Request } from '../../core/kernel/message.ts';
 import { type ChoiceOption, type LiarChoice, SILENCE } from '../frames/liar-choice.ts';
+import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { createDraft, type Draft } from './draft.ts';
-import { findHiding, findOtherValue, listFurtherVotes } from './edits.ts';
+import { findHiding, findInventedVote, findOtherValue, listFurtherVotes } from './edits.ts';
 import { findNamedSides } from './named-sides.ts';
 import { type Rehearsal, rehearse, type Told } from './rehearse.ts';
 import { findBehaviour, type Spoken } from './statements.ts';
@@ -135,7 +136,27 @@ function addFurtherVotes(
     const described = describeValue(run, message);
     return { id: `vote:${described.value}`, ...described, version: { copyOf: first.side, edits }, message };
   });
-  return further.length === 0 ? sides : [...sides.filter(({ cannot }) => cannot === undefined), ...further];
+  const possible = sides.filter(({ cannot }) => cannot === undefined);
+  const hasRival = possible.filter(({ label }) => label === undefined).length === 2;
+  const isTrueVoteEmpty = describeValue(run, first.told.message).label !== undefined;
+  const all = hasRival || isTrueVoteEmpty ? further : withInventedVote(run, first, further);
+  return all.length === 0 ? sides : [...possible, ...all].slice(0, limits.votesOnRing);
+}
+
+/** True for a vote for nil, for a no-op or for an invented value. It needs no rival proposal. */
+export function isForNoValue({ version, label }: Option): boolean {
+  return version?.side === undefined && version?.edits !== undefined && label !== undefined;
+}
+
+/** Without a rival proposal, a liar can still vote for a value that does not exist. */
+function withInventedVote(run: PageRun, first: FirstVersion, votes: readonly Option[]): readonly Option[] {
+  const invented = findInventedVote(run, first.draft);
+  if (invented === undefined) return votes;
+  const { edits, message } = invented;
+  const value = findValue(run, message);
+  const version = { copyOf: first.side, edits };
+  const option: Option = { id: `vote:${value}`, value, label: optionLabels.invented, version, message };
+  return [option, ...votes.filter((vote) => vote.value !== value)];
 }
 
 /** True if the lie sends this value with its sides as they are, and not only with everybody on one side. */

@@ -1,17 +1,21 @@
 /**
  * Makes a choice that offers two values send both. A lie may have nothing to say to one of its sides, for
- * example because its second copy has not got a quorum. A command `choose` then gives that side the other
- * value. It is no act of the user, so undo does not stop at it.
+ * example because its second copy has not got a quorum, or that side may be down. A command `choose` then
+ * gives some receivers the other value. It is no act of the user, so undo does not stop at it.
  */
+import type { Choice } from '../../core/kernel/choice.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
-import { currentSides } from '../../core/replica/behaviours/chosen.ts';
+import { type ChosenLie, currentSides } from '../../core/replica/behaviours/chosen.ts';
 import { hasActsAfter } from '../branches/intervention.ts';
+import { listLiars, type Sides } from '../frames/fault-tools.ts';
+import type { Frame } from '../frames/frame.ts';
 import type { ChoiceAnswer } from '../frames/liar-choice.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { toChoice } from './answer.ts';
 import { runWithCommands } from './insert.ts';
 import { findChosen, listOpenChoices, type OpenChoice } from './open-choices.ts';
+import { isForNoValue, type Option } from './options.ts';
 import { rehearse } from './rehearse.ts';
 
 /** Changes the open run, unless the user has seen or planned what follows. Returns the same moment in it. */
@@ -22,7 +26,7 @@ export async function preselect(session: OpenSession, playhead: number): Promise
   for (let index = 0; index < listOpenChoices(session.run, cursor).length; index++) {
     const { run } = session;
     const open = listOpenChoices(run, cursor)[index];
-    const hears = open && lacksValue(run, cursor, open) ? splitReceivers(run, open) : null;
+    const hears = open ? chooseHears(run, cursor, open) : null;
     if (!open || hears === null) continue;
     const { liar, event } = open.spoken;
     const command = { do: 'choose', replica: liar, ...toChoice(run, open, { hears }), preselected: true };
@@ -35,11 +39,32 @@ export async function preselect(session: OpenSession, playhead: number): Promise
   return cursor;
 }
 
-/** True if the liar can send two values now, but its lie does not. */
-function lacksValue(run: PageRun, cursor: number, { kind, options, receivers, spoken }: OpenChoice): boolean {
+/** Null if the lie is fine as it is. Only a replica that can hear the liar counts as one that is lied to. */
+function chooseHears(run: PageRun, cursor: number, open: OpenChoice): ChoiceAnswer['hears'] | null {
+  const { kind, options, spoken } = open;
+  if ((kind !== 'proposal' && kind !== 'vote') || findChosen(run, spoken) !== undefined) return null;
+  const frame = run.frame(cursor);
+  const receivers = open.receivers.filter(({ replica }) => canHear(replica, spoken.liar, frame));
+  const heard = { ...open, receivers };
+  const lie = run.recording.stateAt(spoken.liar, spoken.event.index)?.behaviour;
+  if (!lie) return null;
+  const sides = currentSides(lie, { self: spoken.liar, replicas: run.assembly.plan.replicas });
   const values = options.filter(({ version }) => version?.side !== undefined);
-  const offersTwo = (kind === 'proposal' || kind === 'vote') && values.length === 2;
-  if (!offersTwo || receivers.length < 2 || findChosen(run, spoken) !== undefined) return false;
+  if (values.length < 2) return listLiars(frame).length > 1 ? null : chooseFalseVote(heard, lie, sides);
+  if (receivers.length < 2 || !lacksValue(run, cursor, heard, values)) return null;
+  const all = receivers.map(({ replica }) => replica);
+  if (!isSplit(all, sides) && findUsersChoice(lie) !== undefined) return null;
+  const second = listSecondGroup(all, sides);
+  return Object.fromEntries(all.map((id) => [id, second.includes(id) ? 'b' : 'a']));
+}
+
+function canHear(id: ReplicaId, liar: ReplicaId, { replicas, cuts }: Frame): boolean {
+  return replicas[id]?.status !== 'crashed' && !cuts.some(([from, to]) => from === liar && to === id);
+}
+
+/** True if the lie does not send one of the two values now. */
+function lacksValue(run: PageRun, cursor: number, open: OpenChoice, values: readonly Option[]): boolean {
+  const { receivers, spoken } = open;
   return values.some(({ id, version }) => {
     const hearers = receivers.filter(({ hears }) => hears === id).map(({ replica }) => replica);
     if (hearers.length === 0 || version?.edits === undefined) return hearers.length === 0;
@@ -49,15 +74,26 @@ function lacksValue(run: PageRun, cursor: number, { kind, options, receivers, sp
   });
 }
 
-/** Each receiver hears the value of its side. Null if the user has put them all on one side. */
-function splitReceivers(run: PageRun, { spoken, receivers }: OpenChoice): ChoiceAnswer['hears'] | null {
-  const lie = run.recording.stateAt(spoken.liar, spoken.event.index)?.behaviour;
-  if (!lie) return null;
-  const sides = currentSides(lie, { self: spoken.liar, replicas: run.assembly.plan.replicas });
-  const all = receivers.map(({ replica }) => replica);
-  const sideB = all.filter((id) => sides.b.includes(id));
-  const isSplit = sideB.length > 0 && sideB.length < all.length;
-  if (!isSplit && lie.choices?.some(({ preselected }) => !preselected)) return null;
-  const second: readonly ReplicaId[] = isSplit ? sideB : all.slice(Math.ceil(all.length / 2));
-  return Object.fromEntries(all.map((id) => [id, second.includes(id) ? 'b' : 'a']));
+/** The lie has only one value. If the user has chosen before, the false vote goes where the last one went. */
+function chooseFalseVote(open: OpenChoice, lie: ChosenLie, sides: Sides): ChoiceAnswer['hears'] | null {
+  const falseVote = open.options.find(isForNoValue);
+  if (falseVote === undefined) return null;
+  const all = open.receivers.map(({ replica }) => replica);
+  const misled = findUsersChoice(lie)?.versions.flatMap(({ to, edits }) => (edits ? to : []));
+  const second = misled?.filter((id) => all.includes(id)) ?? listSecondGroup(all, sides);
+  return second.length === 0 ? null : Object.fromEntries(second.map((id) => [id, falseVote.id]));
+}
+
+function findUsersChoice({ choices }: ChosenLie): Choice | undefined {
+  return choices?.findLast(({ preselected }) => !preselected);
+}
+
+function isSplit(receivers: readonly ReplicaId[], { b }: Sides): boolean {
+  return receivers.some((id) => b.includes(id)) && receivers.some((id) => !b.includes(id));
+}
+
+/** Side `b` of the lie, or else the later half of the receivers. A single receiver is that half. */
+function listSecondGroup(receivers: readonly ReplicaId[], sides: Sides): readonly ReplicaId[] {
+  if (isSplit(receivers, sides)) return receivers.filter((id) => sides.b.includes(id));
+  return receivers.slice(-Math.max(1, Math.floor(receivers.length / 2)));
 }

@@ -23,6 +23,7 @@ import { openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, type PageSession, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
+import { planLieOfVoter } from './lie-of-voter.ts';
 import { chooseLie } from './lie-trial.ts';
 import { planFault } from './plan.ts';
 import { kindAt } from './repairs.ts';
@@ -49,10 +50,11 @@ function isLie(fault: Fault): boolean {
 
 async function applyFault(session: OpenSession, cursor: number, fault: Fault): Promise<Moved | Problem> {
   const { run, branches } = session;
-  const plans = planFault(run, cursor, fault);
-  if ('problem' in plans) return plans;
   const now = placeCommand(run.recording, cursor, { do: '' });
   const kept = run.session.interventions.filter((other) => isBefore(other, now));
+  const ofVoter = await planLieOfVoter(run, cursor, fault, (plan) => withPlan(run, cursor, kept, plan));
+  const plans = ofVoter === null ? planFault(run, cursor, fault) : [ofVoter];
+  if ('problem' in plans) return plans;
   const candidates: PageSession[] = [];
   for (const plan of plans) {
     const candidate = await withPlan(run, cursor, kept, plan);
@@ -63,7 +65,7 @@ async function applyFault(session: OpenSession, cursor: number, fault: Fault): P
     plans[0]?.flatMap(({ as, replica }) => (as && typeof replica === 'number' ? replica : [])) ?? [];
   // A protocol's textbook lie has no sides. It is the only plan, and needs no trial.
   const hasSides = 'tool' in fault && isLie(fault) && plans[0]?.[0]?.b !== undefined;
-  const chosen = hasSides ? await chooseLie(run, cursor, candidates, liars) : 0;
+  const chosen = hasSides && ofVoter === null ? await chooseLie(run, cursor, candidates, liars) : 0;
   // If no lie shows, the protocol's own is taken, because it makes the least traffic.
   const own = plans.findIndex(([first]) => first?.as === 'equivocate');
   const changed = candidates[chosen ?? Math.max(0, own)];

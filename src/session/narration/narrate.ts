@@ -28,6 +28,7 @@ import {
 } from './sentences/causes.ts';
 import { failedElectionWords, tellSplitVote } from './sentences/elections.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
+import { falseVoteCause, tellFalseVote } from './sentences/false-votes.ts';
 import {
   absenceWords,
   loneLockWords,
@@ -38,6 +39,7 @@ import {
 import { alreadyDecidedWords, keptValueWords } from './sentences/kept-value.ts';
 import { lastEventWords } from './sentences/last-event.ts';
 import { lieCause, tellFailedLie } from './sentences/lies.ts';
+import { returnedPaymentWords } from './sentences/lost-payments.ts';
 import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
 import { chooseRequest, replyWords } from './sentences/replies.ts';
 import {
@@ -150,13 +152,15 @@ function tell(top: Fact, telling: Telling): Narration {
   };
   // A lie that leaves one replica locked alone has not failed yet.
   const failedLie = loneLockWords(top, telling) ? undefined : tellFailedLie(top, telling);
-  const outcome = failedLie ?? tellSurvivedFault(top, telling) ?? tellSplitVote(top, telling);
+  const lie = tellFalseVote(top, telling) ?? failedLie;
+  const outcome = lie ?? tellSurvivedFault(top, telling) ?? tellSplitVote(top, telling);
   if (outcome !== undefined) {
     facts.push(...outcome.facts);
     sentences.push(...outcome.sentences);
     add(refusedPaymentWords(top, telling), true);
   } else if (mayBeStalled(top, telling)) add(quorumTrouble(telling));
   if (outcome === undefined || top.isKey) add(top, true);
+  if (top.kind === 'decision') add(returnedPaymentWords(telling, top), true);
   if (top.isKey || top.kind === 'replies' || top.kind === 'repair') add(factCause(top, telling), true);
   // A false leader makes its claim with a proposal.
   if (top.code === PRETENCE_RULE)
@@ -249,7 +253,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     first('gap'),
     first('equivocation', 'lie', 'refusal'),
     (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),
-    lieCause(top, telling),
+    falseVoteCause(top, telling) || lieCause(top, telling),
     (top.kind === 'timeout' || isStalled) && quorumTrouble(telling),
     failedElectionWords(top, telling),
     ['timeout', 'retry'].includes(top.kind) && leaderTrouble(telling),

@@ -1,6 +1,13 @@
 /** The choices of a liar in the protocols whose leaders take turns. A protocol that is absent is skipped. */
 import { describe, expect, it } from 'vitest';
-import { answer, listChoices, listFlights, playToChoice, takeLiar } from '../../support/app/liar.ts';
+import {
+  answer,
+  listChoices,
+  listFlights,
+  playToChoice,
+  takeLiar,
+  takeLiarWithRival,
+} from '../../support/app/liar.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 
 function present(...protocols: string[]): string[] {
@@ -120,7 +127,8 @@ describe.each(present('tendermint'))('%s, in a view change', (id) => {
   });
 
   it('its second proposal hides the valid round that the first one names', async () => {
-    const page = await withLiar(id, 1);
+    const page = await sandbox(id);
+    await takeLiarWithRival(page, 1);
     // Rounds have a polka, but the delay and the liar's split keep them from deciding.
     await page.act([{ do: 'delay-all', type: 'PRECOMMIT', view: 0, from: [0], byMs: 5000 }]);
     const choice = await playUntil(page, ({ kind, about }) => kind === 'proposal' && about.view > 0);

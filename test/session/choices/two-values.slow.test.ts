@@ -5,7 +5,7 @@ import { defineProtocol } from '../../../src/protocols/kit/index.ts';
 import { expandProtocol } from '../../../src/protocols/kit/small/protocol.ts';
 import { listValues } from '../../../src/session/frames/letters.ts';
 import { isSide } from '../../../src/session/frames/liar-choice.ts';
-import { answer, listChoices, listFlights, takeLiar } from '../../support/app/liar.ts';
+import { answer, listChoices, listFlights, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { scenarioOf, use } from '../../support/problems/runs.ts';
@@ -60,8 +60,15 @@ async function expectTwoValues(page: Sandbox, choice): Promise<void> {
   }
 }
 
+/** A liar that has got no rival payment votes first, and some replica hears another vote than the true one. */
+async function expectFalseVote(page: Sandbox): Promise<void> {
+  const choice = await playToChoice(page);
+  expect(choice.kind).toBe('vote');
+  expect(choice.receivers.some(({ hears }) => !['a', 'silence'].includes(hears))).toBe(true);
+}
+
 describe.each(firstScenarios)('%s', (id) => {
-  it('with any replica as the liar, the default choice sends two values that the legend explains', async () => {
+  it('with any replica as the liar, the default choice is a false vote, or two values of the legend', async () => {
     const { frame: start, info } = (await sandbox(id)).now();
     const isMined = known.protocols[info.protocol.id].cluster.work;
     const speakers: number[] = [];
@@ -74,6 +81,11 @@ describe.each(firstScenarios)('%s', (id) => {
       for (const { id: other } of start.replicas.filter((replica) => !honest.includes(replica.id)))
         await page.act([{ do: 'behave', replica: other, as: 'honest' }]);
       await takeLiar(page, liar);
+      if (!start.task && !page.now().info.session.session.commands.some((act) => act.do === 'submit')) {
+        await expectFalseVote(page);
+        speakers.push(liar);
+        continue;
+      }
       const choice = await playToTwoValues(page);
       if (choice === undefined) continue;
       speakers.push(liar);

@@ -1,7 +1,14 @@
 /** A liar's vote can name any value on the stage, and nil where the protocol has it. */
 import { expect, it } from 'vitest';
 import { listValues } from '../../../src/session/frames/letters.ts';
-import { answer, listChoices, listFlights, playToChoice, takeLiar } from '../../support/app/liar.ts';
+import {
+  answer,
+  listChoices,
+  listFlights,
+  playToChoice,
+  takeLiar,
+  takeLiarWithRival,
+} from '../../support/app/liar.ts';
 import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
 
 const DELIVERIES = 8;
@@ -45,7 +52,7 @@ it.runIf(firstScenarios.includes('tendermint-first'))(
   'a liar that would vote for nil can vote for its own proposal, and the legend has every letter',
   async () => {
     const page = await sandbox('tendermint-first');
-    await takeLiar(page, 1);
+    await takeLiarWithRival(page, 1);
     await page.play(1);
     await page.use('crash', 3);
     await answer(page, await playToChoice(page, 'PREVOTE'), { 2: 'B' });

@@ -8,6 +8,12 @@ export function takeLiar(page: Sandbox, replica: number): Promise<void> {
   return page.press(page.engine.applyFault(page.now().frame.cursor, fault));
 }
 
+/** Takes control of a liar that has been given a rival payment, even if it votes before it proposes. */
+export async function takeLiarWithRival(page: Sandbox, replica: number): Promise<void> {
+  await page.use('lie', replica);
+  await page.act([{ do: 'control', replica }]);
+}
+
 export function listChoices(page: Sandbox) {
   return page.now().frame.choices ?? [];
 }

@@ -8,6 +8,7 @@ export const optionLabels = {
   other: 'Other',
   noOp: 'No-op',
   empty: 'Empty',
+  invented: 'Fake',
   edited: 'Edited',
 };
 

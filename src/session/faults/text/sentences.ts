@@ -24,7 +24,8 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
   const lie = plural(lies.length, 'lies', 'lie together');
   const control = controls > 0 ? `, and you choose what ${plural(lies.length, 'it says', 'they say')}` : '';
   const headline = `${liars} now ${lie}${control}.`;
-  if (!task && payments + clients.reduce((sum, { submitted }) => sum + submitted, 0) < 2)
+  const signed = payments + clients.reduce((sum, { submitted }) => sum + submitted, 0);
+  if (!task && controls === 0 && signed < 2)
     return [
       headline,
       'It has no second payment to offer until a client signs one, because it cannot forge one.',

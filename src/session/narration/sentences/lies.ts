@@ -1,4 +1,5 @@
 /** Tells what has become of an equivocation. */
+import { isSameStatement, statementOf } from '../../../core/kernel/choice.ts';
 import { votesTo } from '../../../core/kernel/cluster.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
@@ -65,14 +66,20 @@ export function lieCause(top: Fact, telling: Telling): string {
 }
 
 /** The latest equivocation before the fact and in its slot, if possible about its value. */
-function findLie(top: Fact, { earlier }: Telling): Fact | undefined {
-  const lies = earlier.filter(
-    ({ kind, weight, message, event }) =>
-      kind === 'equivocation' &&
-      weight === undefined &&
-      event < top.event &&
-      (!message?.slot || message.slot === (top.slot ?? message.slot)),
-  );
+function findLie(top: Fact, { earlier, frame }: Telling): Fact | undefined {
+  // The user may still change what an open choice sends.
+  const isOpen = ({ who, message }: Fact): boolean =>
+    frame.choices?.some(
+      ({ liar, about }) => who.includes(liar) && !!message && isSameStatement(about, statementOf(message)),
+    ) ?? false;
+  const lies = earlier
+    .filter((fact) => fact.kind === 'equivocation' && !isOpen(fact))
+    .filter(
+      ({ weight, message, event }) =>
+        weight === undefined &&
+        event < top.event &&
+        (!message?.slot || message.slot === (top.slot ?? message.slot)),
+    );
   return lies.findLast(({ values }) => values?.some((value) => backs(top, value))) ?? lies.at(-1);
 }
 
