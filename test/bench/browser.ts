@@ -56,6 +56,13 @@ export async function measureBrowser(root: string, isQuick: boolean): Promise<re
     await blank.close();
     note('from localhost to a usable page, median of 5', await usable(ground), 'ms', '<= 1000');
     note('link with ten interventions', await linkLength(ground), 'characters', '<= 600');
+    for (const protocol of ['pbft', 'hotstuff', 'streamlet'])
+      note(
+        `${protocol}: from "How does it end?" to its answer`,
+        await outcomeTime(ground, protocol),
+        'ms',
+        '<= 200',
+      );
     for (const clients of [1, 11, 40]) {
       const { interval, scriptPerFrame, flown } = await flying(ground, clients);
       const name = `n = 10, ${clients} clients: ${flown.mean} messages in flight on average, ${flown.most} at most`;
@@ -142,6 +149,25 @@ async function usable({ browser, address }: Ground): Promise<number> {
     await context.close();
   }
   return Math.round(times.sort((a, b) => a - b)[2] ?? 0);
+}
+
+/** In the protocol's first scenario, after a crash of R0. */
+async function outcomeTime(ground: Ground, protocol: string): Promise<number> {
+  const { page, close } = await openFresh(
+    ground,
+    `#/${protocol}/${protocol === 'pbft' ? 'first-light' : `${protocol}-first`}`,
+  );
+  await page.keyboard.press('0');
+  await page.keyboard.press('x');
+  const time = await page.getByRole('button', { name: 'How does it end?' }).evaluate(async (button) => {
+    const begun = performance.now();
+    button.click();
+    for (let frames = 0; frames < 600 && !document.querySelector('.outcome-answer strong'); frames += 1)
+      await new Promise(requestAnimationFrame);
+    return performance.now() - begun;
+  });
+  await close();
+  return Math.round(time);
 }
 
 /** Ten crashes and recoveries by keyboard, at ten different moments. */

@@ -29,7 +29,8 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
 
   const effects: EffectOfFault[] = [];
   // Each further copy of a run that has reached the limit would probably take just as long.
-  const tried = faults.slice(0, outcome.ending === 'limit' ? 0 : outcomeLimits.singleFaults);
+  const isTooLong = outcome.ending === 'limit' || usual.ending === 'limit';
+  const tried = isTooLong ? [] : faults.slice(0, outcomeLimits.singleFaults);
   for (const fault of tried) {
     const without = faults.length === 1 ? usual : readOutcome(await playWithout(fault));
     const isMild = outcome.ending === 'finished' && outcome.leaderChanges === without.leaderChanges;

@@ -7,7 +7,7 @@ import { drawFault } from '../../support/app/mixed-faults.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { isSoak } from '../../support/suite.ts';
 
-const SEEDS = Number(process.env.RUNS ?? (isSoak ? 20 : 2));
+const SEEDS = Number(process.env.RUNS ?? (isSoak ? 20 : 1));
 const MAX_DELIVERIES = 600;
 
 /** With an odd seed, the user also plays a liar. The engine may refuse a fault that does not fit. */
@@ -38,14 +38,15 @@ async function deliverPast(page: Sandbox, at: number): Promise<void> {
 }
 
 describe.each(firstScenarios)('%s', (id) => {
-  it.each(Array.from({ length: SEEDS }, (_, index) => index + 1))('seed %i', async (seed) => {
+  // With a single seed, every other protocol has a liar.
+  const firstSeed = 1 + (firstScenarios.indexOf(id) % 2);
+  it.each(Array.from({ length: SEEDS }, (_, index) => firstSeed + index))('seed %i', async (seed) => {
     const page = await sandbox(id);
     await improvise(page, seed, firstScenarios.indexOf(id));
     const report = await page.engine.outcome();
     const { outcome } = report;
-    const words = [answerSentence(report), ...report.effects.map((one) => describeEffect(one, outcome))];
+    const words = [answerSentence(report), ...report.effects.map((one) => describeEffect(one, report))];
     expect(words.join()).not.toMatch(/undefined|null|NaN/);
-    if (process.env.TABLE) process.stdout.write(`${id} ${seed} ${report.kind} ${words.join(' | ')}\n`);
     // These two claim no end.
     if (outcome.ending === 'limit' || outcome.ending === 'unanswered') return;
 

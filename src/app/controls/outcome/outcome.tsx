@@ -64,7 +64,7 @@ export function FaultEffect({ id }: { readonly id: string }): ReactNode {
   const report = useStore(getOutcomeStore(usePage().store), (state) => state.report);
   const effect = report?.effects.find((candidate) => candidate.id === id);
   if (report === null || effect === undefined) return null;
-  return <span className="fault-effect hint">{withChips(describeEffect(effect, report.outcome))}</span>;
+  return <span className="fault-effect hint">{withChips(describeEffect(effect, report))}</span>;
 }
 
 function ConsequenceButton({ consequence }: { readonly consequence: Consequence }): ReactNode {

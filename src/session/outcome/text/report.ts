@@ -31,8 +31,12 @@ export function answerSentence(report: OutcomeReport): string {
 
 /** What the answer assumes, and what it has not tried. */
 export function listCaveats({ outcome, effects, untried }: OutcomeReport): readonly string[] {
-  const capped = `Only the first ${effects.length} faults were tried one by one.`;
-  return [...listAssumptions([outcome]), ...(untried > 0 && effects.length > 0 ? [capped] : [])];
+  const capped =
+    effects.length === 0
+      ? 'The run is too long to try its faults one by one.'
+      : `Only the first ${effects.length} faults were tried one by one.`;
+  const isCapped = untried > 0 && outcome.ending !== 'limit';
+  return [...listAssumptions([outcome]), ...(isCapped ? [capped] : [])];
 }
 
 /** Empty unless the user plays a liar in one of these runs. */
@@ -44,9 +48,13 @@ export function listAssumptions(outcomes: readonly Outcome[]): readonly string[]
 }
 
 /** "Without it: 100 ms" */
-export function describeEffect({ without, isTooShort }: EffectOfFault, outcome: Outcome): string {
-  if (isSameOutcome(outcome, without)) return isTooShort ? 'Too short to matter' : 'Made no difference';
-  return `Without it: ${summariseDifference(without, outcome)}`;
+export function describeEffect({ without, isTooShort }: EffectOfFault, report: OutcomeReport): string {
+  const { outcome, usual, effects } = report;
+  if (!isSameOutcome(outcome, without)) return `Without it: ${summariseDifference(without, outcome)}`;
+  if (isTooShort) return 'Too short to matter';
+  // Two faults may each be enough for the outcome. Then neither is harmless, though neither is needed.
+  const isNoneNeeded = effects.every((effect) => isSameOutcome(outcome, effect.without));
+  return isNoneNeeded && !isSameOutcome(outcome, usual) ? 'Without it: the same' : 'Made no difference';
 }
 
 /** The most important way in which an outcome differs from another. */
