@@ -1,6 +1,7 @@
 /** Reads the outcome from a copy that has been played to its end. */
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { listControlled } from '../choices/control.ts';
+import { withRepairs } from '../faults/repairs.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Outcome, OutcomeValue } from '../frames/outcome.ts';
 import { listUndecided } from '../frames/undecided.ts';
@@ -11,7 +12,7 @@ import type { PlayedCopy } from './play-to-end.ts';
 type Results = Pick<Outcome, 'values' | 'waits' | 'open' | 'behind'>;
 
 export function readOutcome({ run, ending }: PlayedCopy): Outcome {
-  const frame = run.frame(run.length);
+  const frame = withRepairs(run, run.frame(run.length));
   const { marks, work } = run.recording.log;
   const alarm = marks.find(({ broken }) => broken !== undefined);
   const isHonest = (id: ReplicaId): boolean => frame.replicas[id]?.behaviour === 'honest';

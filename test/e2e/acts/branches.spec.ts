@@ -114,6 +114,7 @@ test(
         const outcome = page.locator('.pair-guarantees').first();
         await expect(outcome).toContainText('1 request answered', { timeout: 2000 });
       }).toPass();
+      await expect(page.locator('.pair-headline')).toContainText('R0 keeps its story');
     },
     'each note below the ring stays on one line': async (page) => {
       await openPage(page, '#/pbft/primary-crash');

@@ -10,7 +10,7 @@ const MAX_NAMED = 3;
 
 /**
  * "client c0 gets her answer after 820 ms instead of 100"
- * @param usual the outcome with which the clause contrasts its time. Without one, it counts changes of leader.
+ * @param usual the clause contrasts its time with this outcome, or else counts the changes of leader
  */
 export function describeOutcome(outcome: Outcome, usual: Outcome | null): string {
   const { ending, violation, at } = outcome;

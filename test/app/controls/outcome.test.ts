@@ -1,0 +1,54 @@
+/** The page shows an outcome only for the run that it belongs to, and can go to its first consequence. */
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import { goToConsequence } from '../../../src/app/controls/outcome/go-to-consequence.ts';
+import { FaultsOutcome } from '../../../src/app/controls/outcome/outcome.tsx';
+import { getOutcomeStore } from '../../../src/app/controls/outcome/outcome-store.ts';
+import { PageContext } from '../../../src/app/store/hooks/use-store.ts';
+import { selectHasEnded } from '../../../src/app/store/playback/run-end.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
+
+async function pageWithFault(tool: string) {
+  const page = pageOnFake({ engine: createEngine() });
+  await page.actions.open({ kind: 'catalogue', id: 'first-light' });
+  await page.actions.applyFault({ tool, target: { kind: 'replica', replica: 0 }, byHand: true });
+  return page;
+}
+
+it('offers only the question at first', async () => {
+  const page = await pageWithFault('crash');
+  const html = renderToStaticMarkup(
+    createElement(PageContext, { value: page }, createElement(FaultsOutcome)),
+  );
+  expect(html.match(/<button/g)).toHaveLength(1);
+  expect(html).not.toContain('<strong');
+});
+
+it('keeps the answer while the run plays, and forgets it when a fault is added or undone', async () => {
+  const { store, actions, engine } = await pageWithFault('crash');
+  const outcome = getOutcomeStore(store);
+  const report = await engine.outcome();
+  outcome.setState({ isAsked: true, report });
+  await actions.move({ kind: 'round' });
+  expect([outcome.getState().report, selectHasEnded(store.getState())]).toEqual([report, false]);
+
+  await actions.intervene({ do: 'crash', replica: 3 });
+  expect(outcome.getState()).toMatchObject({ isAsked: false, report: null });
+  outcome.setState({ isAsked: true, report });
+  await actions.undo();
+  expect(outcome.getState()).toMatchObject({ isAsked: false, report: null });
+
+  await actions.move({ kind: 'quiet' });
+  expect(selectHasEnded(store.getState())).toBe(true);
+});
+
+it('goes past the choices of a liar to a later moment, and keeps the answer', async () => {
+  const { store, engine } = await pageWithFault('lie');
+  const outcome = getOutcomeStore(store);
+  const report = await engine.outcome();
+  outcome.setState({ isAsked: true, report });
+  await goToConsequence(store, 60_000, '');
+  expect([store.getState().frame.at, outcome.getState().report]).toEqual([60_000, report]);
+});
