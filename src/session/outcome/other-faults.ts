@@ -1,5 +1,6 @@
 /** Changes to the faults of a run, in the form in which `simulateWithout` takes a single fault. */
 import type { SingleCommand } from '../../core/scenario/operators.ts';
+import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { listFaults, type RunFault } from '../branches/without/faults.ts';
 import { readScript } from '../branches/without/script-faults.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -40,6 +41,17 @@ export function lengthenDelay({ session, assembly }: PageRun, fault: RunFault): 
   return { ...fault, remove: () => ({ scenario, script: longer }) };
 }
 
-function toKey(command: SingleCommand): string {
+/** The faults to try one at a time. The user's latest ones are preferred, because they are in sight. */
+export function pickFaults({ session }: PageRun, faults: readonly RunFault[]): readonly RunFault[] {
+  const acts = session.interventions.map(toKey);
+  const own = faults.filter((fault) => {
+    const kept = new Set(fault.remove().script.map(toKey));
+    return acts.some((act) => !kept.has(act));
+  });
+  const picked = [...new Set([...own.toReversed(), ...faults])].slice(0, outcomeLimits.singleFaults);
+  return faults.filter((fault) => picked.includes(fault));
+}
+
+function toKey(command: ScenarioCommand): string {
   return JSON.stringify(command);
 }

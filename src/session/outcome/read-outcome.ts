@@ -26,7 +26,7 @@ export function readOutcome({ run, ending }: PlayedCopy): Outcome {
     ...(frame.task ? readDecisions(run, frame, executions) : readPayments(run, frame, executions)),
     corrupted: frame.replicas.filter(({ corrupted }) => corrupted).map(({ id }) => id),
     leaderChanges: countLeaderChanges(run, executions),
-    playedLiars: [...listControlled(run, run.length)],
+    playedLiars: [...listControlled(run, run.length)].sort((a, b) => a - b),
     client: isOnlyClient ? { id: client.id, name: frame.names?.clients?.[client.id] } : null,
     did: frame.task?.did ?? null,
   };

@@ -1,4 +1,4 @@
-/** Plays the open run with all its faults, with none, and without each of the first few. */
+/** Plays the open run with all its faults, with none, and without each of a few. */
 import { compareWithout } from '../branches/compare.ts';
 import { shareLetters } from '../branches/shared-letters.ts';
 import { listFaults, type RunFault } from '../branches/without/faults.ts';
@@ -8,8 +8,7 @@ import type { EffectOfFault, OutcomePair, OutcomeReport } from '../frames/outcom
 import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { outcomeLimits } from './limits.ts';
-import { combineFaults, lengthenDelay } from './other-faults.ts';
+import { combineFaults, lengthenDelay, pickFaults } from './other-faults.ts';
 import { type PlayedCopy, playToEnd } from './play-to-end.ts';
 import { readOutcome } from './read-outcome.ts';
 
@@ -30,7 +29,7 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
   const effects: EffectOfFault[] = [];
   // Each further copy of a run that has reached the limit would probably take just as long.
   const isTooLong = outcome.ending === 'limit' || usual.ending === 'limit';
-  const tried = isTooLong ? [] : faults.slice(0, outcomeLimits.singleFaults);
+  const tried = isTooLong ? [] : pickFaults(original.run, faults);
   for (const fault of tried) {
     const without = faults.length === 1 ? usual : readOutcome(await playWithout(fault));
     const isMild = outcome.ending === 'finished' && outcome.leaderChanges === without.leaderChanges;

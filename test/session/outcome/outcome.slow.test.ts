@@ -1,13 +1,26 @@
 /** "How does it end?" for the faults of a lecture. */
 import { expect, it } from 'vitest';
 import { createEngine } from '../../../src/engine/engine.ts';
-import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
-import { outcomeLimits } from '../../../src/session/outcome/limits.ts';
 import { answerTime, isSameOutcome } from '../../../src/session/frames/outcome.ts';
+import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
+import { withoutMarks } from '../../../src/session/narration/text/values.ts';
+import { outcomeLimits } from '../../../src/session/outcome/limits.ts';
+import { compareOutcomes } from '../../../src/session/outcome/text/comparison.ts';
+import { answerSentence, describeEffect, listCaveats } from '../../../src/session/outcome/text/report.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { goldenWords } from '../../support/golden-words.ts';
 import { good } from '../../support/pages.ts';
 
+const says = goldenWords();
 const inMs = (outcome) => answerTime(outcome) / 1000;
+
+/** Also compares the words of the answer with the golden file. */
+async function ask(engine) {
+  const report = await engine.outcome();
+  const effects = report.effects.map((effect) => describeEffect(effect, report));
+  says(withoutMarks([answerSentence(report), ...listCaveats(report), ...effects].join(' | ')));
+  return report;
+}
 
 function lie({ engine, now, press }: Sandbox, replica: number): Promise<void> {
   const target = { kind: 'replica', replica };
@@ -18,7 +31,7 @@ async function reportOn(scenario: object) {
   const engine = createEngine();
   const value = { version: 1, id: 'own', protocol: { id: 'pbft', replicas: 4 }, ...scenario };
   good(await engine.open({ kind: 'json', value: { workload: { count: 1 }, ...value } }, 'inline'));
-  return engine.outcome();
+  return ask(engine);
 }
 
 it('tells what the crash of the leader costs, and leaves the open run as it is', async () => {
@@ -27,7 +40,7 @@ it('tells what the crash of the leader costs, and leaves the open run as it is',
   const { cursor } = page.now().frame;
   const readOpenRun = async () => (await page.engine.move(cursor, { kind: 'event', target: cursor })).info;
   const before = await readOpenRun();
-  const { kind, outcome, usual, consequence } = await page.engine.outcome();
+  const { kind, outcome, usual, consequence } = await ask(page.engine);
   expect([kind, inMs(outcome), outcome.leaderChanges]).toEqual(['late', 820, 1]);
   expect([inMs(usual), usual.leaderChanges]).toEqual([100, 0]);
   expect(consequence).toMatchObject({ at: 20_000, what: { replica: 0 } });
@@ -36,13 +49,14 @@ it('tells what the crash of the leader costs, and leaves the open run as it is',
   good(await page.engine.leaveOutFault(cursor, '1'));
   const { here, there } = await page.engine.outcomesBeside(WITHOUT_FAULT);
   expect([here, there]).toEqual([outcome, usual]);
+  says(compareOutcomes({ here, there }, { here: 'With it', there: 'Without it' }));
 });
 
 it('leaves out each of two faults that take the quorum away', async () => {
   const page = await sandbox('first-light');
   await page.use('crash', 0);
   await page.use('crash', 3);
-  const { kind, effects, usual } = await page.engine.outcome();
+  const { kind, effects, usual } = await ask(page.engine);
   expect([kind, inMs(usual), ...effects.map(({ without }) => inMs(without))]).toEqual([
     'stuck',
     100,
@@ -55,19 +69,19 @@ it('names a replica that stays behind, and counts no change of leader for its ti
   const page = await sandbox('first-light');
   await page.play(2);
   await page.use('partition', 3);
-  const { kind, outcome } = await page.engine.outcome();
+  const { kind, outcome } = await ask(page.engine);
   expect([kind, outcome.behind, outcome.leaderChanges]).toEqual(['behind', [3], 0]);
 });
 
 it.each([
-  { replica: 0, makesDifference: true, isTooShort: true },
+  { who: 'the leader', replica: 0, makesDifference: true, isTooShort: true },
   // No delay of one backup matters, however long it is.
-  { replica: 3, makesDifference: false, isTooShort: false },
-])('calls a delay of replica $replica too short only if a longer one would do more', async (wanted) => {
+  { who: 'a backup', replica: 3, makesDifference: false, isTooShort: false },
+])('calls a delay of $who too short only if a longer one would do more', async (wanted) => {
   const page = await sandbox('first-light');
   await page.play(1);
   await page.use('delay', wanted.replica);
-  const { outcome, usual, effects } = await page.engine.outcome();
+  const { outcome, usual, effects } = await ask(page.engine);
   expect(!isSameOutcome(outcome, usual)).toBe(wanted.makesDifference);
   expect(effects[0].isTooShort).toBe(wanted.isTooShort);
 });
@@ -80,13 +94,9 @@ it('foresees the fork that only the preselected choices of two liars bring about
   const { cursor, choices } = page.now().frame;
   const [{ liar, about }] = choices;
   await page.press(page.engine.choose(cursor, { liar, about, hears: { 2: 'a', 3: 'silence' } }));
-  const { kind, outcome } = await page.engine.outcome();
+  const { kind, outcome } = await ask(page.engine);
   await page.play();
-  expect([kind, outcome.at, outcome.playedLiars.toSorted()]).toEqual([
-    'violated',
-    page.now().frame.at,
-    [0, 1],
-  ]);
+  expect([kind, outcome.at, outcome.playedLiars]).toEqual(['violated', page.now().frame.at, [0, 1]]);
 });
 
 it('claims no end, and no lack of difference, for a run that is too long', async () => {
@@ -97,7 +107,7 @@ it('claims no end, and no lack of difference, for a run that is too long', async
   expect([kind, effects, isSameOutcome(outcome, usual)]).toEqual(['limit', [], false]);
 });
 
-it('tries only the first faults singly, and takes all of them out of the usual run', async () => {
+it('tries only a few faults singly, and takes all of them out of the usual run', async () => {
   const commands = Array.from({ length: 10 }, (_, index) => [
     { atMs: 10 * index, do: 'crash', replica: 0 },
     { atMs: 10 * index + 5, do: 'recover', replica: 0 },
@@ -105,6 +115,36 @@ it('tries only the first faults singly, and takes all of them out of the usual r
   const { effects, untried, usual } = await reportOn({ commands, network: { lossRate: 0.2 } });
   expect([effects.length, untried]).toEqual([outcomeLimits.singleFaults, 11 - outcomeLimits.singleFaults]);
   expect(usual).toEqual((await reportOn({})).outcome);
+});
+
+it('prefers a fault of the user to those of a long script', async () => {
+  const engine = createEngine();
+  const commands = Array.from({ length: 8 }, (_, index) => ({
+    atMs: 10 + index,
+    do: 'expire',
+    replica: 1,
+    timer: 'status',
+  }));
+  const scenario = {
+    version: 1,
+    id: 'own',
+    protocol: { id: 'pbft', replicas: 4 },
+    workload: { count: 1 },
+    commands,
+  };
+  const session = { scenario, commands: [{ atMs: 30, do: 'crash', replica: 3 }] };
+  good(await engine.open({ kind: 'json', value: { version: 1, session } }, 'inline'));
+  const { effects, untried } = await engine.outcome();
+  expect(untried).toBeGreaterThan(0);
+  expect(effects.at(-1).id).toBe((await engine.listFaults()).at(-1).id);
+});
+
+it('tells which value is decided in a protocol without clients', async () => {
+  const page = await sandbox('dolev-strong-first');
+  await page.use('crash', 0);
+  const { outcome, usual } = await ask(page.engine);
+  expect([outcome.ending, outcome.values.length, outcome.did]).toEqual(['finished', 1, 'decided']);
+  expect(outcome.values).not.toEqual(usual.values);
 });
 
 it('reveals nothing in a local view, or while a liar is hidden', async () => {

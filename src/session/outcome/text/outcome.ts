@@ -78,7 +78,9 @@ function describeDecision(outcome: Outcome, usual: Outcome | null): string {
   const usualValue = usual && nameValues(usual.values);
   const instead = usualValue && usualValue !== value ? ` instead of ${usualValue}` : '';
   const who = outcome.behind.length === 0 ? 'the honest replicas' : 'some replicas';
-  return `${who} ${verbOf(outcome)} ${value}${instead} after ${contrastTime(outcome, usual)}`;
+  // Another value matters more than another time, and a sentence bears only one contrast.
+  const time = contrastTime(outcome, instead === '' ? usual : null);
+  return `${who} ${verbOf(outcome)} ${value}${instead} after ${time}`;
 }
 
 function contrastTime(outcome: Outcome, usual: Outcome | null): string {

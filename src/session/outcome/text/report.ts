@@ -34,7 +34,7 @@ export function listCaveats({ outcome, effects, untried }: OutcomeReport): reado
   const capped =
     effects.length === 0
       ? 'The run is too long to try its faults one by one.'
-      : `Only the first ${effects.length} faults were tried one by one.`;
+      : `Only ${effects.length} of the faults were tried one by one.`;
   const isCapped = untried > 0 && outcome.ending !== 'limit';
   return [...listAssumptions([outcome]), ...(isCapped ? [capped] : [])];
 }
