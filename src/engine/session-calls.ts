@@ -10,6 +10,7 @@ import { branchService } from '../session/branches/service.ts';
 import { withoutFaultService } from '../session/branches/without/service.ts';
 import { lieService } from '../session/choices/editor/service.ts';
 import { choiceService } from '../session/choices/service.ts';
+import { sentenceService } from '../session/faults/sentences/service.ts';
 import { faultService } from '../session/faults/service.ts';
 import { insideService } from '../session/inspection/inside/service.ts';
 import { inspectionService } from '../session/inspection/service.ts';
@@ -23,6 +24,7 @@ import { timelineService } from '../session/timeline/service.ts';
 export const sessionServices = [
   actsService,
   faultService,
+  sentenceService,
   choiceService,
   branchService,
   comparisonService,

@@ -16,7 +16,6 @@ import { saveSession } from '../parts/save-session.ts';
 import { Told } from '../parts/term.tsx';
 import { useEngine } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
-import { FaultList } from './fault-list.tsx';
 import { IndicatorFace, type TopicProps } from './indicator.tsx';
 import { hasFaultyLinks, isViolated, type JudgedMoment, listWarnings, STATUS_OF } from './status.ts';
 import { VerdictList, type VerdictListProps } from './verdict-list.tsx';
@@ -52,7 +51,6 @@ export function TopicEvidence({
         <Told text={summary.filter(Boolean).join(' ')} />
       </p>
       {ours && <SaveRun info={moment.info} property={ours.property} />}
-      {topic === 'faults' && <FaultList onLeave={list.onLeave} />}
       <p className="guarantee-assumes">
         {topic === 'faults'
           ? guaranteeNames.map((name) => describeLimit(faulty, name)).join(' ')

@@ -1,5 +1,5 @@
 /** The three indicators that are always in sight: faults, safety and liveness. Each opens its evidence. */
-import { type ReactNode, useState } from 'react';
+import { type ComponentType, type ReactNode, useState } from 'react';
 import { useActions } from '../store/hooks/use-store.ts';
 import { LinkButton } from '../widgets/button.tsx';
 import { DropDown } from '../widgets/drop-down.tsx';
@@ -9,19 +9,24 @@ import { STATUS_OF } from './status.ts';
 
 const TopicEvidence = lazyPart(() => import('./evidence.tsx'), 'TopicEvidence');
 
-export function Guarantees(): ReactNode {
+interface GuaranteesProps {
+  /** The indicator of faults opens this list, if the screen has no other room for it. */
+  readonly FaultList: ComponentType<{ readonly onLeave: () => void }> | null;
+}
+
+export function Guarantees({ FaultList }: GuaranteesProps): ReactNode {
   const moment = useJudgedMoment();
   return (
     <section className="guarantees" aria-label="Guarantees" data-in-view="">
       {moment &&
         (['faults', 'safety', 'liveness'] as const).map((topic) => (
-          <Indicator key={topic} topic={topic} moment={moment} />
+          <Indicator key={topic} topic={topic} moment={moment} FaultList={FaultList} />
         ))}
     </section>
   );
 }
 
-function Indicator({ topic, moment }: TopicProps): ReactNode {
+function Indicator({ topic, moment, FaultList }: TopicProps & GuaranteesProps): ReactNode {
   const [open, setOpen] = useState(false);
   const { showSide } = useActions();
   const { state, prefix = '', text } = STATUS_OF[topic](moment);
@@ -40,6 +45,7 @@ function Indicator({ topic, moment }: TopicProps): ReactNode {
       onOpenChange={setOpen}
       onOpenAutoFocus={focusPanel}
     >
+      {topic === 'faults' && FaultList && <FaultList onLeave={() => setOpen(false)} />}
       <TopicEvidence topic={topic} moment={moment} onLeave={() => setOpen(false)} />
       <LinkButton onClick={showAll}>Show all verdicts</LinkButton>
     </DropDown>

@@ -3,6 +3,7 @@ import { isSafety } from '../../core/kernel/verdicts/assumptions.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import { type Beyond, endangersOnlyClients, listCounted } from '../../core/kernel/verdicts/tolerance.ts';
 import { tooFewReplicas } from '../../core/text/small-cluster.ts';
+import type { ActionKind } from '../../session/frames/action-kind.ts';
 import type { Frame, ReplicaFrame } from '../../session/frames/frame.ts';
 import { listUndecided } from '../../session/frames/undecided.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
@@ -70,8 +71,20 @@ export function faultStatus(moment: JudgedMoment): GuaranteeStatus {
   if (state === 'warning') return { state, text: beyond.length > 0 ? 'Outside the model' : 'Risky change' };
   if (hasFaultyLinks(moment)) return { state, text: 'Faulty links' };
   if (repaired !== undefined) return { state, text: countFaulty(frame) };
-  return { state, text: info.applicationBugs?.length ? 'Ledger bug' : 'No faults' };
+  return { state, text: info.applicationBugs?.length ? 'Ledger bug' : describePastFaults(moment) };
 }
+
+/** Single messages leave no trace in the frame, and neither does a fault that has ended. */
+function describePastFaults({ frame, info }: JudgedMoment): string {
+  const kinds = info.interventions.flatMap(({ cursor, kind }) => (cursor <= frame.cursor && kind) || []);
+  const count = (wanted: ActionKind): number => kinds.filter((kind) => kind === wanted).length;
+  if (kinds.some((kind) => ENDS.includes(kind))) return 'No faults now';
+  if (count('drop') > 0) return `${formatCount(count('drop'), 'message')} lost`;
+  if (count('delay') > 0) return `${formatCount(count('delay'), 'message')} delayed`;
+  return kinds.some((kind) => kind !== 'request' && kind !== 'change') ? 'No faults now' : 'No faults';
+}
+
+const ENDS: readonly ActionKind[] = ['recovery', 'healing', 'mending', 'lifting'];
 
 function countFaulty({ faulty, replicas }: Frame): string {
   const counted = listCounted(faulty);

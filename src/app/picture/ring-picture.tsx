@@ -5,6 +5,7 @@ import { PictureCard, useOpenCard } from '../card/open-card.ts';
 import { type Gestures, GesturesContext } from '../stage/gestures/gestures.ts';
 import { Stage } from '../stage/stage.tsx';
 import { useUi } from '../store/hooks/use-store.ts';
+import { selectKeepsBack } from '../store/state/kept-back.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import './picture.css';
 
@@ -35,9 +36,9 @@ export function RingPicture({
   children,
   ...gestures
 }: RingPictureProps) {
-  const hasRules = useUi(({ frame }) => frame?.rules !== undefined);
-  const withholds = useUi(({ frame }) =>
-    frame?.replicas.some(({ behaviour, also }) => behaviour === 'withhold' || also?.includes('withhold')),
+  // The sandbox has the rules in its list of faults.
+  const listsRules = useUi(
+    (state) => selectKeepsBack(state) && !(gestures.editable && state.lecture === null),
   );
   const card = useOpenCard(gestures.editable);
   const beside = card === null ? board : <PictureCard id={card}>{board}</PictureCard>;
@@ -47,7 +48,7 @@ export function RingPicture({
         <div className="picture-parts" ref={fillParent} data-figure={board ? 'Ring and board' : undefined}>
           <div className="picture-ring">
             <Stage isAlone={isAlone} replacesBoard={card !== null || valueKey !== undefined} />
-            {(hasRules || withholds) && <RuleList editable={gestures.editable} />}
+            {listsRules && <RuleList editable={gestures.editable} />}
             {valueKey}
             {children}
           </div>

@@ -20,7 +20,6 @@ const CorruptionButton = lazyPart(() => import('./story-buttons.tsx'), 'Corrupti
 const KeepLosingButton = lazyPart(() => import('./story-buttons.tsx'), 'KeepLosingButton');
 const LoopButton = lazyPart(() => import('./story-buttons.tsx'), 'LoopButton');
 const WaitButton = lazyPart(() => import('./story-buttons.tsx'), 'WaitButton');
-const WithoutFaultButton = lazyPart(() => import('../guarantees/fault-list.tsx'), 'WithoutFaultButton');
 
 export function StageFoot() {
   const frame = useUi((state) => state.frame);
@@ -37,7 +36,6 @@ export function StageFoot() {
         <Remark frame={frame} />
         <HeldBack frame={frame} />
         {info.uplinkMbps !== undefined && <LongestQueue frame={frame} />}
-        {info.interventions.length > 0 && <WithoutFaultButton />}
         {!frame.narration?.repairs && <BranchChip />}
         <ChangeChip frame={frame} info={info} />
       </div>

@@ -37,3 +37,12 @@ export function onArrows<E>(uses: Uses<E>): (press: KeyboardEvent<E>) => void {
     press.stopPropagation();
   };
 }
+
+/** Moves the focus among the buttons of a toolbar, and from its last one to its first. */
+export function focusNextButton(
+  by: number,
+  { currentTarget }: { readonly currentTarget: HTMLElement },
+): void {
+  const buttons = [...currentTarget.querySelectorAll('button')];
+  buttons.at((buttons.findIndex((button) => button.matches(':focus')) + by) % buttons.length)?.focus();
+}

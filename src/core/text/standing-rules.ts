@@ -1,5 +1,5 @@
 /** The standing rules of the network, in words. */
-import type { StandingRule } from '../kernel/commands/standing-rules.ts';
+import { HOLD_TIME, type StandingRule } from '../kernel/commands/standing-rules.ts';
 import type { MessagePattern } from '../kernel/commands/types.ts';
 import { inMs } from '../kernel/time-text.ts';
 import { endpointNames } from './names.ts';
@@ -7,6 +7,7 @@ import { endpointNames } from './names.ts';
 /** "the network loses every VOTE of round 2 from R1" */
 export function ruleClause({ pattern, by }: StandingRule, viewWord?: string): string {
   const messages = patternWords(pattern, viewWord);
+  if (by === HOLD_TIME) return `the network holds ${messages}`;
   return `the network ${by === undefined ? `loses ${messages}` : `delays ${messages} by ${inMs(by)}`}`;
 }
 

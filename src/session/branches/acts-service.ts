@@ -16,7 +16,7 @@ import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
 import { isSameRun } from '../run/session-data.ts';
-import { dropsInFlight } from './drops-in-flight.ts';
+import { commandsInFlight } from './drops-in-flight.ts';
 import { forkRun } from './fork.ts';
 import { cursorAfterAct, hasActsAfter, type Intervention, isBefore, placeCommand } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
@@ -65,8 +65,9 @@ async function intervene(
   const acts = checked.interventions;
   const early = await movedBeforeStart(run, cursor, acts);
   const act = acts.at(-1);
-  const drops = act?.do === 'drop-all' ? dropsInFlight(act, run.frame(cursor)) : [];
-  const parts = drops.map((drop) => placeCommand(run.recording, cursor, { ...drop, joins: true }));
+  const catchesFlights = act?.do === 'drop-all' || act?.do === 'lift';
+  const caught = catchesFlights ? commandsInFlight([act], run.frame(cursor)) : [];
+  const parts = caught.map((part) => placeCommand(run.recording, cursor, { ...part, joins: true }));
   const changed = withInterventions(run.session, early ?? [...acts, ...parts]);
   if ('problem' in changed) return changed;
   const next = await forkRun(session, forkedAt(changed, cursor), cursor);
@@ -90,7 +91,9 @@ async function undo(session: OpenSession): Promise<Moved | Problem> {
   const last = branches.current.past.at(-1);
   if (last === undefined) return { problem: 'nothing is left to undo' };
   if (!branches.undoFork(last)) branches.undo(await forkRun(session, last.session, last.cursor), last);
-  if (isSameRun(left, last.session)) carryNotes(session.run, left.notes, last.cursor);
+  // An edit has removed the notes about the events that it changed, and undo brings them back.
+  if (isSameRun(left, last.session) && last.act.kind !== 'edit')
+    carryNotes(session.run, left.notes, last.cursor);
   return movedTo(session, last.cursor === 0 ? await openingCursor(session.run) : session.within(last.cursor));
 }
 
@@ -102,15 +105,16 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   const at = session.run.recording.log.index.timeOf(next.cursor - 1);
   const isKept = branches.redoFork(next);
   if (!isKept) branches.redo(await forkRun(session, next.session, next.cursor), next);
-  // A repeated restart begins where any run opens.
-  if (!isSameRun(left, next.session)) return movedTo(session, await openingCursor(session.run));
-  carryNotes(session.run, left.notes, next.cursor);
-  if (next.act.kind === 'choice') {
-    // The choice is open again, at the end of its instant, which may now have more or fewer commands.
+  const isSame = isSameRun(left, next.session);
+  if (isSame && next.act.kind !== 'edit') carryNotes(session.run, left.notes, next.cursor);
+  if (next.act.kind === 'choice' || next.act.kind === 'edit') {
+    // Both change the past, so the playhead's instant may now have more or fewer events before its end.
     const { cursor } = await moveFrom(session.run, 0, { kind: 'time', target: at });
     if (!isKept) branches.current.seen = cursor;
     return movedTo(session, cursor);
   }
+  // A repeated restart begins where any run opens.
+  if (!isSame) return movedTo(session, await openingCursor(session.run));
   const isEarly = next.session.interventions.every(isBeforeStart);
   return movedTo(
     session,

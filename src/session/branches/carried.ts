@@ -12,7 +12,7 @@ import type { Visit } from '../open/branches.ts';
 import type { ActSummary } from '../open/text/acts.ts';
 import { cursorAt, moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { isPreselection } from './intervention.ts';
+import { isPreselection, type Place } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
 
 /** One visit per act, oldest first. Empty when the run does not reach the last act. */
@@ -70,6 +70,6 @@ export async function firstDifference(run: PageRun, acts: readonly ScenarioComma
 }
 
 /** The playhead position at which a command was given: the inverse of `placeCommand()`. */
-export function commandCursor(run: PageRun, { atMs, after = 0 }: ScenarioCommand): number {
+export function commandCursor(run: PageRun, { atMs, after = 0 }: Place): number {
   return cursorAt(run, toMicroseconds(atMs) - 1) + after;
 }

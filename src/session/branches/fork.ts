@@ -1,31 +1,34 @@
 /** Begins the run of a changed session from the open one. */
 
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
-import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
 import { isSameRun } from '../run/session-data.ts';
+import { commandCursor } from './carried.ts';
 
 /** Simulates up to `cursor`. If only the acts differ, it takes over the open run's events before that. */
 export async function forkRun(session: OpenSession, changed: PageSession, cursor: number): Promise<PageRun> {
   const { run } = session;
   // An act at the start may be placed before all events.
   const isAtStart = run.recording.log.index.timeOf(cursor - 1) === 0;
-  const common = isAtStart ? 0 : Math.min(cursor, cursorBeforeOtherChoices(run, changed));
+  const common = isAtStart ? 0 : Math.min(cursor, cursorBeforeOtherActs(run, changed));
   const next = await session.begin(changed, isSameRun(run.session, changed) ? { run, cursor: common } : null);
   await moveFrom(next, 0, { kind: 'event', target: cursor });
   return next;
 }
 
-/** A liar's choice stands before the playhead, so the runs may part at the start of its instant. */
-function cursorBeforeOtherChoices(run: PageRun, changed: PageSession): number {
-  const listChoices = ({ interventions }: PageSession) => interventions.filter((act) => act.do === 'choose');
-  const own = listChoices(run.session);
-  const other = listChoices(changed);
+/** A liar's choice and an edited fault stand before the playhead, so the runs may part earlier. */
+function cursorBeforeOtherActs(run: PageRun, changed: PageSession): number {
+  const own = run.session.interventions;
+  const other = changed.interventions;
   let same = 0;
   while (same < Math.min(own.length, other.length) && isSameData(own[same], other[same])) same++;
-  const times = [own[same], other[same]].flatMap((choice) => (choice ? toMicroseconds(choice.atMs) : []));
-  return Math.min(...times.map((at) => run.recording.log.index.cursorAt(at - 1)));
+  // The open run has done its own acts, perhaps before their place: `after` in a file may be too large.
+  const removed = own.slice(same).map(({ atMs }) => commandCursor(run, { atMs }));
+  const added = other
+    .slice(same)
+    .map((act) => commandCursor(run, act.do === 'choose' ? { atMs: act.atMs } : act));
+  return Math.min(...removed, ...added);
 }

@@ -7,6 +7,9 @@ import type { PageRun } from '../run/page-run.ts';
 /** A user's intervention, worded like a scenario's command. The engine adds time and place. */
 export type Intervention = { readonly do: string } & Readonly<Record<string, unknown>>;
 
+/** When a command takes effect. */
+export type Place = Pick<ScenarioCommand, 'atMs' | 'after'>;
+
 /**
  * Places the command after the events of its instant that are done. The schema checks the rest.
  * @param now a time before the next event, if the clock has gone on since the last one
@@ -25,7 +28,7 @@ export function placeCommand(
 }
 
 /** True when `a` takes effect before `b`. */
-export function isBefore(a: ScenarioCommand, b: ScenarioCommand): boolean {
+export function isBefore(a: Place, b: Place): boolean {
   return a.atMs < b.atMs || (a.atMs === b.atMs && (a.after ?? 0) < (b.after ?? 0));
 }
 

@@ -5,6 +5,7 @@ import { firstPayer } from '../board/rows.ts';
 import type { Intervention } from '../branches/intervention.ts';
 import { type Fault, partitionOff, whyNotTarget } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
+import { findHoldingPartition, listDirections } from '../frames/holding.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Problem } from '../run/problem.ts';
 import { planLies } from './lie.ts';
@@ -21,7 +22,8 @@ export function planFault(
   cursor: number,
   fault: Fault,
 ): readonly (readonly Intervention[])[] | Problem {
-  if ('commands' in fault) return fault.commands.length > 0 ? [fault.commands] : [];
+  if ('commands' in fault)
+    return fault.commands.length > 0 ? [fault.commands.flatMap((part) => healAll(run, cursor, part))] : [];
   const { tool, target, fellows = [], byHand } = fault;
   const frame = run.frame(cursor);
   const problem = whyNotTarget(tool, target, frame);
@@ -47,6 +49,16 @@ export function planFault(
     case 'drop':
       return [[{ do: `${tool}-all`, from: [replica], ...delay }]];
   }
+}
+
+/** A partition that holds messages consists of rules, so healing it lifts them. */
+function healAll(run: PageRun, cursor: number, command: Intervention): readonly Intervention[] {
+  if (command.do !== 'heal') return [command];
+  const { rules = [], groups, cuts, replicas } = run.recording.pictureAt(cursor);
+  const holding = findHoldingPartition(rules, replicas.length);
+  if (holding === null) return [command];
+  const lifts = listDirections(holding).map((pattern) => ({ do: 'lift', ...pattern }));
+  return groups.length + cuts.size > 0 ? [...lifts, command] : lifts;
 }
 
 export function toolDelayMs(run: PageRun): number {

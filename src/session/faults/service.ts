@@ -27,6 +27,7 @@ import { planLieOfVoter } from './lie-of-voter.ts';
 import { chooseLie } from './lie-trial.ts';
 import { planFault } from './plan.ts';
 import { kindAt } from './repairs.ts';
+import { joinLastTarget } from './several-targets.ts';
 import { hasOneSide, lieSentences, noSecondValueSentence } from './text/sentences.ts';
 
 export const faultService = (session: OpenSession) => ({
@@ -48,7 +49,11 @@ function isLie(fault: Fault): boolean {
   return 'tool' in fault ? fault.tool === 'lie' : fault.commands.some((part) => hasTrait(part, 'isLie'));
 }
 
-async function applyFault(session: OpenSession, cursor: number, fault: Fault): Promise<Moved | Problem> {
+export async function applyFault(
+  session: OpenSession,
+  cursor: number,
+  fault: Fault,
+): Promise<Moved | Problem> {
   const { run, branches } = session;
   const now = placeCommand(run.recording, cursor, { do: '' });
   const kept = run.session.interventions.filter((other) => isBefore(other, now));
@@ -70,8 +75,9 @@ async function applyFault(session: OpenSession, cursor: number, fault: Fault): P
   const own = plans.findIndex(([first]) => first?.as === 'equivocate');
   const changed = candidates[chosen ?? Math.max(0, own)];
   if (changed === undefined) return { problem: 'expected at least one command, found none' };
-  const next = await forkRun(session, forkedAt(changed, cursor), cursor);
   const parts = changed.interventions.slice(kept.length);
+  const joined = 'tool' in fault && parts.length === 1 ? joinLastTarget(run, changed) : changed;
+  const next = await forkRun(session, forkedAt(joined, cursor), cursor);
   const kind = parts[0] && kindAt(run, cursor, parts[0]);
   const act = { first: describeIntervention(next, kept.length, cursor), parts: parts.length, kind };
   const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);

@@ -33,7 +33,7 @@ const KINDS = {
   operator: 'change',
 } as const satisfies Record<CommandName, string>;
 
-export type ActionKind = (typeof KINDS)[CommandName] | 'honesty' | 'repair' | 'jump';
+export type ActionKind = (typeof KINDS)[CommandName] | 'honesty' | 'repair' | 'jump' | 'edit';
 
 export function actionKind(command: { readonly do: string; readonly as?: unknown }): ActionKind | undefined {
   const kinds: Readonly<Record<string, ActionKind>> = KINDS;

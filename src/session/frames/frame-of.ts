@@ -25,6 +25,7 @@ import type {
   MembersFrame,
   ReplicaFrame,
 } from './frame.ts';
+import { withHoldingPartition } from './holding.ts';
 import type { ClientPicture, LinkPicture, Picture, ReplicaPicture } from './picture.ts';
 import { findMissing, type ReplySource, tallyReplies } from './reply-tally.ts';
 import { isMouthpiece, taskOf, viewWordFor } from './task.ts';
@@ -65,7 +66,8 @@ export interface FrameSource extends ReplySource {
   readonly violated?: string;
 }
 
-export function buildFrame(picture: Picture, source: FrameSource): Frame {
+export function buildFrame(recorded: Picture, source: FrameSource): Frame {
+  const picture = withHoldingPartition(recorded);
   const { last, next, config } = source;
   const idle = new Set(source.manifest.idleTypes);
   const inFlight = [...picture.flights.values()]

@@ -2,7 +2,8 @@
 import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 
 export type Ended =
-  | { readonly kind: 'nothing-left' }
+  /** With `holdsMessages`, the run can go on once the user releases them. */
+  | { readonly kind: 'nothing-left'; readonly holdsMessages?: true }
   | { readonly kind: 'limit'; readonly events: number }
   /** A host failed. The error is for whoever repairs it. */
   | { readonly kind: 'failed'; readonly error: string };

@@ -89,6 +89,8 @@ export interface Moved {
   readonly corrected?: readonly string[];
   /** Probable mistakes in the names that were just opened or entered. */
   readonly nameWarnings?: readonly string[];
+  /** What an edit of one fault has done to the others, in sentences. */
+  readonly sideEffects?: string;
   /** Up to this cursor, the move passed only resends and waiting. */
   readonly routineUntil?: number;
   /** True when the move is not finished: call again with `looked: frame.cursor`. */

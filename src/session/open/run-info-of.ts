@@ -12,6 +12,7 @@ import { findValueField, inputAt } from '../../core/kernel/verdicts/values.ts';
 import { listQuorumOptions } from '../../core/run/changed-thresholds.ts';
 import { lastMsWithCommands } from '../../core/scenario/last-ms.ts';
 import { type SavedBranch, type Scenario, toMicroseconds } from '../../core/scenario/types.ts';
+import { actionKind } from '../frames/action-kind.ts';
 import { taskOf, viewWordFor } from '../frames/task.ts';
 import { commandWords } from '../run/command-words.ts';
 import { clientsShown } from '../run/inputs.ts';
@@ -204,6 +205,7 @@ function listInterventions(run: PageRun): RunInfo['interventions'] {
     at: event.at,
     cursor: event.index + 1,
     text: commandWords(run, event),
+    ...(event.refused === null && { kind: actionKind(event.command) }),
   }));
 }
 

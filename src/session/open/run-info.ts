@@ -142,7 +142,7 @@ export interface RunInfo {
   /** The replica whose local view is shown; absent: everything is shown. */
   readonly viewer?: ReplicaId;
   /** The user's interventions in words, oldest first. In a local view, each text is only a digest. */
-  readonly interventions: readonly { readonly at: TimeUs; readonly cursor: number; readonly text: string }[];
+  readonly interventions: readonly DoneCommand[];
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   /** The act that undo takes back and the act that redo repeats, in words; null for none. */
@@ -156,6 +156,14 @@ export interface RunInfo {
   readonly rounds?: Rounds;
   /** This run, and the futures that were kept when the user acted in the past. */
   readonly branches: readonly Branch[];
+}
+
+export interface DoneCommand {
+  readonly at: TimeUs;
+  readonly cursor: number;
+  readonly text: string;
+  /** Absent if it was refused, and in a local view. */
+  readonly kind?: ActionKind | undefined;
 }
 
 /** A type of message that a liar can make up from a value alone. */

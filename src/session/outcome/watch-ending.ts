@@ -5,7 +5,7 @@ import { isCatchingUp } from '../../core/sim/quiet.ts';
 import type { Ending } from '../frames/outcome.ts';
 import { listUndecided } from '../frames/undecided.ts';
 import { findLastTimer } from '../narration/consequences.ts';
-import { watchForEnd } from '../playback/outlook.ts';
+import { findQuietSince, watchForEnd } from '../playback/outlook.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { verdictsAt } from '../verdicts/verdicts-at.ts';
 import { outcomeLimits } from './limits.ts';
@@ -73,10 +73,11 @@ function watchStall(run: PageRun): () => Ending | null {
 }
 
 /** A client that has yet to send its next request counts as a change that is still to come. */
-function findLastChange({ assembly: { engine, plan } }: PageRun): TimeUs {
-  const { clients, monitor, now } = engine.state;
+function findLastChange(run: PageRun): TimeUs {
+  const { engine, plan } = run.assembly;
+  const { clients, now } = engine.state;
   const requests = clients.filter(isBusy).map(({ outstanding }) => outstanding?.sentAt ?? now);
-  return Math.max(monitor.world.changedAt, monitor.world.settledAt, plan.network.gst?.at ?? 0, ...requests);
+  return Math.max(findQuietSince(run), plan.network.gst?.at ?? 0, ...requests);
 }
 
 function isAnyoneWaiting(run: PageRun): boolean {

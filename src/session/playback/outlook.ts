@@ -1,12 +1,16 @@
 /** Tells when a forward move gives up: only routine events are left, or it has simulated enough. */
 
+import { HOLD_TIME } from '../../core/kernel/commands/standing-rules.ts';
+import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { isBusy } from '../../core/sim/clients.ts';
 import { awaitsView } from '../../core/sim/elections.ts';
 import { type AgendaItem, isEnvelope } from '../../core/sim/instant.ts';
 import { isCatchingUp, isIdle } from '../../core/sim/quiet.ts';
 import type { ReplicaWorld } from '../../core/sim/state.ts';
+import { isHeldBack } from '../frames/holding.ts';
 import { limits } from '../limits.ts';
+import { usesHolding } from '../run/held-messages.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PlayheadMove } from './move.ts';
 
@@ -34,9 +38,11 @@ export function watchForEnd(run: PageRun, waitsForSilence = false): () => boolea
  * has its answer, and nothing has been executed for some time. A scenario without acts of the user keeps its
  * own end.
  */
-export function isSettled({ assembly: { engine, plan, manifest }, session }: PageRun): boolean {
+export function isSettled(run: PageRun): boolean {
+  const { assembly, session } = run;
+  const { engine, plan, manifest } = assembly;
   const { now, nextCommand, clients, replicas, monitor, agenda } = engine.state;
-  const { changedAt, settledAt, spec, cluster } = monitor.world;
+  const { spec, cluster } = monitor.world;
   if (session.interventions.length === 0 || spec.solves !== 'log' || !engine.atRest) return false;
   if (nextCommand < plan.commands.length || clients.some(isBusy)) return false;
   const running = replicas.filter(({ status }) => status === 'up');
@@ -47,11 +53,25 @@ export function isSettled({ assembly: { engine, plan, manifest }, session }: Pag
   // Any other liar with a timer may still carry out its plan.
   if (!liars.every((liar) => isTwin(liar) || hasOnlyIdleTimers(liar, manifest))) return false;
   const wait = plan.options.requestTimeout * (liars.some(isTwin) ? limits.timeoutsOfTwins : 1);
-  if (now - Math.max(changedAt, settledAt) <= wait + 2 * monitor.world.longestDelay()) return false;
+  const holds = usesHolding(run);
+  const delay = holds ? wait : monitor.world.longestDelay();
+  if (now - findQuietSince(run) <= wait + 2 * delay) return false;
   const matters = (item: AgendaItem): boolean =>
-    isEnvelope(item) && !manifest.idleTypes.includes(item.message.type);
+    isEnvelope(item) && !manifest.idleTypes.includes(item.message.type) && !(holds && isHeldBack(item, now));
   if (!liars.some(isTwin) && agenda.find(matters) !== undefined) return false;
-  return !isCatchingUp(engine.state) && !awaitsView(engine);
+  return isHolding(run) || (!isCatchingUp(engine.state) && !awaitsView(engine));
+}
+
+/** A replica behind a rule that holds its messages counts as connected, but it cannot catch up. */
+function isHolding({ assembly: { engine } }: PageRun): boolean {
+  return engine.state.rules.some(({ by }) => by === HOLD_TIME);
+}
+
+/** The last change, or the time by which all delayed messages have arrived. Held ones never do. */
+export function findQuietSince(run: PageRun): TimeUs {
+  const { changedAt, settledAt, lastCommandAt } = run.assembly.engine.state.monitor.world;
+  const isHeld = settledAt > HOLD_TIME / 2 && usesHolding(run);
+  return Math.max(changedAt, isHeld ? lastCommandAt() : settledAt);
 }
 
 /** The lies that run two copies of a replica. */

@@ -7,6 +7,7 @@
 import { roundTimer } from '../../core/kernel/spec.ts';
 import { type Envelope, envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
 import { decides } from '../../core/sim/event-predicates.ts';
+import { isHeldBack } from '../frames/holding.ts';
 import type { Picture } from '../frames/picture.ts';
 import { receivedMessage as takenEnvelope } from '../history/taken-in.ts';
 import { limits } from '../limits.ts';
@@ -35,8 +36,10 @@ export function watchRound(
   const busy = [...flights.values()].filter(
     (flight) => !idleTypes.includes(flight.message.type) && !isKept(flight),
   );
-  const isHeld = (id: string): boolean => held.has(id) || flights.get(id)?.held === true;
-  const waiting = new Set(busy.map(envelopeId).filter((id) => !isHeld(id)));
+  const now = run.recording.log.index.timeOf(start - 1);
+  const isHeld = (flight: Envelope): boolean =>
+    held.has(envelopeId(flight)) || flight.held === true || isHeldBack(flight, now);
+  const waiting = new Set(busy.filter((flight) => !isHeld(flight)).map(envelopeId));
   const any = waiting.size > 0;
   const quiet = {
     types: new Set(idleTypes),

@@ -11,8 +11,11 @@ import {
   messageSentence,
   partitionSentence,
   raceSentences,
+  severalTargetsSentence,
 } from '../faults/text/sentences.ts';
 import type { Frame } from '../frames/frame.ts';
+import { findHoldingPartition } from '../frames/holding.ts';
+import type { Picture } from '../frames/picture.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import type { PageRun } from './page-run.ts';
 import { isBeforeStart, startCursor } from './run-start.ts';
@@ -73,6 +76,8 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
     return flight ? messageSentence(flight, command.do === 'delay' ? command.by : null) : null;
   }
   const commands = events.map((event) => event.command);
+  const several = events.length > 1 && severalTargetsSentence(commands, run.frame(first.index).inFlight);
+  if (several) return several;
   const lie = [...lieSentences(commands, frame), ...raceSentences(commands, frame)];
   if (lie.length > 0) return lie.join(' ');
   if (
@@ -81,11 +86,25 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
     listRepairs(run, frame.cursor, command.replica)?.length === 0
   )
     return `R${command.replica} is repaired. It may have used the wrong state, so it still counts as faulty.`;
+  const holding = holdingWords(commands, run.recording.pictureAt(first.index), frame);
+  if (holding !== null) return holding;
   const causes = events.filter((event) => !affects(event.command, 'message'));
   const caught = caughtSentence(events.length - causes.length, command.do === 'delay-all');
   if (command.do === 'partition' && command.groups.length === 2 && causes.length === 1)
     return `${partitionSentence(command.groups)} ${caught}`.trim();
   return caught !== '' && affects(command, 'links') ? `${actWords(run, frame, causes)} ${caught}` : null;
+}
+
+/** The start and the end of a partition that holds messages, or the end of a rule that does. */
+function holdingWords(commands: readonly SimCommand[], before: Picture, after: Frame): string | null {
+  const was = findHoldingPartition(before.rules ?? [], after.replicas.length);
+  const is = findHoldingPartition(after.rules ?? [], after.replicas.length);
+  if (is && !was) return `${partitionSentence(is)} The messages between them wait until it heals.`;
+  if (commands[0]?.do !== 'lift') return null;
+  const released = commands.filter((command) => command.do === 'deliver').length;
+  const arrive = `${formatCount(released, 'held message')} ${plural(released, 'arrives', 'arrive')} next.`;
+  if (was && !is) return released === 0 ? 'The network heals.' : `The network heals, and ${arrive}`;
+  return released === 0 ? null : `The rule is lifted, and ${arrive}`;
 }
 
 function actWords(run: PageRun, frame: Frame, events: readonly CommandEvent[]): string {

@@ -34,6 +34,7 @@ import { limits, type RetentionLimits } from '../limits.ts';
 import { createWording, isScripted } from './command-words.ts';
 import { findDropped } from './dropped.ts';
 import { firstRecording, remakingOf } from './first-recording.ts';
+import { hasOnlyHeldMessages, usesHolding } from './held-messages.ts';
 import { decisionAt } from './inputs.ts';
 import { createMark } from './marks.ts';
 import { membersAtCursor } from './members-at.ts';
@@ -161,18 +162,22 @@ export class PageRun {
   async extend(enough: () => boolean): Promise<void> {
     if (this.ended !== null || enough()) return;
     const { engine } = this.assembly;
+    const holds = usesHolding(this);
+    const isHeldUp = (): boolean => holds && hasOnlyHeldMessages(this);
     this.hasUsedWorkers ||= this.hasWorkers;
     try {
-      await drive(engine, await this.host(), (turn) => {
-        if (turn.kind === 'rest') this.rest();
-        return !enough();
-      });
+      if (!isHeldUp())
+        await drive(engine, await this.host(), (turn) => {
+          if (turn.kind === 'rest') this.rest();
+          return !enough() && !isHeldUp();
+        });
     } catch (error) {
       this.ended = { kind: 'failed', error: error instanceof Error ? error.message : String(error) };
       return;
     }
     if (engine.ended === 'limit') this.ended = { kind: 'limit', events: limits.eventsOnPage };
     else if (engine.ended !== null) this.ended = { kind: 'nothing-left' };
+    else if (isHeldUp()) this.ended = { kind: 'nothing-left', holdsMessages: true };
   }
 
   frame(cursor: number): Frame {

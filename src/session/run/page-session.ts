@@ -238,6 +238,13 @@ export function withInterventions(session: PageSession, commands: unknown): Page
   return { ...inCurrentEdition(session), interventions: singleCommands(checked.value, protocol) };
 }
 
+/** The same session with a changed scenario, checked. Its captions and expectations are left out. */
+export function withScenario(session: PageSession, changed: Scenario): PageSession | Problem {
+  const checked = validateScenario({ ...withoutCommentary(changed), expect: { verdicts: {} } }, known);
+  if (!checked.ok) return { problem: checked.problem };
+  return { ...inCurrentEdition(session), scenario: checked.value, fromCatalogue: false };
+}
+
 /** The same session with other notes, checked. */
 export function withNotes(session: PageSession, notes: unknown): PageSession | Problem {
   const checked = checkNotes(notes);

@@ -6,7 +6,7 @@ import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import type { PageRun } from './page-run.ts';
 
 /** True for a command that takes effect before any replica has started. */
-export function isBeforeStart({ atMs, after = 0 }: ScenarioCommand): boolean {
+export function isBeforeStart({ atMs, after = 0 }: Pick<ScenarioCommand, 'atMs' | 'after'>): boolean {
   return atMs === 0 && after === 0;
 }
 

@@ -6,6 +6,7 @@ import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { firstScenarios } from '../../support/app/sandbox.ts';
+import { listSentences } from '../../support/app/sentences.ts';
 
 async function page() {
   const engine = createEngine();
@@ -88,7 +89,7 @@ describe('the run without a fault', () => {
       // A client would go on sending its request.
       if (task === undefined) continue;
       await actions.applyFault({ commands: replicas.map(({ id: replica }) => ({ do: 'crash', replica })) });
-      const fault = (await engine.listFaults()).at(-1);
+      const fault = (await listSentences({ engine })).at(-1);
       await actions.compareWithout(fault.id);
       for (let before = -1; getState().displayTime > before; ) {
         before = getState().displayTime;

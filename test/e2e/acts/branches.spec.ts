@@ -95,8 +95,7 @@ test(
       await button(page, 'Close the comparison').click();
       await expect(without).toHaveCount(0);
 
-      await button(page, '1 crashed').click();
-      await page.getByRole('list', { name: 'Faults of this run' }).getByRole('button').click();
+      await button(page, 'Without this fault: R0’s crash').click();
       await expect(without).toBeVisible();
       await button(page, 'Undo the crash: R0 crashes').click();
       await expect(without).toHaveCount(0);
@@ -126,7 +125,7 @@ test(
         actions.pinSlot(1);
       });
       const notes = page.locator('.stage-foot-notes > *');
-      await expect(notes).toHaveCount(3);
+      await expect(notes).toHaveCount(2);
       const countLines = (note: Element): number => {
         const range = document.createRange();
         const walker = document.createTreeWalker(note, NodeFilter.SHOW_TEXT);

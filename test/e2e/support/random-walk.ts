@@ -51,7 +51,7 @@ const CONTROLS: Readonly<Record<string, Control>> = {
   play: { weight: 1, press: playAndPause },
   fault: { weight: 3, press: fault },
   tool: { weight: 5, press: faultTool },
-  cure: { weight: 2, press: (walk) => pressAny(walk, '.cure, .network-rules button') },
+  cure: { weight: 2, press: (walk) => pressAny(walk, '.cure, .fault-row > .button:last-child') },
   undo: { weight: 1, press: (walk) => pressAny(walk, '.transport-undo') },
   branch: {
     weight: 2,

@@ -1,9 +1,11 @@
 /** The run without a fault is the run of a user who never made that fault. */
+
 import { describe, expect, it } from 'vitest';
 import { FAULT_TOOLS, partitionOff, whyUnavailable } from '../../../src/session/frames/fault-tools.ts';
 import { listValues } from '../../../src/session/frames/letters.ts';
 import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { listSentences } from '../../support/app/sentences.ts';
 import { good } from '../../support/pages.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';
 
@@ -32,7 +34,7 @@ async function moveTo(page: Sandbox, at: number) {
 
 /** Leaves out a fault, counted from the end if negative, and looks at the other run at a time. */
 async function without(page: Sandbox, place: number, at: number) {
-  const fault = (await page.engine.listFaults()).at(place);
+  const fault = (await listSentences(page)).at(place);
   good(await page.engine.leaveOutFault(0, fault.id));
   const { cursor } = await moveTo(page, at);
   const way = good(await page.engine.wayBeside(WITHOUT_FAULT, cursor, cursor, 1, at));
@@ -104,7 +106,7 @@ describe('with several actions', () => {
     await apply(page, fault);
     await page.play(1);
     await apply(page, cure);
-    expect(await page.engine.listFaults()).toHaveLength(1);
+    expect(await listSentences(page)).toHaveLength(1);
     const other = await without(page, 0, 45_000);
     expect(other.leftOut).toEqual([]);
     expect(other.frame.cursor).toBe((await moveTo(await sandbox('first-light'), 45_000)).cursor);
@@ -158,7 +160,7 @@ describe('with several actions', () => {
     const [{ liar, about }] = page.now().frame.choices;
     await page.press(page.engine.choose(page.now().frame.cursor, { liar, about, hears: { 1: 'silence' } }));
     await page.play();
-    expect(await page.engine.listFaults()).toHaveLength(1);
+    expect(await listSentences(page)).toHaveLength(1);
     const { frame, leftOut } = await without(page, 0, page.now().frame.at);
     expect([leftOut, frame.faulty.now]).toEqual([[], []]);
     expect(frame.clients.map(({ request }) => request.state)).toEqual(['accepted', 'rejected']);
@@ -198,7 +200,7 @@ it('leaves out the fault of a scenario', async () => {
 
 it('a scenario with a dropped rule violates nothing once the rule is back', async () => {
   const page = await sandbox('bug-short-prepare-quorum');
-  const place = (await page.engine.listFaults()).findIndex(({ id }) => id === 'bugs');
+  const place = (await listSentences(page)).findIndex(({ id }) => id === 'bugs');
   const { frame } = await without(page, place, 1_000_000);
   expect(page.now().frame.broken ?? page.now().frame.violated).toBeDefined();
   expect(frame.broken ?? frame.violated).toBeUndefined();
@@ -208,7 +210,7 @@ it('tells nothing about the faults in a local view', async () => {
   const page = await sandbox('primary-crash');
   good(await page.engine.leaveOutFault(0, '1'));
   good(await page.engine.setLocalView(1, 0));
-  expect(await page.engine.listFaults()).toEqual([]);
+  expect(await listSentences(page)).toEqual([]);
   expect(await page.engine.leaveOutFault(0, '1')).toHaveProperty('problem');
   expect(await page.engine.wayBeside(WITHOUT_FAULT, 0, 0, 1)).toHaveProperty('problem');
 });

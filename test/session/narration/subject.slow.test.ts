@@ -1,10 +1,12 @@
 /** The ring, the board, Inside and both halves of a comparison are about the same thing. */
+
 import { expect, it, onTestFinished } from 'vitest';
 import { findDifferingSlot, fitBoth, withColumnsOf } from '../../../src/app/board/grid/pair.ts';
 import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
 import { compareOutcomes } from '../../../src/session/outcome/text/comparison.ts';
 import { narrated } from '../../support/app/narrated.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { listSentences } from '../../support/app/sentences.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { good } from '../../support/pages.ts';
 
@@ -28,7 +30,7 @@ async function failedLie(): Promise<Sandbox> {
 /** Leaves out the last fault, and expects the same columns on both sides. */
 async function compare({ engine, now }: Sandbox) {
   const { cursor, board } = now().frame;
-  good(await engine.leaveOutFault(cursor, (await engine.listFaults()).at(-1).id));
+  good(await engine.leaveOutFault(cursor, (await listSentences({ engine })).at(-1).id));
   const { frames } = good(await engine.wayBeside(WITHOUT_FAULT, cursor, cursor, 1));
   const other = frames[0].board;
   expect([other.holdings, other.accounts]).toEqual([board.holdings, board.accounts]);

@@ -12,10 +12,10 @@ import {
 import type { ComponentProps, MouseEvent, ReactNode } from 'react';
 import { sentenceCase } from '../../../core/text/names.ts';
 import type { FaultTool } from '../../../session/frames/fault-tools.ts';
-import { onArrows } from '../../widgets/arrows.ts';
+import { focusNextButton, onArrows } from '../../widgets/arrows.ts';
 import { Button } from '../../widgets/button.tsx';
 
-const ICONS: Readonly<Record<FaultTool, LucideIcon>> = {
+export const TOOL_ICONS: Readonly<Record<FaultTool, LucideIcon>> = {
   crash: Power,
   lie: VenetianMask,
   corrupt: DatabaseZap,
@@ -38,7 +38,7 @@ interface ToolButtonProps extends Pick<ComponentProps<typeof Button>, 'look' | '
 }
 
 export function ToolButton({ tool, isActive, leadsToTargets, onPick, ...rest }: ToolButtonProps): ReactNode {
-  const Icon = tool === null ? MousePointer2 : ICONS[tool];
+  const Icon = tool === null ? MousePointer2 : TOOL_ICONS[tool];
   const onClick = ({ detail }: MouseEvent): void => {
     onPick();
     // A key made this click, so the keyboard goes on to the targets.
@@ -55,9 +55,4 @@ export function ToolButton({ tool, isActive, leadsToTargets, onPick, ...rest }: 
   );
 }
 
-function focusNext(by: number, { currentTarget }: { readonly currentTarget: HTMLElement }): void {
-  const buttons = [...currentTarget.querySelectorAll('button')];
-  buttons.at((buttons.findIndex((button) => button.matches(':focus')) + by) % buttons.length)?.focus();
-}
-
-const walk = onArrows<HTMLDivElement>({ x: focusNext, y: focusNext });
+const walk = onArrows<HTMLDivElement>({ x: focusNextButton, y: focusNextButton });

@@ -31,15 +31,18 @@ const ProtocolMenu = lazyPart(
   'ProtocolMenu',
   <ProtocolButton aria-busy />,
 );
+const FaultList = lazyPart(() => import('../sentences/fault-list.tsx'), 'FaultList');
 
 interface HeaderBarProps {
   /** The button that opens the protocol's listing. */
   readonly rules?: ReactNode;
+  /** True if the indicator of faults opens their list. */
+  readonly listsFaults: boolean;
   /** Further commands about the run. */
   readonly children?: ReactNode;
 }
 
-export function HeaderBar({ rules, children }: HeaderBarProps) {
+export function HeaderBar({ rules, listsFaults, children }: HeaderBarProps) {
   const task = useUi((state) => state.info?.task);
   return (
     <div className="hdr flex-row">
@@ -55,7 +58,7 @@ export function HeaderBar({ rules, children }: HeaderBarProps) {
       <CoverButtons />
       {children}
       <div className="hdr-status">
-        <Guarantees />
+        <Guarantees FaultList={listsFaults ? FaultList : null} />
       </div>
       <ShareButton />
     </div>

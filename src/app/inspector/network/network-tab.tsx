@@ -12,7 +12,6 @@ import { formatPercent } from '../../controls/faults/link-fields.ts';
 import { LinkForm } from '../../controls/faults/link-form.tsx';
 import { LinkMatrix, type ReplicaLink } from '../../controls/faults/link-matrix.tsx';
 import { PartitionEditor } from '../../controls/faults/partition-editor.tsx';
-import { RuleForm } from '../../controls/rules/rule-form.tsx';
 import { whyNoGst } from '../../controls/settings/gst.ts';
 import { endpointName, formatCount } from '../../format/names.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
@@ -76,27 +75,12 @@ export function NetworkTab() {
           </p>
         )}
       </section>
-      <NewRule frame={frame} info={info} />
       <section className="insp-section">
         <h3>Groups</h3>
         <PartitionEditor key={JSON.stringify(frame.groups)} frame={frame} control="network" />
       </section>
       <FlightList />
     </>
-  );
-}
-
-function NewRule({ frame, info }: { readonly frame: Frame; readonly info: RunInfo }) {
-  return (
-    <section className="insp-section">
-      <h3>Standing rules</h3>
-      <p className="hint">
-        The network loses or delays every message that matches a rule, until you lift the rule below the ring.
-        The senders stay honest.
-      </p>
-      <RuleForm key={`${info.protocol.id} ${info.replicas} ${info.clients}`} frame={frame} info={info} />
-      <NoticeFor control="rules" />
-    </section>
   );
 }
 

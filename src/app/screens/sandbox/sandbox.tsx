@@ -12,8 +12,10 @@ import { usePreparedWorkers } from '../../store/hooks/use-prepared.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { selectPlaying, type UiStore } from '../../store/state/state.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useMedia } from '../../widgets/use-media.ts';
 import { useTitle } from '../../widgets/use-title.ts';
 import { PictureOrPanel, SandboxCards } from './cards/cards.tsx';
+import { SMALL_WINDOW, selectHasSide } from './cards/layout.ts';
 import { listenForKeys } from './keys.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
@@ -59,6 +61,8 @@ export function Sandbox() {
 
 function Laboratory() {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
+  const isSmall = useMedia(SMALL_WINDOW);
+  const hasSide = useUi((state) => selectHasSide(state, isSmall));
   const { setSkipsRoutine } = useActions();
   useTitle(title);
   useEffect(() => {
@@ -70,7 +74,7 @@ function Laboratory() {
       <h1 className="visually-hidden">Sandbox</h1>
       <SkipToStage />
       <div className="sandbox-head">
-        <HeaderBar rules={<AlgorithmButton />}>
+        <HeaderBar rules={<AlgorithmButton />} listsFaults={!hasSide}>
           <CreateDraftMenu />
         </HeaderBar>
       </div>

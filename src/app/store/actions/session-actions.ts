@@ -152,6 +152,16 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     ...withoutLastRun(get(), moved.info),
     ...(moved.frame.loop && withLoopShown(get())),
   });
+  const changeFault = (question: (cursor: number) => Promise<Moved | Problem>): Promise<boolean> =>
+    controller.jump(
+      'faults',
+      () => question(selectCursor(get())),
+      ({ sideEffects }) => ({
+        notices: withNotice(get(), 'act', sideEffects ? { tone: 'info', text: sideEffects } : null),
+        // The ids of messages and events may mean others now.
+        selection: get().selection?.kind === 'replica' ? get().selection : null,
+      }),
+    );
   return {
     open: (source, cursor, viewer, keepsLetters) => {
       const question = async () =>
@@ -173,6 +183,8 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       if (!isPartition) applyChosenSide(store);
       return act(dependencies, store, controller, [fault], control);
     },
+    editFault: (edit) => changeFault((cursor) => engine.editFault(cursor, edit)),
+    removeFault: (key) => changeFault((cursor) => engine.removeFault(cursor, key)),
     followCorruption: () => {
       applyChosenSide(store);
       putToolAway();

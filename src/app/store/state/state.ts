@@ -6,6 +6,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
+import type { FaultEdit, FaultSentence } from '../../../session/frames/fault-sentence.ts';
 import type { Fault } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { ChoiceAnswer } from '../../../session/frames/liar-choice.ts';
@@ -45,7 +46,6 @@ export type ControlId =
   | 'search'
   | 'share'
   | 'network'
-  | 'rules'
   | 'algorithm'
   | 'message'
   | 'act'
@@ -163,6 +163,9 @@ export interface RunActions {
   interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
   /** Applies a fault, and puts the tool away. A cut or a rule also catches the messages in flight. */
   applyFault(fault: Fault, control?: ControlId): Promise<boolean>;
+  /** Changes one fault, and replays the run with the others. */
+  editFault(edit: FaultEdit): Promise<boolean>;
+  removeFault(key: FaultSentence['key']): Promise<boolean>;
   /** Goes on to the next consequence of a corrupted ledger. */
   followCorruption(): Promise<boolean>;
   /** Changes what the receivers hear in the liar's choice at the playhead. */

@@ -6,7 +6,6 @@
 import { Columns2 } from 'lucide-react';
 import type { Branch } from '../../../session/open/run-info.ts';
 import { formatCount, sentenceCase } from '../../format/names.ts';
-import { FaultList } from '../../guarantees/fault-list.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { branchName, forkWords } from '../../store/playback/branch-names.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -31,7 +30,6 @@ export function BranchesPanel() {
           <BranchRow key={branch.id} branch={branch} alone={branches.length === 1} />
         ))}
       </ol>
-      <FaultList />
       {gone > 0 && (
         <p className="hint">
           The sandbox keeps {branches.length} branches, so it has removed {formatCount(gone, 'older one')}.

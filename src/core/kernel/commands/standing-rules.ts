@@ -12,6 +12,9 @@ export interface StandingRule {
   readonly by?: TimeUs;
 }
 
+/** The page holds a message by giving it the longest delay that a file allows. */
+export const HOLD_TIME: TimeUs = 1_000_000_000;
+
 export const patternKeys = ['type', 'view', 'from', 'to'] as const;
 
 /** A new rule replaces one with the same pattern. `lift` without a pattern ends all rules. */

@@ -14,6 +14,8 @@ import { findFaults, readScript, type ScriptFault } from './script-faults.ts';
 export interface RunFault extends ListedFault {
   /** Stays the same when the user adds or undoes other faults. */
   readonly key: string;
+  /** Its commands, which are members of the script that was passed. A setting has a sentence instead. */
+  readonly source: ScriptFault | string;
   /** The scenario and all commands as they are without this fault. */
   remove(): { readonly scenario: Scenario; readonly script: readonly SingleCommand[] };
 }
@@ -21,6 +23,7 @@ export interface RunFault extends ListedFault {
 interface SettingFault {
   readonly id: string;
   readonly name: string;
+  readonly sentence: string;
   isIn(scenario: Scenario): boolean;
   removeFrom(scenario: Scenario): Scenario;
 }
@@ -29,18 +32,21 @@ const SETTING_FAULTS: readonly SettingFault[] = [
   {
     id: 'bugs',
     name: 'the change to the rules',
+    sentence: 'The rules of the protocol are changed.',
     isIn: ({ protocol }) => protocol.bugs.length + listThresholds(protocol).length > 0,
     removeFrom: (scenario) => ({ ...scenario, protocol: withUsualRules(scenario.protocol) }),
   },
   {
     id: 'ledger',
     name: 'the bug in the ledger',
+    sentence: 'Some replicas have a bug in their ledger.',
     isIn: ({ applicationBugs = [] }) => applicationBugs.length > 0,
     removeFrom: (scenario) => ({ ...scenario, applicationBugs: [] }),
   },
   {
     id: 'cuts',
     name: 'the links cut from the start',
+    sentence: 'Some links are cut from the start.',
     isIn: ({ network }) => network.links.some(({ cut }) => cut),
     removeFrom: (scenario) => {
       const links = scenario.network.links.map(({ cut: _cut, ...link }) => link);
@@ -50,6 +56,7 @@ const SETTING_FAULTS: readonly SettingFault[] = [
   {
     id: 'losses',
     name: 'the network’s random losses',
+    sentence: 'The network loses messages at random.',
     isIn: ({ network }) => network.lossRate > 0 || network.links.some(({ lossRate }) => lossRate),
     removeFrom: (scenario) => {
       const links = scenario.network.links.map(({ lossRate: _lossRate, ...link }) => link);
@@ -59,15 +66,18 @@ const SETTING_FAULTS: readonly SettingFault[] = [
 ];
 
 /** Settings come first, and the other faults follow in order of time. */
-export function listFaults(run: PageRun): readonly RunFault[] {
+export function listFaults(
+  run: PageRun,
+  script: readonly SingleCommand[] = readScript(run.session),
+): readonly RunFault[] {
   const { scenario } = run.session;
-  const script = readScript(run.session);
-  const settings = SETTING_FAULTS.filter(({ isIn }) => isIn(scenario)).map(({ id, name, removeFrom }) => ({
-    id,
-    name,
+  const settings = SETTING_FAULTS.filter(({ isIn }) => isIn(scenario)).map((setting) => ({
+    id: setting.id,
+    name: setting.name,
     at: null,
-    key: id,
-    remove: () => ({ scenario: removeFrom(scenario), script }),
+    key: setting.id,
+    source: setting.sentence,
+    remove: () => ({ scenario: setting.removeFrom(scenario), script }),
   }));
   const scripted = findFaults(script).map((fault, index) => {
     // A later action at the start can move this one before the first event, which takes away its `after`.
@@ -77,6 +87,7 @@ export function listFaults(run: PageRun): readonly RunFault[] {
       name: faultName(fault.causes, typeOfMessage(run, fault.causes[0])),
       at: toMicroseconds(first.atMs),
       key: JSON.stringify(first),
+      source: fault,
       remove: () => ({ scenario, script: removeFault(script, fault) }),
     };
   });
@@ -102,7 +113,7 @@ function removeFault(
 }
 
 /** A liar that has lost a fellow treats it like any honest replica, and puts it on the smaller side. */
-function withoutFellow(command: SingleCommand, fellow: ReplicaId): SingleCommand {
+export function withoutFellow(command: SingleCommand, fellow: ReplicaId): SingleCommand {
   if (command.do !== 'behave') return command;
   const { with: fellows, ...lie } = command;
   if (!Array.isArray(fellows) || !fellows.includes(fellow)) return command;

@@ -4,6 +4,7 @@
  */
 import { affects } from '../../../core/kernel/commands/traits.ts';
 import { endpointIndex } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { TraceEvent } from '../../../core/kernel/trace.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import { type ScenarioCommand, toMicroseconds } from '../../../core/scenario/types.ts';
@@ -13,7 +14,7 @@ import type { PageRun } from '../../run/page-run.ts';
 import { commandCursor } from '../carried.ts';
 import { eventEndpoint } from '../compare.ts';
 import { commandsInFlight } from '../drops-in-flight.ts';
-import { type Intervention, placeCommand } from '../intervention.ts';
+import { type Intervention, type Place, placeCommand } from '../intervention.ts';
 
 /** Commands that were given at the same place. */
 export type Action = readonly [SingleCommand, ...SingleCommand[]];
@@ -32,23 +33,29 @@ export function dependsOnRun(action: Action): boolean {
 /** Both runs must be simulated beyond the action's instant. */
 export function repeatAction(action: Action, original: PageRun, other: PageRun): RepeatedAction {
   const at = toMicroseconds(action[0].atMs);
-  const originalCursor = Math.min(commandCursor(original, action[0]), cursorAt(original, at));
-  const cursor = findSamePlace(action[0], original, originalCursor, other);
-  const before = original.frame(originalCursor);
+  const cursor = findSamePlace(action[0], original, other);
+  const before = original.frame(cursorOfPlace(original, action[0]));
   const now = other.frame(cursor);
   const catchesFlights = caughtFlights(action, before);
   const parts: Intervention[] = [];
   const missing: string[] = [];
+  const sends = action.some((command) => command.do === 'say' || command.do === 'duplicate');
+  const findSame = createMatcher(before, now, sends);
   for (const { after: _after, ...command } of action) {
     if (!affects(command, 'message')) parts.push(command);
     else if (!catchesFlights) {
-      const message = findSameMessage(command.message, before, now);
+      const message = findSame(command.message);
       if (message === null) missing.push(command.message);
       else parts.push({ ...command, message });
     }
   }
-  if (catchesFlights) parts.push(...commandsInFlight(action, now));
+  if (catchesFlights) parts.push(...commandsInFlight(action, now).map((part) => ({ ...part, joins: true })));
   return { commands: parts.map((part) => placeCommand(other.recording, cursor, part, at)), missing };
+}
+
+/** A place may lie beyond the last event of its instant. */
+export function cursorOfPlace(run: PageRun, place: Place): number {
+  return Math.min(commandCursor(run, place), cursorAt(run, toMicroseconds(place.atMs)));
 }
 
 /** True for a cut or a rule that has also caught the messages in flight, as those of the fault tools do. */
@@ -65,10 +72,11 @@ function caughtFlights(action: Action, frame: Frame): boolean {
  * Within an instant, the receivers take their turns in order. The command comes before the same turn as in
  * the original run, or at the end of the instant if it came last there.
  */
-function findSamePlace(command: SingleCommand, original: PageRun, cursor: number, other: PageRun): number {
-  const at = toMicroseconds(command.atMs);
+export function findSamePlace(place: Place, original: PageRun, other: PageRun): number {
+  const at = toMicroseconds(place.atMs);
   const start = cursorAt(other, at - 1);
-  if (command.after === undefined) return start;
+  if (place.after === undefined) return start;
+  const cursor = cursorOfPlace(original, place);
   const end = cursorAt(other, at);
   const later = original.recording.slice(cursor, cursorAt(original, at));
   const next = later.find((event) => wasWaiting(event, cursor));
@@ -95,15 +103,26 @@ function turnOf(event: TraceEvent): number {
   return endpoint === null ? -1 : endpointIndex(endpoint);
 }
 
-/** The id of the message in flight that has the same ends, type, view and slot. Null if there is none. */
-function findSameMessage(id: string, before: Frame, now: Frame): string | null {
-  const original = before.inFlight.find((flight) => flight.id === id);
-  // The action itself may send the message.
-  if (original === undefined) return id;
-  const same = now.inFlight.filter((flight) => describeFlight(flight) === describeFlight(original));
-  return (same.find((flight) => flight.id === id) ?? same[0])?.id ?? null;
+/**
+ * Returns a function that finds the id of the same message in the other run, or null if it is not in flight.
+ * No two messages get the same one.
+ * @param sends true if the action itself may send a message that it names
+ */
+function createMatcher(before: Frame, now: Frame, sends: boolean): (id: string) => string | null {
+  const found = new Map<string, string>();
+  const left = groupBy(now.inFlight, describeFlight);
+  return (id) => {
+    const original = before.inFlight.find((flight) => flight.id === id);
+    if (original === undefined) return sends ? id : null;
+    const taken = [...found.values()];
+    const same = left.get(describeFlight(original))?.filter((flight) => !taken.includes(flight.id));
+    const match = found.get(id) ?? (same?.find((flight) => flight.id === id) ?? same?.[0])?.id;
+    if (match !== undefined) found.set(id, match);
+    return match ?? null;
+  };
 }
 
-function describeFlight({ from, to, summary }: Flight): string {
-  return [from, to, summary.type, summary.view, summary.slot].join();
+/** A message without a view and a slot, such as a request, is known by its value. */
+function describeFlight({ from, to, summary: { type, view, slot, digest } }: Flight): string {
+  return [from, to, type, view, slot, (view ?? slot) === null ? digest : null].join();
 }

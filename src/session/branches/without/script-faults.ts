@@ -14,11 +14,15 @@ export interface ScriptFault {
   /** The commands that cause it, in their order. */
   readonly causes: [SingleCommand, ...SingleCommand[]];
   readonly dependents: SingleCommand[];
+  /** The commands that end it. One that also ends other faults is not among the dependents. */
+  readonly cures: SingleCommand[];
 }
 
 /** The commands of the scenario and of the user, in the order in which they take effect. */
 export function readScript({ scenario, interventions }: PageSession): readonly SingleCommand[] {
-  const commands = singleCommands([...scenario.commands, ...interventions], scenario.protocol);
+  // A session holds its interventions as single commands already, so they keep their identity.
+  const own = interventions as readonly SingleCommand[];
+  const commands = [...singleCommands(scenario.commands, scenario.protocol), ...own];
   return commands.toSorted((a, b) => a.atMs - b.atMs || (a.after ?? 0) - (b.after ?? 0));
 }
 
@@ -39,23 +43,31 @@ class FaultFinder {
   private conditions: readonly Condition[] = [];
   /** The fault that the current action has begun. */
   private current: ScriptFault | null = null;
+  /** The rule that the current action has lifted. */
+  private lifted: ScriptFault | null = null;
 
   read(command: SingleCommand): void {
+    if (!command.joins) this.lifted = null;
     if (this.current !== null && !continuesAction(this.current.causes[0], command)) this.current = null;
     const ends = endedBy(command);
     const liar = liarOf(command);
     if (ends !== null) this.end(command, ends);
+    else if (command.do === 'deliver' && this.lifted !== null) this.lifted.dependents.push(command);
     else if (liar !== null) this.readLie(command, liar);
     else if (command.do === 'corrupt') this.readCorruption(command);
     else if (affects(command, 'client')) return;
-    else if (affects(command, 'message') && this.current && affects(this.current.causes[0], 'links'))
+    else if (affects(command, 'message') && this.current && catchesMessages(this.current.causes[0]))
       this.current.dependents.push(command);
     else if (this.current?.causes[0].do === command.do) this.extend(this.current, command);
     else this.begin(command);
   }
 
   private begin(command: SingleCommand): void {
-    this.current = { causes: [command], dependents: [] };
+    // A partition takes the place of the one before it.
+    const last =
+      command.do === 'partition' && this.faults.findLast(({ causes }) => causes[0].do === command.do);
+    if (last && last.cures.length === 0) last.cures.push(command);
+    this.current = { causes: [command], dependents: [], cures: [] };
     this.faults.push(this.current);
     this.noteCondition(this.current, command);
   }
@@ -77,7 +89,12 @@ class FaultFinder {
   /** A command that ends several faults is still needed when one of them is left out. */
   private end(command: SingleCommand, ends: (key: string) => boolean): void {
     const ended = new Set(this.conditions.filter(({ key }) => ends(key)).map(({ fault }) => fault));
-    if (ended.size === 1) for (const fault of ended) fault.dependents.push(command);
+    for (const fault of ended) {
+      fault.cures.push(command);
+      if (ended.size > 1) continue;
+      fault.dependents.push(command);
+      if (command.do === 'lift') this.lifted = fault;
+    }
     this.conditions = this.conditions.filter(({ key }) => !ends(key));
   }
 
@@ -103,6 +120,11 @@ class FaultFinder {
     fault.dependents.push(command);
     if (Number(command.delta) < 0) this.conditions = this.conditions.filter((other) => other.key !== key);
   }
+}
+
+/** A crash can lose the last messages that its replica has sent. */
+function catchesMessages(cause: SingleCommand): boolean {
+  return affects(cause, 'links') || hasTrait(cause, 'stopsReplica');
 }
 
 /** The page marks the parts of an action. A scenario lists the links or messages of one fault in a row. */

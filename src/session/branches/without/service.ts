@@ -1,5 +1,4 @@
-/** The calls that list the faults of the open run, and prepare the run without one of them. */
-import type { ListedFault } from '../../frames/way.ts';
+/** The call that prepares the open run without one of its faults, for a comparison. */
 import { limits } from '../../limits.ts';
 import { shownAt } from '../../local-view/shown.ts';
 import type { RunWithout } from '../../open/branches.ts';
@@ -11,11 +10,6 @@ import { listFaults } from './faults.ts';
 import { simulateWithout } from './run-without.ts';
 
 export const withoutFaultService = (session: OpenSession) => ({
-  /** No replica knows the faults of a run. */
-  listFaults: defineCall({
-    full: (): readonly ListedFault[] => listFaults(session.run).map(({ id, name, at }) => ({ id, name, at })),
-    local: () => [],
-  }),
   /** Afterwards, `wayBeside` and `compare` know the run without this fault as `WITHOUT_FAULT`. */
   leaveOutFault: defineCall({
     full: (cursor: number, id: string) => leaveOutFault(session, session.within(cursor), id),

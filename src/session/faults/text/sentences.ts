@@ -1,7 +1,10 @@
 /** The sentences that announce what a fault tool has done. */
+
+import { HOLD_TIME } from '../../../core/kernel/commands/standing-rules.ts';
+import type { SimCommand } from '../../../core/kernel/commands/types.ts';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
-import { endpointName, endpointNames, formatCount, plural } from '../../../core/text/names.ts';
+import { endpointName, endpointNames, formatCount, plural, pluralOf } from '../../../core/text/names.ts';
 import type { FaultCommand, Flight, Frame } from '../../frames/frame.ts';
 
 /** A larger group is counted instead of named. */
@@ -82,8 +85,40 @@ export function partitionSentence(groups: readonly (readonly number[])[]): strin
 
 /** @param delay null if the message is dropped */
 export function messageSentence({ summary, from, to }: Flight, delay: TimeUs | null): string {
-  const fate = delay === null ? 'dropped' : `delayed by ${inMs(delay)}`;
-  return `The ${summary.type} from ${endpointName(from)} to ${endpointName(to)} is ${fate}.`;
+  return `The ${summary.type} from ${endpointName(from)} to ${endpointName(to)} is ${describeFate(delay)}.`;
+}
+
+function describeFate(delay: TimeUs | null, count = 1): string {
+  if (delay === null) return 'dropped';
+  return delay === HOLD_TIME
+    ? `held until you release ${plural(count, 'it', 'them')}`
+    : `delayed by ${inMs(delay)}`;
+}
+
+/**
+ * Several crashes, several single messages, or a crash that loses its last messages. Null for anything else.
+ * @param flights the messages in flight before the first command
+ */
+export function severalTargetsSentence(
+  commands: readonly SimCommand[],
+  flights: readonly Flight[],
+): string | null {
+  const crashed = commands.flatMap((command) => (command.do === 'crash' ? command.replica : []));
+  const singles = commands.flatMap((part) => (part.do === 'drop' || part.do === 'delay' ? part : []));
+  if (crashed.length + singles.length < commands.length) return null;
+  const taken = flights.filter(({ id }) => singles.some(({ message }) => message === id));
+  const [first] = singles;
+  const crash = `${groupName(crashed)} ${plural(crashed.length, 'crashes', 'crash')}`;
+  if (first === undefined) return `${crash}.`;
+  const [type = 'message', otherType] = new Set(taken.map(({ summary }) => summary.type));
+  const noun = otherType === undefined ? type : 'message';
+  const nouns = otherType === undefined ? pluralOf(type) : 'messages';
+  const receivers = [...new Set(taken.map(({ to }) => to))];
+  const to = receivers.length > NAMED ? '' : ` to ${endpointNames(receivers.sort())}`;
+  const leave = plural(taken.length, `${noun}${to} never leaves`, `${nouns}${to} never leave`);
+  if (crashed.length > 0) return `${crash} halfway through sending. Its ${leave}.`;
+  const fate = describeFate(first.do === 'delay' ? first.by : null, taken.length);
+  return `${formatCount(taken.length, noun, nouns)}${to} are ${fate}.`;
 }
 
 /** Empty for none. */

@@ -7,7 +7,7 @@ import type { Sought, StopReason } from '../../frames/stop.ts';
 export function stopWords(stop: StopReason): string {
   switch (stop.kind) {
     case 'nothing-left':
-      return 'nothing is left to happen';
+      return stop.holdsMessages ? 'only the held messages are left' : 'nothing is left to happen';
     case 'limit':
       return `the limit of ${groupDigits(stop.events)} events is reached`;
     case 'failed':

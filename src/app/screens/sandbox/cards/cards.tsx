@@ -1,6 +1,6 @@
 /**
- * The cards between the header and the transport: the stage with its caption and tools, the board, and the
- * panel. They take turns in a small window, and beside the protocol's listing.
+ * The cards between the header and the transport: the stage with its caption and tools, the board, the
+ * faults and the panel. They take turns in a small window, and beside the protocol's listing.
  */
 import { PanelRight } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -20,12 +20,19 @@ import { Button } from '../../../widgets/button.tsx';
 import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
 import { useMedia } from '../../../widgets/use-media.ts';
 import { CardSwitch, EnlargeButton } from './card-buttons.tsx';
-import { selectIsCrowded, selectLayout, selectShowsRing } from './layout.ts';
+import {
+  SMALL_WINDOW,
+  selectHasListing,
+  selectHasSide,
+  selectIsCrowded,
+  selectLayout,
+  selectMayHaveFaults,
+  selectShowsRing,
+} from './layout.ts';
 import './cards.css';
 
-const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500px)';
-
 const FaultToolbar = lazyPart(() => import('./controls.ts'), 'FaultToolbar');
+const FaultList = lazyPart(() => import('../../../controls/sentences/fault-list.tsx'), 'FaultList');
 const PayAgainButton = lazyPart(() => import('./pay-again.tsx'), 'PayAgainButton');
 const SidePanel = lazyPart(() => import('./controls.ts'), 'SidePanel', <div className="side surface" />);
 const ChoiceQuestion = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceQuestion', <Caption />);
@@ -44,7 +51,9 @@ export function SandboxCards(): ReactNode {
   const boardKind = useUi(({ frame }) => frame?.board?.kind);
   const isCrowded = useUi(selectIsCrowded);
   const isSmall = useMedia(SMALL_WINDOW);
-  const hasListing = useUi(({ panels, side }) => panels.algorithm && !(isSmall && side !== null));
+  const hasListing = useUi((state) => selectHasListing(state, isSmall));
+  const hasSide = useUi((state) => selectHasSide(state, isSmall));
+  const mayHaveFaults = useUi(selectMayHaveFaults);
   const isNarrow = isSmall || hasListing;
   const only = useUi((state) => (isNarrow ? selectOnlyCard(state) : null));
   const hasBoard = !isNarrow && (layout === 'all' || layout === 'tall-panel' || layout === 'large-board');
@@ -60,7 +69,12 @@ export function SandboxCards(): ReactNode {
       {hasListing && <AlgorithmCards isAlone={isSmall} />}
       <StageCard only={only} />
       {hasBoard && <BoardCard />}
-      {!isNarrow && layout !== 'stage-only' && <SidePanel />}
+      {hasSide && (
+        <div className="sandbox-side">
+          {mayHaveFaults && <FaultList look="surface" />}
+          <SidePanel />
+        </div>
+      )}
     </div>
   );
 }

@@ -14,6 +14,8 @@ export type CardLayout =
   | 'stage-only'
   | 'stage-and-panel';
 
+export const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500px)';
+
 type StageState = Pick<UiState, 'beside' | 'cover' | 'swapped'>;
 
 /** False while the stage shows two runs, a lab's panel, the story of a view change or the large diagram. */
@@ -31,6 +33,24 @@ export function selectLayout(state: StageState & Pick<UiState, 'side' | 'enlarge
     return side === null ? 'stage-only' : 'stage-and-panel';
   if (side === null) return enlarged === 'board' ? 'large-board' : 'all';
   return tabForView(side) === side ? 'all' : 'tall-panel';
+}
+
+/** In a small window, the listing gives way to a view that the visitor opens. */
+export function selectHasListing({ panels, side }: UiState, isSmall: boolean): boolean {
+  return panels.algorithm && !(isSmall && side !== null);
+}
+
+/** True if the faults and the panel stand beside the stage. */
+export function selectHasSide(state: UiState, isSmall: boolean): boolean {
+  return !isSmall && !state.panels.algorithm && selectLayout(state) !== 'stage-only';
+}
+
+/** False for a run that certainly has no fault, which then need not load the list. */
+export function selectMayHaveFaults({ info, frame }: UiState): boolean {
+  if (info === null || frame === null || info.viewer !== undefined) return false;
+  const { planned, setsThresholds, lossRate, bugs = [], applicationBugs = [] } = info;
+  const changes = bugs.length + applicationBugs.length + frame.cuts.length + frame.links.length;
+  return planned !== undefined || setsThresholds === true || lossRate > 0 || changes > 0;
 }
 
 /** The most replicas whose rows fit above the panel on a laptop. */

@@ -1,0 +1,104 @@
+/** The faults of the open run as sentences. The newest stay in sight, and the others fold. */
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { formatCount } from '../../../core/text/names.ts';
+import type { FaultGroup, FaultSentences } from '../../../session/frames/fault-sentence.ts';
+import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
+import { useUi } from '../../store/hooks/use-store.ts';
+import { Button } from '../../widgets/button.tsx';
+import { FaultsOutcome } from '../outcome/outcome.tsx';
+import { Substitutes } from '../rules/substitutes.tsx';
+import { FaultRow } from './fault-row.tsx';
+import './sentences.css';
+
+const IN_SIGHT = 2;
+
+interface FaultListProps {
+  /** Further classes. */
+  readonly look?: string;
+  /** Closes the popover that holds the list. */
+  readonly onLeave?: (() => void) | undefined;
+}
+
+/** Nothing if the run has no fault. */
+export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
+  const [showsEarlier, setShowsEarlier] = useState(false);
+  const [showsPrepared, setShowsPrepared] = useState(false);
+  const faults = useFaultSentences(showsPrepared);
+  if (faults === null) return null;
+  const { own, prepared } = faults;
+  const hasOwn = own.sentences.length > 0 || own.summary !== null;
+  const hasPrepared = prepared.count > 0 || prepared.summary !== null;
+  if (!hasOwn && !hasPrepared) return null;
+  const earlier = own.sentences.slice(0, -IN_SIGHT);
+  return (
+    <section
+      className={`fault-list ${look}`}
+      aria-label="Faults of this run"
+      tabIndex={-1}
+      data-not-in-figure
+    >
+      <div className="fault-list-body">
+        <div className="fault-list-head flex-wrap">
+          {hasOwn && <h2>Your faults</h2>}
+          {earlier.length > 0 && (
+            <Fold isOpen={showsEarlier} onToggle={setShowsEarlier}>
+              {earlier.length} earlier
+            </Fold>
+          )}
+          {hasPrepared && (
+            <Fold isOpen={showsPrepared} onToggle={setShowsPrepared}>
+              {prepared.count > 0 ? formatCount(prepared.count, 'prepared fault') : 'The prepared script'}
+            </Fold>
+          )}
+        </div>
+        <ul>
+          {showsPrepared && <Rows group={prepared} onLeave={onLeave} />}
+          <Rows
+            group={showsEarlier ? own : { ...own, sentences: own.sentences.slice(-IN_SIGHT) }}
+            onLeave={onLeave}
+          />
+          <Substitutes />
+        </ul>
+      </div>
+      <FaultsOutcome />
+    </section>
+  );
+}
+
+function useFaultSentences(withPrepared: boolean): FaultSentences | null {
+  const runKey = useRunKey();
+  // The run's key knows neither planned commands nor a restart with other rules.
+  const version = useUi(({ info }) => `${info?.generation} ${info?.planned} ${info?.undoes} ${info?.redoes}`);
+  return useAsk(`${runKey} ${version} ${withPrepared}`, (engine) => engine.faultSentences(withPrepared))
+    .value;
+}
+
+interface FoldProps {
+  readonly isOpen: boolean;
+  readonly onToggle: (isOpen: boolean) => void;
+  readonly children: ReactNode;
+}
+
+function Fold({ isOpen, onToggle, children }: FoldProps): ReactNode {
+  const Icon = isOpen ? ChevronDown : ChevronRight;
+  return (
+    <Button look="quiet" aria-expanded={isOpen} onClick={() => onToggle(!isOpen)}>
+      <Icon size={14} /> {children}
+    </Button>
+  );
+}
+
+function Rows({
+  group,
+  onLeave,
+}: { readonly group: FaultGroup } & Pick<FaultListProps, 'onLeave'>): ReactNode {
+  return (
+    <>
+      {group.sentences.map((sentence) => (
+        <FaultRow key={sentence.id} sentence={sentence} onLeave={onLeave} />
+      ))}
+      {group.summary !== null && <li className="hint">{group.summary}</li>}
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+/** One fault: its sentence, and the buttons that compare the run without it and that remove it. */
+import { Columns2, Settings2, X } from 'lucide-react';
+import type { MouseEvent, ReactNode } from 'react';
+import type { FaultSentence } from '../../../session/frames/fault-sentence.ts';
+import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
+import { useActions } from '../../store/hooks/use-store.ts';
+import { IconButton } from '../../widgets/button.tsx';
+import { useNamed } from '../../widgets/names.ts';
+import { TOOL_ICONS } from '../fault-tools/tool-buttons.tsx';
+import { FaultEffect } from '../outcome/outcome.tsx';
+import { ChoiceButton } from './choice-button.tsx';
+
+interface FaultRowProps {
+  readonly sentence: FaultSentence;
+  readonly onLeave?: (() => void) | undefined;
+}
+
+export function FaultRow({ sentence, onLeave }: FaultRowProps): ReactNode {
+  const named = useNamed();
+  const { compareWithout, removeFault } = useActions();
+  const { id, key, name, tool, parts } = sentence;
+  const Icon = tool === null ? Settings2 : TOOL_ICONS[tool];
+  const compare = (): void => {
+    onLeave?.();
+    void compareWithout(id);
+  };
+  const remove = ({ currentTarget }: MouseEvent): void => {
+    // The button goes away with its fault, and the list with the last one.
+    const list = currentTarget.closest<HTMLElement>('.fault-list');
+    const isLast = list?.querySelectorAll('.fault-row, .fault-list-head button').length === 1;
+    if (isLast) onLeave?.();
+    (isLast ? document.getElementById(STAGE_ID) : list)?.focus({ preventScroll: true });
+    void removeFault(key);
+  };
+  return (
+    <li className="fault-row">
+      <Icon size={16} />
+      <p>
+        <span className="fault-sentence">
+          {parts.map((part) =>
+            typeof part === 'string' ? named(part) : <ChoiceButton key={part.name} id={id} choice={part} />,
+          )}
+        </span>{' '}
+        <FaultEffect id={id} />
+      </p>
+      <IconButton
+        icon={Columns2}
+        look="quiet"
+        label={named(`Without this fault: ${name}`)}
+        title={named(`Compare this run with the run without ${name}`)}
+        onClick={compare}
+      />
+      <IconButton
+        icon={X}
+        look="quiet"
+        label={named(`Remove ${name}`)}
+        title="Remove this fault"
+        onClick={remove}
+      />
+    </li>
+  );
+}

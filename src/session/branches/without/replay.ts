@@ -1,0 +1,128 @@
+/**
+ * Plays a changed script of the open run. The actions after the change are repeated one after the other, as a
+ * user would repeat them, so each finds its own message or none.
+ */
+import { affects } from '../../../core/kernel/commands/traits.ts';
+import type { TimeUs } from '../../../core/kernel/ids.ts';
+import type { CommandEvent } from '../../../core/kernel/trace.ts';
+import { type Scenario, type ScenarioCommand, toMicroseconds } from '../../../core/scenario/types.ts';
+import { limits } from '../../limits.ts';
+import type { OpenSession } from '../../open/open-session.ts';
+import { cursorAt } from '../../playback/moves.ts';
+import { commandWords } from '../../run/command-words.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import { isSameRun } from '../../run/session-data.ts';
+import { type Intervention, type Place, placeCommand } from '../intervention.ts';
+import {
+  type Action,
+  dependsOnRun,
+  findSamePlace,
+  type RepeatedAction,
+  repeatAction,
+} from './repeat-action.ts';
+
+/** An action that the open run does not have. */
+export interface NewAction {
+  /** Where it would stand in the open run. */
+  readonly place: Place;
+  /** Its commands, for the changed run as it is at that moment. */
+  plan(run: PageRun, cursor: number): readonly Intervention[] | Promise<readonly Intervention[]>;
+}
+
+export type Step = Action | NewAction;
+
+export interface Replay {
+  /** All commands are among its interventions. */
+  readonly run: PageRun;
+  /** The commands that each step has become. */
+  readonly commands: readonly (readonly ScenarioCommand[])[];
+  /** The commands whose message is no longer in flight, in words. They are left out. */
+  readonly unmatched: readonly string[];
+  /** The commands that the simulator now refuses, in words. */
+  readonly refused: readonly string[];
+}
+
+export function placeOf(step: Step): Place {
+  return 'place' in step ? step.place : step[0];
+}
+
+/**
+ * @param steps in order of time
+ * @param changedAt no step before this time differs from the open run
+ */
+export async function replay(
+  session: Pick<OpenSession, 'run' | 'begin'>,
+  scenario: Scenario,
+  steps: readonly Step[],
+  changedAt: TimeUs,
+): Promise<Replay> {
+  const { run: open } = session;
+  // The scenario's commands are among the steps. An unchanged scenario lets both runs share their past.
+  const bare = scenario.commands.length === 0 ? scenario : { ...scenario, commands: [] };
+  const base = { ...open.session, scenario: bare, fromCatalogue: false, notes: [] };
+  const commands: (readonly ScenarioCommand[])[] = steps.flatMap((step) =>
+    'place' in step || toMicroseconds(step[0].atMs) >= changedAt ? [] : [step],
+  );
+  const begin = (from: PageRun, at: TimeUs): Promise<PageRun> => {
+    const shared = isSameRun(from.session, base) ? { run: from, cursor: cursorAt(from, at - 1) } : null;
+    return session.begin({ ...base, interventions: commands.flat() }, shared);
+  };
+  const unmatched: CommandEvent[] = [];
+  let run = await begin(open, changedAt);
+  for (const step of steps.slice(commands.length)) {
+    const at = toMicroseconds(placeOf(step).atMs);
+    const repeated = await takeStep(step, open, run);
+    unmatched.push(...commandsAt(open, at).filter((event) => namesOneOf(event, repeated.missing)));
+    commands.push(repeated.commands);
+    run = await begin(run, at);
+  }
+  await reach(run, open.recording.log.commands.slice().at(-1)?.at ?? 0, open);
+  const refused = run.recording.log.commands.slice().filter((event) => isNewlyRefused(event, open));
+  return {
+    run,
+    commands,
+    unmatched: unmatched.map((event) => commandWords(open, event)),
+    refused: refused.map((event) => commandWords(run, event)),
+  };
+}
+
+async function takeStep(step: Step, open: PageRun, run: PageRun): Promise<RepeatedAction> {
+  if (!('place' in step) && !dependsOnRun(step)) return { commands: step, missing: [] };
+  const at = toMicroseconds(placeOf(step).atMs);
+  const isReached = (await reach(open, at, open)) && (await reach(run, at, open));
+  if ('place' in step) {
+    const cursor = findSamePlace(step.place, open, run);
+    const parts = await step.plan(run, cursor);
+    const commands = parts.map((part, index) => {
+      // A tool has placed and checked its commands.
+      if ('atMs' in part) return part as ScenarioCommand;
+      return placeCommand(run.recording, cursor, index > 0 ? { ...part, joins: true } : part, at);
+    });
+    return { commands, missing: [] };
+  }
+  if (isReached) return repeatAction(step, open, run);
+  // Without the moment, the id of a message could hit another one.
+  const missing = step.flatMap((command) => (affects(command, 'message') ? command.message : []));
+  return { commands: step.filter((command) => !affects(command, 'message')), missing };
+}
+
+/** Simulates a run beyond an instant. False if that takes far more events than the open run has. */
+export async function reach(run: PageRun, at: TimeUs, open: PageRun): Promise<boolean> {
+  const limit = open.length + limits.eventsToCompare;
+  const isBeyond = (): boolean => run.assembly.engine.state.now > at;
+  await run.extend(() => isBeyond() || run.length >= limit);
+  return isBeyond() || run.ended !== null;
+}
+
+function commandsAt(run: PageRun, at: TimeUs): readonly CommandEvent[] {
+  return run.recording.log.commands.slice().filter((event) => event.at === at);
+}
+
+function namesOneOf({ command }: CommandEvent, messages: readonly string[]): boolean {
+  return affects(command, 'message') && messages.includes(command.message);
+}
+
+function isNewlyRefused({ at, command, refused }: CommandEvent, open: PageRun): boolean {
+  if (refused === null) return false;
+  return !commandsAt(open, at).some((event) => event.refused !== null && event.command.do === command.do);
+}

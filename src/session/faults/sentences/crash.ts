@@ -1,0 +1,205 @@
+/** "R0 crashes after sending PRE-PREPARE to R1 and R2, and restarts at 900 ms without its disk". */
+import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { parseEnvelopeId } from '../../../core/kernel/trace.ts';
+import { toMicroseconds } from '../../../core/scenario/types.ts';
+import { plural } from '../../../core/text/names.ts';
+import { isBefore, type Place } from '../../branches/intervention.ts';
+import type { NewAction } from '../../branches/without/replay.ts';
+import type { Flight, Frame } from '../../frames/frame.ts';
+import { sortEnds } from './message-fault.ts';
+import { listSendings } from './sendings.ts';
+import {
+  type Choice,
+  createOption,
+  endOfInstant,
+  type FaultContext,
+  hasBegun,
+  listToggles,
+  nameSet,
+  type Option,
+  type Replacement,
+  type Sentence,
+  toPlace,
+} from './sentence.ts';
+
+interface Crash {
+  readonly replicas: readonly ReplicaId[];
+  readonly losesDisk: boolean;
+  readonly place: Place;
+  /** Who does not get the last messages that the replica has sent. */
+  readonly missed: readonly Endpoint[];
+  readonly restarts: readonly { readonly replica: ReplicaId; readonly place: Place }[];
+}
+
+export function readCrash(context: FaultContext): Sentence | null {
+  const { causes, dependents, cures } = context.fault;
+  const [first] = causes;
+  if (cures.some((cure) => !dependents.includes(cure))) return null;
+  const drops = dependents.flatMap((command) => ('message' in command ? String(command.message) : []));
+  const crash: Crash = {
+    replicas: causes.flatMap((cause) => ('replica' in cause ? cause.replica : [])).sort((a, b) => a - b),
+    losesDisk: first.do === 'lose-disk',
+    place: toPlace(first),
+    missed: drops.map((id) => parseEnvelopeId(id).to),
+    restarts: cures.flatMap((cure) =>
+      'replica' in cure ? { replica: cure.replica, place: toPlace(cure) } : [],
+    ),
+  };
+  const sent = findLastSent(crash, context.frame);
+  if (drops.some((id) => !sent.some((flight) => flight.id === id))) return null;
+  const receivers = sent.length > 0 ? [' to ', receiversChoice(crash, sent)] : [];
+  return {
+    tool: 'crash',
+    affected: replaceWith(crash).affected,
+    parts: [
+      replicasChoice(crash, context),
+      plural(crash.replicas.length, ' crashes ', ' crash '),
+      momentChoice(crash, sent, context),
+      ...receivers,
+      ', ',
+      restartChoice(crash, context),
+    ],
+  };
+}
+
+/** The last messages of a single replica, as long as they are all in flight. */
+function findLastSent({ replicas }: Crash, { inFlight }: Frame): readonly Flight[] {
+  if (replicas.length > 1) return [];
+  const own = inFlight.filter(({ from, idle, held }) => from === replicas[0] && !idle && !held);
+  const step = own.reduce((latest, { sentStep }) => Math.max(latest, sentStep), 0);
+  return own.filter(({ sentStep }) => sentStep === step);
+}
+
+function replaceWith(crash: Crash): Replacement {
+  const { replicas, missed, place } = crash;
+  const crashes = replicas.map((replica) => ({ do: crash.losesDisk ? 'lose-disk' : 'crash', replica }));
+  const plan: NewAction['plan'] = (run, cursor) => {
+    const lost = findLastSent(crash, run.frame(cursor)).filter(({ to }) => missed.includes(to));
+    return [...crashes, ...lost.map(({ id }) => ({ do: 'drop', message: id }))];
+  };
+  const later = crash.restarts.filter((restart) => !isBefore(restart.place, place));
+  const restarts = [...groupBy(later, (restart) => JSON.stringify(restart.place)).values()].map((same) => ({
+    place: same[0].place,
+    plan: () => same.map(({ replica }) => ({ do: 'recover', replica })),
+  }));
+  const links = replicas.flatMap((from) => missed.map((to) => [from, to] as const));
+  return { actions: [{ place, plan }, ...restarts], affected: { messages: [], links, replicas } };
+}
+
+function replicasChoice(crash: Crash, { frame }: FaultContext): Choice {
+  const candidates = frame.replicas.flatMap(({ id, status }) =>
+    status !== 'crashed' || crash.replicas.includes(id) ? id : [],
+  );
+  const withReplicas = (replicas: readonly ReplicaId[]): Replacement | null => {
+    if (replicas.length === 0) return null;
+    // A replica that joins the others also restarts with them.
+    const common = findCommonRestart(crash);
+    const restarts =
+      common === null
+        ? crash.restarts.filter(({ replica }) => replicas.includes(replica))
+        : replicas.map((replica) => ({ replica, place: common }));
+    const isSame = replicas.join() === crash.replicas.join();
+    return replaceWith({ ...crash, replicas, restarts, missed: isSame ? crash.missed : [] });
+  };
+  return {
+    name: 'Replicas',
+    text: nameSet(crash.replicas),
+    listOptions: () => listToggles(candidates, crash.replicas, withReplicas),
+  };
+}
+
+function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultContext): Choice {
+  const { place, replicas } = crash;
+  const time = place.atMs === 0 ? 'at the start' : `at ${inMs(toMicroseconds(place.atMs))}`;
+  const text = sent[0] === undefined ? time : `after sending ${sent[0].summary.type}`;
+  const offer = (label: string, moved: Place): Option =>
+    createOption(label, false, replaceWith({ ...crash, place: moved, missed: [] }));
+  const listOptions = async (): Promise<readonly Option[]> => {
+    const sendings = await listSendings(await context.runWithout(), replicas, toMicroseconds(place.atMs));
+    const others = sendings
+      .filter(({ at }) => sent.length === 0 || at !== sent[0]?.sentAt)
+      .map(({ at, type }) => {
+        const moment = replicas.length > 1 ? `at ${inMs(at)}` : `after sending ${type}, at ${inMs(at)}`;
+        return { at, option: offer(moment, endOfInstant(at / 1000)) };
+      });
+    const own = { at: toMicroseconds(place.atMs), option: createOption(text, true, replaceWith(crash)) };
+    const inOrder = [own, ...others.filter(({ option }) => option.label !== text)].sort(
+      (a, b) => a.at - b.at,
+    );
+    return [
+      ...(text === 'at the start' ? [] : [offer('at the start', { atMs: 0 })]),
+      ...inOrder.map(({ option }) => option),
+      ...([0, place.atMs].includes(context.now.atMs) ? [] : [offer('now', context.now)]),
+    ];
+  };
+  return { name: 'When', text, listOptions };
+}
+
+function receiversChoice(crash: Crash, sent: readonly Flight[]): Choice {
+  const all = sortEnds(sent.map(({ to }) => to));
+  const reached = all.filter((to) => !crash.missed.includes(to));
+  const isAll = crash.missed.length === 0;
+  const withReached = (ends: readonly Endpoint[]): Replacement =>
+    replaceWith({ ...crash, missed: all.filter((to) => !ends.includes(to)) });
+  return {
+    name: 'Receivers',
+    text: isAll && all.length > 1 ? 'all' : nameSet(reached),
+    listOptions: () => [
+      // After "All", a click on one replica means that replica alone.
+      ...listToggles(all, isAll ? [] : reached, withReached),
+      createOption('All', isAll, withReached(all)),
+      createOption('Nobody', reached.length === 0, withReached([])),
+    ],
+  };
+}
+
+/** Null unless all replicas restart at one time. */
+function findCommonRestart({ replicas, restarts }: Crash): Place | null {
+  const [first] = restarts;
+  const isCommon =
+    restarts.filter(({ place }) => place.atMs === first?.place.atMs).length === replicas.length;
+  return isCommon && first !== undefined ? first.place : null;
+}
+
+function restartChoice(crash: Crash, context: FaultContext): Choice {
+  const { replicas, restarts, losesDisk } = crash;
+  const count = replicas.length;
+  const disk = (isLost: boolean): string =>
+    `${isLost ? 'without' : 'with'} ${plural(count, 'its disk', 'their disks')}`;
+  const staysDown = `and ${plural(count, 'stays', 'stay')} down`;
+  const restart = `and ${plural(count, 'restarts', 'restart')}`;
+  const common = findCommonRestart(crash);
+  const offerRestarts = (when: string, place: Place): readonly Option[] =>
+    [false, true].map((isLost) => {
+      const changed = {
+        ...crash,
+        losesDisk: isLost,
+        restarts: replicas.map((replica) => ({ replica, place })),
+      };
+      const isSelected = place === common && isLost === losesDisk;
+      return createOption(`${restart} ${when} ${disk(isLost)}`, isSelected, replaceWith(changed));
+    });
+  const commonTime = common && `at ${inMs(toMicroseconds(common.atMs))}`;
+  const describe = (): string => {
+    if (commonTime !== null) return `${restart} ${commonTime} ${disk(losesDisk)}`;
+    if (restarts.length === 0) return losesDisk ? `${staysDown} ${disk(true)}` : staysDown;
+    const back = nameSet(restarts.map(({ replica }) => replica));
+    const how = losesDisk ? ' without a disk' : '';
+    return `and ${back} ${plural(restarts.length, 'restarts', 'restart')} later${how}`;
+  };
+  return {
+    name: 'Restart',
+    text: describe(),
+    listOptions: () => [
+      createOption(
+        staysDown,
+        restarts.length === 0,
+        replaceWith({ ...crash, losesDisk: false, restarts: [] }),
+      ),
+      ...(common && commonTime ? offerRestarts(commonTime, common) : []),
+      ...(hasBegun(context) && common?.atMs !== context.now.atMs ? offerRestarts('now', context.now) : []),
+    ],
+  };
+}

@@ -1,0 +1,221 @@
+/** "Lose COMMIT from R0 to R1 once", and "Delay everything from R0 to anybody from now on, by 60 ms". */
+import type { Endpoint } from '../../../core/kernel/ids.ts';
+import { listMessageStyles } from '../../../core/kernel/present.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { toMicroseconds } from '../../../core/scenario/types.ts';
+import { formatCount, joinWithAnd } from '../../../core/text/names.ts';
+import { MAX_DROPS } from '../../branches/drops-in-flight.ts';
+import { HOLD_MS } from '../../frames/holding.ts';
+import { viewWordFor } from '../../frames/task.ts';
+import { describeSettings } from '../../open/settings-of.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import { isBeforeStart, startCursor } from '../../run/run-start.ts';
+import { toolDelayMs } from '../plan.ts';
+import {
+  listEndpoints,
+  listLinks,
+  type MessageFault,
+  matchFlights,
+  planMessageFault,
+  readMessageFault,
+} from './message-fault.ts';
+import {
+  type Choice,
+  createOption,
+  endOfInstant,
+  type FaultContext,
+  hasBegun,
+  listToggles,
+  nameSet,
+  type Option,
+  type Replacement,
+  type Sentence,
+} from './sentence.ts';
+
+/** More types than this are counted instead of named. */
+const MAX_TYPES = 2;
+
+export function readMessages(context: FaultContext): Sentence | null {
+  const fault = readMessageFault(context.fault, context.frame);
+  if (fault === null) return null;
+  // A rule that stands before the first event also takes the messages with which the run opens.
+  const { run } = context;
+  const opened = isBeforeStart(fault.place) ? { ...context, frame: run.frame(startCursor(run)) } : context;
+  const delay = fault.byMs === null ? [] : [', ', delayChoice(fault, fault.byMs, opened)];
+  return {
+    tool: fault.byMs === null ? 'drop' : 'delay',
+    affected: replaceWith(fault, opened)?.affected,
+    parts: [
+      fault.byMs === null ? 'Lose ' : 'Delay ',
+      typeChoice(fault, opened),
+      ' from ',
+      endsChoice('from', fault, opened),
+      ' to ',
+      endsChoice('to', fault, opened),
+      ' ',
+      spanChoice(fault, opened),
+      ...delay,
+    ],
+  };
+}
+
+/** Null if the fault would take no message, or more single ones than an action can hold. */
+function replaceWith(fault: MessageFault, { frame }: FaultContext): Replacement | null {
+  const links = listLinks(fault, frame);
+  if (links.length === 0 || (fault.isOnce && links.length > MAX_DROPS)) return null;
+  const messages = matchFlights(fault, frame).map(({ id }) => id);
+  return { actions: planMessageFault(fault, frame), affected: { messages, links, replicas: [] } };
+}
+
+/** Empty if the fault is not possible. */
+function offer(
+  label: string,
+  isSelected: boolean,
+  fault: MessageFault,
+  context: FaultContext,
+): readonly Option[] {
+  const replacement = replaceWith(fault, context);
+  return replacement === null ? [] : [createOption(label, isSelected, replacement)];
+}
+
+function typeChoice(fault: MessageFault, context: FaultContext): Choice {
+  const { types } = fault;
+  const styles = listMessageStyles(context.run.assembly.manifest);
+  const offerTypes = (
+    label: string,
+    isSelected: boolean,
+    chosen: MessageFault['types'],
+  ): readonly Option[] => {
+    const changed = { ...fault, types: chosen };
+    // Only a standing rule can take a message that is not in flight yet.
+    const isOnce = fault.isOnce && matchFlights(changed, context.frame).length > 0;
+    return offer(label, isSelected, { ...changed, isOnce }, context);
+  };
+  const named = types && (types.length > MAX_TYPES ? formatCount(types.length, 'type') : joinWithAnd(types));
+  return {
+    name: 'Messages',
+    text: named ?? 'everything',
+    listOptions: () => [
+      ...styles
+        .filter(({ amongLiars }) => !amongLiars)
+        .flatMap(({ type }) => offerTypes(type, types?.includes(type) === true, [type])),
+      ...offerTypes('Everything', types === null, null),
+    ],
+  };
+}
+
+function endsChoice(field: 'from' | 'to', fault: MessageFault, context: FaultContext): Choice {
+  const { frame } = context;
+  const everybody = listEndpoints(frame);
+  const chosen = fault[field];
+  const isAll = chosen === null || chosen.length === everybody.length;
+  const withEnds = (ends: readonly Endpoint[] | null): MessageFault => ({ ...fault, [field]: ends });
+  const listOptions = (): readonly Option[] => {
+    const inFlight = new Set(matchFlights(withEnds(null), frame).map((flight) => flight[field]));
+    const candidates = fault.isOnce ? everybody.filter((end) => inFlight.has(end)) : everybody;
+    // After "All", a click on one replica means that replica alone.
+    const members = isAll ? [] : chosen;
+    const others = candidates.filter((end) => typeof end === 'number' && !members.includes(end));
+    return [
+      ...listToggles(candidates, members, (ends) =>
+        ends.length > 0 ? replaceWith(withEnds(ends), context) : null,
+      ),
+      ...offer('All', isAll, withEnds(null), context),
+      ...(isAll || others.length === 0 ? [] : offer('The others', false, withEnds(others), context)),
+    ];
+  };
+  return {
+    name: field === 'from' ? 'Senders' : 'Receivers',
+    text: isAll ? 'anybody' : nameSet(chosen),
+    listOptions,
+  };
+}
+
+function spanChoice(fault: MessageFault, context: FaultContext): Choice {
+  const { isOnce, view, place, end } = fault;
+  const viewWord = viewWordFor(context.run.assembly.manifest) ?? 'view';
+  const rule = { ...fault, isOnce: false, end: end?.isShared ? end : null };
+  const listOptions = (): readonly Option[] => {
+    const oncePlace = isBeforeStart(place) ? endOfInstant(0) : place;
+    const once = { ...fault, isOnce: true, view: null, end: null, place: oncePlace };
+    const views = viewWord === '' ? [] : listViews(fault, context);
+    const inViews = views.flatMap((number, index) => {
+      const label = index === 0 ? `in this ${viewWord}` : `in ${viewWord} ${number}`;
+      return offer(label, view === number && end === null, { ...rule, view: number }, context);
+    });
+    return [
+      ...offer('once', isOnce, once, context),
+      ...inViews,
+      ...offer('from now on', !isOnce && view === null && end === null, { ...rule, view: null }, context),
+      ...(isOnce ? [] : offerEnd('until now', fault, context)),
+    ];
+  };
+  return { name: 'How long', text: describeSpan(fault, viewWord, context), listOptions };
+}
+
+function describeSpan(
+  { isOnce, view, place, end }: MessageFault,
+  viewWord: string,
+  context: FaultContext,
+): string {
+  const start = inMs(toMicroseconds(place.atMs));
+  if (isOnce) return context.isPrepared ? `once, at ${start}` : 'once';
+  const inView = view === null ? '' : `in ${viewWord || 'view'} ${view} `;
+  if (end !== null) return `${inView}from ${start} to ${inMs(toMicroseconds(end.place.atMs))}`;
+  if (context.isPrepared) return `${inView}from ${start} on`;
+  return inView.trim() || 'from now on';
+}
+
+/** The view of the fault's moment comes first. Empty if its messages belong to no view. */
+function listViews(fault: MessageFault, { frame }: FaultContext): readonly number[] {
+  const flights = matchFlights({ ...fault, view: null }, frame);
+  const sent = flights.flatMap(({ summary }) => summary.view ?? []);
+  if (flights.length > 0 && sent.length === 0 && fault.types !== null) return [];
+  const held = frame.replicas.flatMap(({ glyph }) => glyph?.view ?? []);
+  const current = (sent.length > 0 ? sent : held).reduce((max, view) => Math.max(max, view), 0);
+  return [...new Set([current, current + 1, fault.view ?? current])];
+}
+
+function offerEnd(label: string, fault: MessageFault, context: FaultContext): readonly Option[] {
+  if (!hasBegun(context) || fault.end?.isShared) return [];
+  return offer(label, false, { ...fault, end: { place: context.now, isShared: false } }, context);
+}
+
+function delayChoice(fault: MessageFault, byMs: number, context: FaultContext): Choice {
+  const { run } = context;
+  const timeoutMs = delayPastTimeout(run);
+  const describe = (ms: number): string => {
+    if (ms === HOLD_MS) return fault.end === null ? 'until I release it' : 'until then';
+    return ms === timeoutMs ? 'until after the timeout' : `by ${inMs(toMicroseconds(ms))}`;
+  };
+  const listOptions = (): readonly Option[] => {
+    const delays = [...new Set([toolDelayMs(run), timeoutMs ?? byMs, byMs, HOLD_MS])].sort((a, b) => a - b);
+    return [
+      ...delays.flatMap((ms) => offer(describe(ms), ms === byMs, { ...fault, byMs: ms }, context)),
+      ...(byMs === HOLD_MS && fault.end === null ? offerRelease(fault, context) : []),
+    ];
+  };
+  return { name: 'Delay', text: describe(byMs), listOptions };
+}
+
+/** A single message is released by shortening its delay, so that it arrives just after the playhead. */
+function offerRelease(fault: MessageFault, context: FaultContext): readonly Option[] {
+  const label = 'Release it now';
+  if (!fault.isOnce) return offerEnd(label, fault, context);
+  if (!hasBegun(context)) return [];
+  const byMs = Math.max(1, Math.ceil(context.now.atMs - fault.place.atMs));
+  return offer(label, false, { ...fault, byMs }, context);
+}
+
+/**
+ * A replica may start its timer only when the client asks again, so the delay outlasts both. Null if the
+ * replicas have no timeout.
+ */
+function delayPastTimeout(run: PageRun): number | null {
+  const { timing, timeouts = [] } = describeSettings(run);
+  const [own] = timeouts;
+  if (own === undefined || timing === 'asynchronous' || run.assembly.manifest.cluster.work) return null;
+  const retry = run.assembly.manifest.spec?.values ? 0 : run.session.scenario.protocol.options.clientRetryMs;
+  const longest = Math.max(...own.ranges.map(({ max }) => max));
+  return Math.min(HOLD_MS / 2, Math.ceil(retry + longest + toolDelayMs(run)));
+}

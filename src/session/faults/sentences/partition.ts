@@ -1,0 +1,124 @@
+/** "Cut off R3 until I heal it, and hold its messages". */
+import { rulesAfter, type StandingRule } from '../../../core/kernel/commands/standing-rules.ts';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { toMicroseconds } from '../../../core/scenario/types.ts';
+import { plural } from '../../../core/text/names.ts';
+import type { Place } from '../../branches/intervention.ts';
+import { findHoldingPartition, HOLD_MS, listDirections } from '../../frames/holding.ts';
+import { withFlights } from './message-fault.ts';
+import {
+  type Choice,
+  createOption,
+  type FaultContext,
+  type FaultEnd,
+  findEnd,
+  hasBegun,
+  listToggles,
+  nameSet,
+  type Replacement,
+  type Sentence,
+  toPlace,
+} from './sentence.ts';
+
+interface Partition {
+  readonly everybody: readonly ReplicaId[];
+  /** The replicas that are cut off from the others. */
+  readonly side: readonly ReplicaId[];
+  /** The messages across the cut arrive when it heals. Otherwise they are lost. */
+  readonly holds: boolean;
+  readonly place: Place;
+  readonly end: FaultEnd | null;
+}
+
+export function readPartition(context: FaultContext): Sentence | null {
+  const { fault, frame } = context;
+  const [first] = fault.causes;
+  const [one, other, third] = readGroups(context) ?? [];
+  const end = findEnd(fault);
+  if (!one || !other || third || one.length + other.length < frame.replicas.length || end === undefined)
+    return null;
+  const partition: Partition = {
+    everybody: frame.replicas.map(({ id }) => id),
+    side: one.length < other.length ? one : other,
+    holds: first.do !== 'partition',
+    place: toPlace(first),
+    end,
+  };
+  const start = context.isPrepared ? ` at ${inMs(toMicroseconds(first.atMs))} ` : ' ';
+  return {
+    tool: 'partition',
+    affected: replaceWith(partition).affected,
+    parts: [
+      'Cut off ',
+      sideChoice(partition),
+      start,
+      endChoice(partition, context),
+      ', and ',
+      fateChoice(partition),
+      plural(partition.side.length, ' its messages', ' the messages across'),
+    ],
+  };
+}
+
+function readGroups({ fault: { causes }, frame }: FaultContext): readonly (readonly ReplicaId[])[] | null {
+  const [first] = causes;
+  if (first.do === 'partition') return causes.length === 1 ? first.groups : null;
+  let rules: readonly StandingRule[] = [];
+  for (const cause of causes)
+    if (cause.do === 'delay-all') rules = rulesAfter(rules, { ...cause, by: toMicroseconds(cause.byMs) });
+  return rules.length === 2 ? findHoldingPartition(rules, frame.replicas.length) : null;
+}
+
+function replaceWith({ everybody, side, holds, place, end }: Partition): Replacement {
+  const groups = [everybody.filter((id) => !side.includes(id)), side] as const;
+  const directions = listDirections(groups);
+  const cut = holds
+    ? directions.map((pattern) => ({ do: 'delay-all', ...pattern, byMs: HOLD_MS }))
+    : [{ do: 'partition', groups }];
+  const heal = holds ? directions.map((pattern) => ({ do: 'lift', ...pattern })) : [{ do: 'heal' }];
+  const ends = end === null || end.isShared ? [] : [withFlights(end.place, heal)];
+  const links = groups[0].flatMap((from) => side.map((to) => [from, to] as const));
+  return { actions: [withFlights(place, cut), ...ends], affected: { messages: [], links, replicas: side } };
+}
+
+function sideChoice(partition: Partition): Choice {
+  const { everybody, side } = partition;
+  const withSide = (members: readonly ReplicaId[]): Replacement | null =>
+    members.length === 0 || members.length === everybody.length
+      ? null
+      : replaceWith({ ...partition, side: members });
+  return { name: 'Replicas', text: nameSet(side), listOptions: () => listToggles(everybody, side, withSide) };
+}
+
+function endChoice(partition: Partition, context: FaultContext): Choice | string {
+  const { end } = partition;
+  const endless = context.isPrepared ? 'for good' : 'until I heal it';
+  const text = end === null ? endless : `until ${inMs(toMicroseconds(end.place.atMs))}`;
+  if (end?.isShared) return text;
+  const healed = { ...partition, end: { place: context.now, isShared: false } };
+  return {
+    name: 'How long',
+    text,
+    listOptions: () => [
+      createOption(endless, end === null, replaceWith({ ...partition, end: null })),
+      ...(end === null ? [] : [createOption(text, true, replaceWith(partition))]),
+      ...(hasBegun(context) ? [createOption('until now', false, replaceWith(healed))] : []),
+    ],
+  };
+}
+
+/** A shared end stays a `heal` or a `lift`, so the other kind of partition would outlast it. */
+function fateChoice(partition: Partition): Choice | string {
+  const { holds, end } = partition;
+  const text = holds ? 'hold' : 'lose';
+  if (end?.isShared) return text;
+  return {
+    name: 'Messages across the cut',
+    text,
+    listOptions: () => [
+      createOption('lose them', !holds, replaceWith({ ...partition, holds: false })),
+      createOption('hold them until it heals', holds, replaceWith({ ...partition, holds: true })),
+    ],
+  };
+}

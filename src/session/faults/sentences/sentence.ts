@@ -1,0 +1,111 @@
+/**
+ * A fault as a sentence whose choices know the actions that would take the fault's place. Each kind of fault
+ * has a file that reads such a sentence from the commands, so a sentence is stored nowhere.
+ */
+import type { Endpoint } from '../../../core/kernel/ids.ts';
+import { endpointName, endpointNames, formatCount } from '../../../core/text/names.ts';
+import { type Intervention, isBefore, type Place } from '../../branches/intervention.ts';
+import type { NewAction } from '../../branches/without/replay.ts';
+import type { ScriptFault } from '../../branches/without/script-faults.ts';
+import type { Affected, SentenceChoice, SentenceOption } from '../../frames/fault-sentence.ts';
+import type { Fault, FaultTool } from '../../frames/fault-tools.ts';
+import type { Frame } from '../../frames/frame.ts';
+import type { PageRun } from '../../run/page-run.ts';
+
+export interface FaultContext {
+  readonly fault: ScriptFault;
+  /** It is simulated up to the fault. */
+  readonly run: PageRun;
+  /** The moment just before the fault. */
+  readonly frame: Frame;
+  /** The place of the playhead. */
+  readonly now: Place;
+  /** True if the fault is part of the scenario. */
+  readonly isPrepared: boolean;
+  /** Simulates the run without this fault. */
+  runWithout(): Promise<PageRun>;
+  /** The commands that a tool would add to a run, with their places. */
+  useTool(run: PageRun, cursor: number, fault: Fault): Promise<readonly Intervention[]>;
+}
+
+export interface Sentence {
+  readonly tool: FaultTool | null;
+  readonly parts: readonly (string | Choice)[];
+  readonly affected?: Affected | undefined;
+}
+
+export interface Choice extends SentenceChoice {
+  listOptions(): readonly Option[] | Promise<readonly Option[]>;
+}
+
+export interface Option extends SentenceOption, Replacement {}
+
+export interface Replacement {
+  readonly actions: readonly NewAction[];
+  readonly affected: Affected;
+}
+
+export const NOTHING_AFFECTED: Affected = { messages: [], links: [], replicas: [] };
+
+/** More endpoints than this are counted instead of named. */
+const MAX_NAMED = 4;
+
+export function createOption(label: string, isSelected: boolean, replacement: Replacement): Option {
+  return { label, isSelected, isToggle: false, ...replacement };
+}
+
+/**
+ * One option for each candidate, which adds it to the set or takes it away.
+ * @param replace returns null for a set that is not possible
+ */
+export function listToggles<Member extends Endpoint>(
+  candidates: readonly Member[],
+  members: readonly Member[],
+  replace: (members: readonly Member[]) => Replacement | null,
+): readonly Option[] {
+  return candidates.flatMap((candidate) => {
+    const isSelected = members.includes(candidate);
+    const toggled = candidates.filter((other) => members.includes(other) !== (other === candidate));
+    // The last member stays in sight, although it cannot be taken away.
+    const replacement = replace(toggled) ?? (isSelected ? replace(members) : null);
+    if (replacement === null) return [];
+    return { label: endpointName(candidate), isSelected, isToggle: true, ...replacement };
+  });
+}
+
+/** "R0 and R2", "6 replicas" */
+export function nameSet(members: readonly Endpoint[]): string {
+  if (members.length <= MAX_NAMED) return endpointNames(members);
+  const replicas = members.filter((member) => typeof member === 'number').length;
+  const clients = members.length - replicas;
+  const counts = [replicas && formatCount(replicas, 'replica'), clients && formatCount(clients, 'client')];
+  return counts.filter(Boolean).join(' and ');
+}
+
+export function toPlace({ atMs, after }: Place): Place {
+  return { atMs, ...(after !== undefined && { after }) };
+}
+
+/** The place after all events of an instant. */
+export function endOfInstant(atMs: number): Place {
+  return { atMs, after: Number.MAX_SAFE_INTEGER };
+}
+
+/** True if the fault has begun by the playhead, so that it can end there. */
+export function hasBegun({ fault, now }: FaultContext): boolean {
+  return isBefore(fault.causes[0], now);
+}
+
+export interface FaultEnd {
+  readonly place: Place;
+  /** The same command ends another fault. It stays as it is, whatever becomes of this one. */
+  readonly isShared: boolean;
+}
+
+/** Null for a fault without an end, and undefined if its parts end at different times. */
+export function findEnd({ cures, dependents }: ScriptFault): FaultEnd | null | undefined {
+  const [first] = cures;
+  if (first === undefined) return null;
+  if (cures.some(({ atMs }) => atMs !== first.atMs)) return undefined;
+  return { place: toPlace(first), isShared: cures.some((cure) => !dependents.includes(cure)) };
+}

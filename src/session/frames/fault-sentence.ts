@@ -1,0 +1,63 @@
+/** The faults of a run as sentences in which some words can be chosen. Plain data. */
+import type { Endpoint, ReplicaId } from '../../core/kernel/ids.ts';
+import type { FaultTool } from './fault-tools.ts';
+import type { ListedFault } from './way.ts';
+
+export interface FaultSentence extends ListedFault {
+  /** Tells it from a fault that has taken its number. */
+  readonly key: string;
+  /** The tool that causes such a fault, if any. */
+  readonly tool: FaultTool | null;
+  readonly parts: readonly (string | SentenceChoice)[];
+}
+
+export interface SentenceChoice {
+  /** What is chosen: "Receivers". No two choices of a sentence have the same name. */
+  readonly name: string;
+  readonly text: string;
+}
+
+export interface FaultOptions {
+  /** What the fault affects now. */
+  readonly affected: Affected;
+  readonly options: readonly SentenceOption[];
+}
+
+export interface SentenceOption {
+  readonly label: string;
+  readonly isSelected: boolean;
+  /** It adds a member to a set or takes one away, so the user may want to choose another. */
+  readonly isToggle: boolean;
+  /** What the fault affects once this option is chosen. */
+  readonly affected: Affected;
+}
+
+export interface Affected {
+  readonly messages: readonly string[];
+  readonly links: readonly (readonly [Endpoint, Endpoint])[];
+  readonly replicas: readonly ReplicaId[];
+}
+
+export interface FaultGroup {
+  readonly sentences: readonly FaultSentence[];
+  /** Counts the commands that have no sentence. Null if there are none. */
+  readonly summary: string | null;
+}
+
+export interface FaultSentences {
+  readonly own: FaultGroup;
+  /** Those of the scenario. Its sentences are empty unless they were asked for. */
+  readonly prepared: FaultGroup & { readonly count: number };
+}
+
+/** The option with this label, in one choice of one fault. */
+export interface FaultEdit {
+  readonly id: string;
+  readonly choice: string;
+  readonly label: string;
+}
+
+/** The words of a sentence, as they stand now. */
+export function sentenceText(parts: FaultSentence['parts']): string {
+  return parts.map((part) => (typeof part === 'string' ? part : part.text)).join('');
+}

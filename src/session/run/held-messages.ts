@@ -1,0 +1,28 @@
+/** A held message has a time of arrival like any other, so a run on the page must not wait for it. */
+import type { Assembly } from '../../assembly/assemble.ts';
+import { HOLD_TIME } from '../../core/kernel/commands/standing-rules.ts';
+import { isEnvelope } from '../../core/sim/instant.ts';
+import { isHeldBack } from '../frames/holding.ts';
+import type { PageSession } from './page-session.ts';
+
+interface Run {
+  readonly assembly: Assembly;
+  readonly session: PageSession;
+}
+
+/** Sessions of earlier editions wait for the longest delay too. */
+const FIRST_EDITION = 9;
+
+/** True if the script holds messages at any time. */
+export function usesHolding({ assembly: { plan }, session }: Run): boolean {
+  const holds = plan.commands.some((command) => 'by' in command && command.by === HOLD_TIME);
+  return holds && session.edition >= FIRST_EDITION;
+}
+
+/** True if nothing would happen before the held messages arrive by themselves. */
+export function hasOnlyHeldMessages({ assembly: { engine, plan } }: Run): boolean {
+  const { agenda, now, nextCommand } = engine.state;
+  const dueAt = agenda.next();
+  if (!engine.atRest || nextCommand < plan.commands.length || dueAt === undefined) return false;
+  return isHeldBack({ dueAt }, now) && agenda.find(isEnvelope) !== undefined;
+}
