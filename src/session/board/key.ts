@@ -3,6 +3,7 @@ import { isRequest, requestDigest } from '../../core/kernel/crypto/signed.ts';
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { letterOfNumber } from '../../core/text/letters.ts';
 import { shortDigest } from '../../core/text/names.ts';
+import { INVENTED } from '../choices/invented.ts';
 import type { BoardValue } from '../frames/board.ts';
 import { valuesInWords } from '../history/text/values.ts';
 import type { Named } from '../history/value-names.ts';
@@ -72,8 +73,13 @@ export function buildKey(source: BoardSource, digests: Iterable<Digest>): readon
   const words = valuesInWords(values, run.assembly.application.readOperation);
   return values.map(({ letter, digest }, index) => ({
     letter,
-    words: words[index] ?? `known only by its hash ${shortDigest(digest)}`,
+    words: words[index] ?? describeUnknown(digest, frame),
   }));
+}
+
+function describeUnknown(digest: Digest, { viewer }: BoardSource['frame']): string {
+  const isKnownFake = digest === INVENTED && viewer === undefined;
+  return isKnownFake ? 'made up by the liar' : `known only by its hash ${shortDigest(digest)}`;
 }
 
 /** A liar may vote for a request that nobody has proposed. Only its client's message tells what it pays. */

@@ -1,6 +1,5 @@
 /** Picks edited versions for the ring: the second value of a lie, further votes, and a report that hides. */
 import { isSameStatement, statementOf } from '../../core/kernel/choice.ts';
-import { digestText } from '../../core/kernel/crypto/hash.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { LieEdits, LieField } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
@@ -11,6 +10,7 @@ import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { listCommandsBefore } from './control.ts';
 import type { Draft } from './draft.ts';
+import { INVENTED } from './invented.ts';
 import { StageValues } from './stage-values.ts';
 import type { Spoken } from './statements.ts';
 import { findCarried, findValue } from './values.ts';
@@ -18,7 +18,6 @@ import { listVersions, tryVersion, type Version } from './versions.ts';
 
 /** A field that names an earlier view has this number if there is none. */
 const NO_VIEW = -1;
-const INVENTED = digestText('a value that nobody has proposed');
 
 /**
  * A version with another value that the liar can sign. It prefers a rival of the same slot, then a new
@@ -106,7 +105,7 @@ export function listFurtherVotes(
   return votes.slice(0, limits.votesOnRing - offered.length);
 }
 
-/** A vote for a value that nobody has proposed. It is always the same one, so it takes only one letter. */
+/** A vote for a value that nobody has proposed. */
 export function findInventedVote(run: PageRun, draft: Draft): Version | undefined {
   const versions = listVersions(draft, run.assembly.manifest, [INVENTED]);
   return versions.find(({ message }) => findValue(run, message) === INVENTED);

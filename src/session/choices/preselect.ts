@@ -50,7 +50,12 @@ function chooseHears(run: PageRun, cursor: number, open: OpenChoice): ChoiceAnsw
   if (!lie) return null;
   const sides = currentSides(lie, { self: spoken.liar, replicas: run.assembly.plan.replicas });
   const values = options.filter(({ version }) => version?.side !== undefined);
-  if (values.length < 2) return listLiars(frame).length > 1 ? null : chooseFalseVote(heard, lie, sides);
+  // A false vote would distract from a joint lie, or from the two payments that the liar is to propose.
+  const keepsPayments = run.session.interventions.some(
+    (act) => act.do === 'submit' && act.to === spoken.liar,
+  );
+  const hasPlan = keepsPayments || lie.parameters.client !== undefined || listLiars(frame).length > 1;
+  if (values.length < 2) return hasPlan ? null : chooseFalseVote(heard, lie, sides);
   if (receivers.length < 2 || !lacksValue(run, cursor, heard, values)) return null;
   const all = receivers.map(({ replica }) => replica);
   if (!isSplit(all, sides) && findUsersChoice(lie) !== undefined) return null;

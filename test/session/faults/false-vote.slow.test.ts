@@ -75,6 +75,7 @@ it('a leader that has proposed already lies in that slot, with the one client', 
   await page.play(1);
   expect(listChoices(page).map(({ about }) => about)).toEqual([{ type: 'COMMIT', view: 0, slot: 1 }]);
   expect(page.now().frame.clients).toHaveLength(1);
+  says(page.now().frame.board.key.find(({ letter }) => letter === 'B').words);
 });
 
 it('the next leader gets no payments if it has a slot to take over', async () => {
@@ -94,3 +95,13 @@ it('a follower with nothing left to vote on gets one ordinary payment', async ()
   expect((await playToChoice(page)).about.slot).toBe(2);
   expect([countAddedPayments(page), page.now().frame.clients.length]).toEqual([1, 1]);
 });
+
+it.runIf('jolteon' in registry)(
+  'a liar that keeps two payments for its turn votes honestly until then',
+  async () => {
+    const page = await sandbox('jolteon-first');
+    await takeLiar(page, 2);
+    const { receivers } = await playToChoice(page, 'VOTE');
+    expect([countAddedPayments(page), receivers.map(({ hears }) => hears)]).toEqual([2, ['a']]);
+  },
+);
