@@ -52,8 +52,8 @@ const BOARD_SWITCH = { width: 84, height: 22 } as const;
 /** A narrow stage has no room beside its ring. If it is high enough, it makes a place for bubbles below. */
 const DOCK_BELOW_WIDTH = 440;
 const DOCK_FROM_HEIGHT = 250;
-/** From this height on, the ring cannot use that place, so it is always kept free. */
-const SPARE_FROM_HEIGHT = 400;
+/** From this height on, the ring can spare that place, so it is always kept free. */
+const SPARE_FROM_HEIGHT = 330;
 
 const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage');
 /** Home's first screen shows the clients, and gives way only to a page that is no longer busy. */
@@ -98,10 +98,8 @@ export function Stage(props: StageProps) {
   const moment = useUi(({ info, landed }) => `${info?.generation} ${landed?.cursor}`);
   const [bubbleMoment, setBubbleMoment] = useState<string | null>(null);
   const onNeedsDock = useCallback(() => setBubbleMoment(moment), [moment]);
-  const isDockUsed =
-    bubbleMoment === moment || hasControlledLiar || choice !== null || frame?.rules !== undefined;
-  const hasSandboxDock =
-    isSandbox && size !== null && (hasChoiceDock || needsDock(size, box.current, isDockUsed));
+  const isDockUsed = bubbleMoment === moment || hasControlledLiar || choice !== null;
+  const hasSandboxDock = isSandbox && size !== null && (hasChoiceDock || needsDock(size, isDockUsed));
   const hasTaskChoice = useUi((state) => state.taskChoice !== null);
   const hasDock = hasSandboxDock || (hasTaskChoice && crowded === shape);
   // The words are fitted again when the spacing changes.
@@ -161,10 +159,9 @@ export function useClientSides(frame: Frame | null, layout: Layout | null): Layo
   return useMemo(() => layout && placeClientsOnSides(layout, JSON.parse(sides)), [layout, sides]);
 }
 
-/** A list of rules below the stage moves into the dock, so the height is that of both together. */
-function needsDock({ width }: Size, stage: HTMLElement | null, isUsed: boolean): boolean {
+function needsDock({ width, height }: Size, isUsed: boolean): boolean {
   const minHeight = isUsed ? DOCK_FROM_HEIGHT : SPARE_FROM_HEIGHT;
-  return width < DOCK_BELOW_WIDTH && (stage?.parentElement?.clientHeight ?? 0) >= minHeight;
+  return width < DOCK_BELOW_WIDTH && height >= minHeight;
 }
 
 /** The screen decides who the clients are, because a challenge names people that its scenario does not. */

@@ -22,7 +22,7 @@ function sceneOf(count, size = LAPTOP, changes = {}) {
     behaviour: 'honest',
     glyph: null,
   }));
-  const frame = { replicas, clients: [{ id: 'c0' }], inFlight: [], fates: [], contested: [] };
+  const frame = { replicas, clients: [{ id: 'c0' }], inFlight: [], fates: [], cuts: [], contested: [] };
   const layout = stageLayout(count, 1, ...size);
   return { frame, layout, taken: [], focus: null, time: 0, stepped: false, ...changes };
 }

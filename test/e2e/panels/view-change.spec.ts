@@ -47,7 +47,7 @@ test(
       await page.getByRole('listbox').getByRole('option').first().click();
       await expect(replica(page, 0)).toBeVisible();
       await expect(page.locator('.change')).toHaveCount(0);
-      await expect(areas(page, 'notice')).toContainText(new RegExp(`${other?.definition.title}.*PBFT`));
+      await expect(areas(page, 'transport')).toContainText(new RegExp(`${other?.definition.title}.*PBFT`));
       // The address follows the picture, and Back needs its entry.
       await expect(page).toHaveURL(new RegExp(`#/${other?.definition.id}/`));
       await page.goBack();

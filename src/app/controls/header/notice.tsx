@@ -1,34 +1,35 @@
 /**
  * Notices for the whole page, such as ignored parts of a link or a failed undo. They are not modal and cover
- * nothing.
+ * nothing. Those that come and go during a run stand in the transport, where they move nothing either.
  */
 
+import type { ReactNode } from 'react';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import type { ControlId } from '../../store/state/state.ts';
 import '../../widgets/controls.css';
 
+/** Their notices are about the page, its address or a file. They can be long, and stay until dismissed. */
+const PAGE_CONTROLS: readonly ControlId[] = ['own', 'page', 'address', 'edition', 'names', 'files'];
 /** The header's controls, and those that have no place of their own for a notice. */
-const controls: readonly ControlId[] = [
-  'own',
-  'page',
-  'address',
-  'edition',
-  'names',
-  'undo',
-  'scenario',
-  'files',
-  'share',
-];
+const RUN_CONTROLS: readonly ControlId[] = ['undo', 'scenario', 'share', 'faults'];
+const TRANSPORT_CONTROLS: readonly ControlId[] = ['transport', 'branches', 'act'];
 
-export function NoticeArea() {
-  const menuOpen = useUi((state) => state.faultMenu !== null);
-  return (
-    <div className="area-notice ctl-notices">
-      {controls.map((control) => (
-        <NoticeFor key={control} control={control} />
-      ))}
-      {!menuOpen && <NoticeFor control="faults" />}
-    </div>
-  );
+export function NoticeArea({ hasTransport = false }: { readonly hasTransport?: boolean }): ReactNode {
+  const notices = useNotices(hasTransport ? PAGE_CONTROLS : [...PAGE_CONTROLS, ...RUN_CONTROLS]);
+  return <div className="area-notice ctl-notices">{notices}</div>;
+}
+
+export function TransportNotices(): ReactNode {
+  const notices = useNotices([...RUN_CONTROLS, ...TRANSPORT_CONTROLS]);
+  return notices.length > 0 && <div className="transport-notices">{notices}</div>;
+}
+
+function useNotices(controls: readonly ControlId[]): readonly ReactNode[] {
+  const notices = useUi((state) => state.notices);
+  // An open menu of faults shows their notice itself.
+  const isMenuOpen = useUi((state) => state.faultMenu !== null);
+  return controls
+    .filter((control) => notices[control] !== undefined && !(control === 'faults' && isMenuOpen))
+    .map((control) => <NoticeFor key={control} control={control} />);
 }

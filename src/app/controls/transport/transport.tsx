@@ -7,7 +7,6 @@ import { ChevronDown, ChevronUp, Maximize2, Minimize2, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { sentenceCase } from '../../../core/text/names.ts';
 import { groupDigits, inMs, inTenths } from '../../format/names.ts';
-import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useCursor, usePage, usePlaying, useUi } from '../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice } from '../../store/state/choosing.ts';
 import { currentEra } from '../../timeline/scene/eras.ts';
@@ -16,6 +15,7 @@ import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useNamed } from '../../widgets/names.ts';
 import { PlaybackButtons } from '../../widgets/playback-buttons.tsx';
 import { useMedia } from '../../widgets/use-media.ts';
+import { TransportNotices } from '../header/notice.tsx';
 import { MoveButton, selectIsAtStart, UndoButton } from './move-button.tsx';
 import { PlayheadSlider } from './playhead-slider.tsx';
 import './transport.css';
@@ -48,9 +48,7 @@ export function Transport() {
         </div>
       </div>
       <div className="transport-main">
-        <NoticeFor control="transport" />
-        <NoticeFor control="branches" />
-        <NoticeFor control="act" />
+        <TransportNotices />
         <LongMove />
         <div className="transport-diagram">
           {/* The slider comes first, so that F2 leads from it to the marks. */}

@@ -16,6 +16,7 @@ import { useMedia } from '../../widgets/use-media.ts';
 import { useTitle } from '../../widgets/use-title.ts';
 import { PictureOrPanel, SandboxCards } from './cards/cards.tsx';
 import { SMALL_WINDOW, selectHasSide } from './cards/layout.ts';
+import { closePastMessage } from './close-past-message.ts';
 import { listenForKeys } from './keys.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
@@ -44,6 +45,7 @@ export function Sandbox() {
   useEffect(() => syncWithUrl(page), [page]);
   useEffect(() => listenForKeys(page.store), [page]);
   useEffect(() => pauseDownloadWhilePlaying(page.store), [page]);
+  useEffect(() => closePastMessage(page.store), [page]);
   useEffect(() => notifyOfProtocol(page.store), [page]);
   return (
     <>
@@ -78,7 +80,7 @@ function Laboratory() {
           <CreateDraftMenu />
         </HeaderBar>
       </div>
-      <NoticeArea />
+      <NoticeArea hasTransport />
       <SandboxCards />
       <Transport />
     </main>

@@ -12,6 +12,8 @@ import { placeBubble, pointerTip } from './place.ts';
 import { type BubbleScene, surroundingsOf } from './surroundings.ts';
 
 export interface Bubble {
+  /** The part of the reason that has room. */
+  readonly shown: ShownReason;
   readonly content: Block;
   readonly box: Box;
   /** Null if the bubble has no pointer. */
@@ -27,7 +29,8 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: st
   const { frame, layout } = scene;
   const around = surroundingsOf(speakerOf(reason), scene);
   const widest = around.room.right - around.room.left - 2 * PADDING;
-  const widths = layout.dock ? [widest] : WIDTHS.map((width) => Math.min(width, widest));
+  const usual = layout.dock ? [] : WIDTHS.map((width) => Math.min(width, widest));
+  const widths = (layout.dock ?? layout.replyRow) ? [widest, ...usual] : usual;
   const colourOf = (name: string | undefined) => valueColour(frame, name);
   // An outcome alone only repeats the caption, so it is shown only to somebody who has asked for it.
   const forms = listForms(reason, frame.replicas[reason.replica]?.trigger?.kind === 'quorum').filter(
@@ -42,7 +45,7 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: st
     const content = place && contents[place.choice];
     if (!place || !content) continue;
     const tip = around.speaker && tipAtReplica(place.box, around.speaker, reason.replica, scene);
-    return { content, box: place.box, tip };
+    return { shown, content, box: place.box, tip };
   }
   return null;
 }

@@ -57,10 +57,6 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
   const [showsQuorums, setShowsQuorums] = useState(false);
   const reason = (showsQuorums && quorums) || first;
   const link = quorums && (showsQuorums ? 'Back' : 'Show the two quorums');
-  const hasContent = isAsked || reason.parts.length > 0 || reason.wait !== undefined;
-  useLayoutEffect(() => {
-    if (hasContent) onNeedsDock();
-  }, [hasContent, onNeedsDock]);
   const { closeReason } = useActions();
   const time = useUi((state) => state.displayTime);
   // A bubble that the learner asked for may cover what the lesson points at.
@@ -86,6 +82,12 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
       ),
     [reason, link, frame, layout, taken, focus, isAsked, time, stepped, spacing, JSON.stringify(seats)],
   );
+  // The ring gives way only to a bubble that the user has asked for, and that has no other room.
+  const lacksRoom = bubble === null || (hasPicture(reason) && !hasPicture(bubble.shown));
+  const needsDock = (isAsked || showsQuorums) && lacksRoom;
+  useLayoutEffect(() => {
+    if (needsDock) onNeedsDock();
+  }, [needsDock, onNeedsDock]);
   useLayoutEffect(() => {
     onPlaced(
       bubble && {
@@ -149,4 +151,8 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
       )}
     </>
   );
+}
+
+function hasPicture({ parts, wait }: ShownReason): boolean {
+  return parts.length > 0 || (wait?.parts.length ?? 0) > 0;
 }

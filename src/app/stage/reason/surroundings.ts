@@ -3,11 +3,13 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { type Box, boxAround, boxWithin } from '../../widgets/geometry/boxes.ts';
+import { pointAt } from '../../widgets/geometry/curve.ts';
 import { clientBoxes, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { placeReplicaLabel } from '../glyphs/label.tsx';
 import type { LabelContext } from '../glyphs/replica-lines.ts';
 import { actsAsLeader } from '../glyphs/roles.ts';
+import { computeFences, computeSides } from '../links/sides.ts';
 import { fateMarks } from '../messages/fates.ts';
 import { createWalker, type DisplayTime, positionOnPath } from '../messages/message-path.ts';
 import { FORBIDDEN, type Obstacle, type Surroundings } from './place.ts';
@@ -29,6 +31,9 @@ const COST = { message: 140, links: 30, label: 3, faultLabel: 25, clientLabel: 2
 const MAX_AVOIDED = 100;
 /** The room of a message's mark with its arrowhead. */
 const MARK_REACH = 14;
+/** The room of a lost message's sign, and of the scissors on a fence. */
+const FAULT_REACH = 10;
+const FENCE_SAMPLES = Array.from({ length: 11 }, (_, index) => index / 10);
 /** The room of a crown, and of a pointer above it. */
 const CROWN_REACH = 14;
 /** How far a bar of votes with its tick reaches below its replica. */
@@ -37,10 +42,12 @@ const BAR_REACH = 13;
 /** A bubble without a speaker stands in the middle of the ring. */
 export function surroundingsOf(speaker: ReplicaId | null, scene: BubbleScene): Surroundings {
   const { layout, taken } = scene;
-  const { foot, dock, level, centre } = layout;
+  const { foot, level, centre } = layout;
+  // On a narrow stage, a bubble stands below the ring.
+  const dock = layout.dock ?? layout.replyRow;
   const room = { ...foot, top: foot.left };
   const fixed = taken.map((box) => ({ box, cost: FORBIDDEN }));
-  const dockMiddle = dock && { x: (dock.left + dock.right) / 2, y: dock.bottom };
+  const dockMiddle = dock && { x: (dock.left + dock.right) / 2, y: foot.bottom };
   if (layout.replicas.length >= MATRIX_FROM) {
     const fixedAt = dockMiddle ?? { x: room.left, y: centre.y };
     return { room, replicas: [], reach: 0, obstacles: fixed, speaker: null, fixedAt };
@@ -49,7 +56,7 @@ export function surroundingsOf(speaker: ReplicaId | null, scene: BubbleScene): S
     room,
     replicas: layout.replicas,
     reach: level.glyph / 2 + HALO,
-    obstacles: [...fixed, ...figureObstacles(scene), ...messageObstacles(scene)],
+    obstacles: [...fixed, ...figureObstacles(scene), ...messageObstacles(scene), ...faultObstacles(scene)],
     speaker: dock || speaker === null ? null : (layout.replicas[speaker] ?? null),
     fixedAt: dockMiddle ?? (level.crowd || speaker === null ? centre : null),
   };
@@ -64,6 +71,20 @@ export function seatBoxes(telling: LabelContext, layout: Layout, isInLesson: boo
     const label = placeReplicaLabel(replica, telling, layout, isInLesson);
     return label?.votes ? label.bounds : [];
   });
+}
+
+/** A bubble that opens by itself leaves the faults and the clients' names in sight, or stays closed. */
+function faultObstacles(scene: BubbleScene): Obstacle[] {
+  const { frame, layout, focus, isAsked } = scene;
+  if (focus !== null) return [];
+  const fences = computeFences(computeSides(frame, layout), layout);
+  const fencePoints = fences.flatMap((fence) => FENCE_SAMPLES.map((share) => pointAt(fence, share)));
+  const drops = fateMarks(scene, Number.POSITIVE_INFINITY).filter(({ kind }) => kind === 'dropped');
+  const boxes = [
+    ...[...fencePoints, ...drops.slice(0, MAX_AVOIDED)].map((at) => boxAround(at, FAULT_REACH)),
+    ...(frame.clients.length > 0 ? clientBoxes(layout) : []),
+  ];
+  return boxes.map((box) => ({ box, cost: isAsked ? COST.message : FORBIDDEN }));
 }
 
 /** The lines below the ring, the links in its middle, crowns, labels and clients. */
@@ -95,15 +116,17 @@ function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
 }
 
 function messageObstacles(scene: BubbleScene): Obstacle[] {
-  const { frame, layout, focus } = scene;
+  const { frame, layout, focus, isAsked } = scene;
+  // A bubble that has no room below a small ring would hide most of its messages.
+  const isNarrow = layout.replyRow !== undefined;
   const obstacleOf = (flight: Flight): Obstacle => {
     const at = { x: 0, y: 0 };
     positionOnPath(createWalker(flight, layout), scene, at);
-    const cost = flight.idle || flight.resend ? COST.label : COST.message;
-    return {
-      box: boxAround(at, MARK_REACH),
-      cost: focus?.marks[markKey.message(flight.id)] ? FORBIDDEN : cost,
-    };
+    const isRoutine = flight.idle || flight.resend;
+    const isEssential = flight.held || (!isRoutine && (frame.cuts.length > 0 || isNarrow));
+    const staysInSight = focus === null ? isEssential && !isAsked : focus.marks[markKey.message(flight.id)];
+    const cost = isRoutine ? COST.label : COST.message;
+    return { box: boxAround(at, MARK_REACH), cost: staysInSight ? FORBIDDEN : cost };
   };
   // The sign of a refused or lost message is often what the reason is about.
   const fates = fateMarks(scene, Number.POSITIVE_INFINITY).map((at) => ({
