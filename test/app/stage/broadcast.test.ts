@@ -105,3 +105,14 @@ it('a frame counts the messages so far, which a single replica cannot know', asy
   const { frames } = good(await engine.localFrames(1, frame.cursor, frame.cursor, 1));
   expect(frames[0]).not.toHaveProperty('sent');
 });
+
+it('a long queue for an uplink is one mark at its sender, and is on no link', () => {
+  const sent = allToAll(16).filter(({ from }) => from === 0);
+  const queued = [1, 2].flatMap((turn) =>
+    sent.map((copy) => ({ ...copy, id: `${copy.id}#${turn}`, sentAt: 100 * turn, dueAt: 100 * turn + 100 })),
+  );
+  const { layout, marks, fullSize } = place(16, [...sent, ...queued], { time: 50 });
+  expect(marks).toHaveLength(sent.length + 1);
+  expect(fullSize).toMatchObject([{ members: queued.map(({ id }) => id) }]);
+  expect(distance(fullSize[0], layout.replicas[0])).toBeLessThan(distance(fullSize[0], layout.replicas[8]));
+});

@@ -7,7 +7,7 @@ import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { Flight } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { CLIENTS_SHOWN, type Layout } from '../../widgets/geometry/geometry.ts';
 import { DENSE_FROM } from '../../widgets/geometry/level.ts';
 import type { FocusScene } from './in-focus.ts';
 
@@ -48,11 +48,21 @@ export function groupFlights(
   if (stacks.length <= max) return { fullSize: stacks, dots: [] };
   // Housekeeping shrinks first.
   const shrinksAll = stacks.filter(([first]) => !isQuiet(first)).length > max;
-  const byShrinking = groupBy(
-    stacks,
-    ([first]) => isBetweenReplicas(first) && !isSingled(first, scene) && (shrinksAll || isQuiet(first)),
-  );
+  // The messages of many clients would bury the replicas next to them.
+  const hasManyClients = level.crowd && frame.clients.length > CLIENTS_SHOWN;
+  const mayShrink = (flight: Flight): boolean =>
+    (hasManyClients || isBetweenReplicas(flight)) && !isSingled(flight, scene);
+  const byShrinking = groupBy(stacks, ([first]) => mayShrink(first) && (shrinksAll || isQuiet(first)));
   return { fullSize: byShrinking.get(false) ?? [], dots: byShrinking.get(true) ?? [] };
+}
+
+/** The long queues of messages that wait for their sender's uplink. They are on no link yet. */
+export function listQueues({ frame, stepFocus, selected }: Singled & FocusScene): readonly Stack[] {
+  if (stepFocus) return [];
+  const waiting = frame.inFlight.filter(
+    ({ id, from, sentAt }) => typeof from === 'number' && sentAt > frame.at && id !== selected,
+  );
+  return [...groupBy(waiting, ({ from }) => from).values()].filter(({ length }) => length > MAX_SINGLE);
 }
 
 export function isBetweenReplicas({ from, to }: Flight): boolean {

@@ -6,7 +6,7 @@
 
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { MessageStyle, MessageSummary } from '../../../core/kernel/present.ts';
-import { formatCount, joinWithAnd, pluralOf } from '../../../core/text/names.ts';
+import { endpointName, formatCount, groupDigits, joinWithAnd, pluralOf } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { valueColour } from '../../format/value-colours.ts';
@@ -23,7 +23,7 @@ import type { Curve } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { DENSE_FROM } from '../../widgets/geometry/level.ts';
 import { lineBetween } from '../../widgets/geometry/link-curves.ts';
-import { groupFlights, isBetweenReplicas, type Singled, type Stack } from './groups.ts';
+import { groupFlights, isBetweenReplicas, listQueues, type Singled, type Stack } from './groups.ts';
 import { asBursts, assignLanes, burstPositions } from './lanes.ts';
 import type { Chip, MessageMark } from './mark.ts';
 import { createWalker, type DisplayTime, type MessagePath, positionOnPath } from './message-path.ts';
@@ -77,6 +77,37 @@ const TOTALS_FROM = 5;
 const COPY_ASIDE = 7;
 
 export function layoutMessages(scene: StillScene): MessageLayout {
+  const queues = listQueues(scene);
+  const queued = new Set(queues.flat());
+  const inFlight = scene.frame.inFlight.filter((flight) => !queued.has(flight));
+  const onLinks = layOutLinks(queued.size === 0 ? scene : { ...scene, frame: { ...scene.frame, inFlight } });
+  const moving = [...queues.map((queue) => layOutQueue(queue, scene)), ...onLinks];
+  return { marks: moving.map(({ mark }) => mark), moving };
+}
+
+/** A queue is one grey stack, which waits in front of its sender. */
+function layOutQueue(queue: Stack, scene: StillScene): MovingMark {
+  const [first] = queue;
+  const { length } = scene.layout.replicas;
+  const opposite = (Number(first.from) + Math.floor(length / 2)) % length;
+  const flight: Flight = { ...first, to: opposite, via: [], atSender: true };
+  const sender = endpointName(first.from);
+  const mark: MessageMark = {
+    ...styleFlight(flight, scene),
+    size: scene.layout.level.mark + FOR_LETTER.other,
+    shape: 'square',
+    colour: 'neutral',
+    letter: null,
+    chips: undefined,
+    quiet: false,
+    members: queue.map(({ id }) => id),
+    name: `${groupDigits(queue.length)} queued`,
+    text: `${formatCount(queue.length, 'message')} wait for the connection of ${sender}`,
+  };
+  return { mark, flight, path: createWalker(flight, scene.layout, { isCentred: true }) };
+}
+
+function layOutLinks(scene: StillScene): readonly MovingMark[] {
   const { frame, layout } = scene;
   const { fullSize, dots } = groupFlights(
     scene,
@@ -97,7 +128,7 @@ export function layoutMessages(scene: StillScene): MessageLayout {
     mark.total = totals.get(nameFlight(flight, scene)) ?? null;
     mark.route = hasRoutes && isBetweenReplicas(flight) ? routeOf(flight, layout) : null;
   }
-  return { marks: placed.map(({ mark }) => mark), moving: placed };
+  return placed;
 }
 
 /** A lesson may hide messages, and may keep showing those that have arrived. */
