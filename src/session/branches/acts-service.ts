@@ -8,6 +8,7 @@ import { joinedNotes } from '../../core/scenario/notes.ts';
 import type { Note, ScenarioCommand } from '../../core/scenario/types.ts';
 import { nextPayment, requestTo } from '../faults/payments.ts';
 import { kindAt } from '../faults/repairs.ts';
+import { planRivalPayments } from '../faults/rival-payments.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -38,6 +39,11 @@ export const actsService = (session: OpenSession) => ({
   nextPayment: defineCall({
     full: (cursor: number) => nextPayment(session.run, session.within(cursor)),
     // No replica knows which requests are still to come.
+    local: () => null,
+  }),
+  /** The commands that send two payments of the same money at once; null if no account can pay. */
+  rivalPayments: defineCall({
+    full: (cursor: number) => planRivalPayments(session.run, session.within(cursor)),
     local: () => null,
   }),
   undo: defineCall({ full: () => undo(session), local: 'same' }),

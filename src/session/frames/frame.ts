@@ -83,6 +83,8 @@ export interface Frame {
   readonly loop?: LoopFrame;
   /** The user's act that has just ended, in sentences. Absent: there is none, or `line` tells all of it. */
   readonly act?: string;
+  /** What becomes of two payments that the user has sent to spend the same money. Absent: nothing to tell. */
+  readonly rivals?: { readonly text: string; readonly isNews: boolean };
   /** What the liars that the user controls are about to say. Absent: nothing, at this moment. */
   readonly choices?: readonly LiarChoice[];
   /** The replies of those liars that the user can still change. */

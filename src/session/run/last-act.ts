@@ -18,13 +18,18 @@ import { findHoldingPartition } from '../frames/holding.ts';
 import type { Picture } from '../frames/picture.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import type { PageRun } from './page-run.ts';
+import { rivalsAt } from './rivals.ts';
 import { isBeforeStart, startCursor } from './run-start.ts';
 
 /** A sentence names at most this many links, or parts of an act. */
 const NAMED = 3;
 
+export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act' | 'rivals'> {
+  return { ...lastActAt(run, frame), ...rivalsAt(run, frame) };
+}
+
 /** The act that has just ended, if it has several parts or took place before the start. */
-export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
+function lastActAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
   // A choice is part of the liar's step, and the narrator tells it.
   const acts = run.session.interventions.filter(
     (act) => toMicroseconds(act.atMs) === frame.at && act.do !== 'choose',

@@ -93,6 +93,13 @@ test(
       await round(page);
       await expect(button(page, 'Inspect')).toHaveAttribute('aria-pressed', 'true');
     },
+    'two clicks spend the same money twice': async (page) => {
+      await openPage(page);
+      await button(page, 'Pay').click();
+      await button(page, 'Spend the same money twice').click();
+      await pollFrame(page, 'rivals').toMatchObject({ isNews: true });
+      await expect(caption(page)).toContainText('Tom');
+    },
     'Lie says that it is at work, and takes no second target meanwhile': async (page) => {
       await openPage(page);
       await useTool(page, 'Lie');

@@ -8,6 +8,7 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { DropDownPanel } from '../../widgets/drop-down-panel.tsx';
 import { OperationForm } from '../operations/operation-form.tsx';
 import { ReadForm } from '../operations/read-form.tsx';
+import { RivalsForm } from '../operations/rivals-form.tsx';
 import { SettingsForm } from '../settings/settings-form.tsx';
 import { ScenarioList } from './scenario-list.tsx';
 
@@ -39,6 +40,7 @@ export function PayPanel(props: PanelProps): ReactNode {
     <DropDownPanel {...props}>
       <h2 className="pop-title">{props['aria-label']}</h2>
       <OperationForm onSent={props.onClose} />
+      <RivalsForm onSent={props.onClose} />
       <ReadForm onSent={props.onClose} />
     </DropDownPanel>
   );

@@ -54,6 +54,7 @@ export function captionForFrame(
 function generalAt(frame: Frame, info: RunInfo, stopped: StopReason | null): CaptionContent {
   const { line, at, narration, corruption } = frame;
   if (corruption?.sentences.length) return { kind: 'corruption', sentences: corruption.sentences };
+  if (frame.rivals?.isNews) return { kind: 'act', sentence: frame.rivals.text };
   const act = frame.act ?? (line?.where === 'session' ? line.sentence : null);
   const isResting = isStill(frame, info, stopped);
   const rest = isResting ? whyAtRest(frame) : null;

@@ -164,6 +164,7 @@ function taskWords({ sender, values, inputs }: NonNullable<RunInfo['task']>): st
 function doneWords(frame: Frame): readonly string[] {
   const { clients, task } = frame;
   if (task) return isDecisionTold(frame) ? [] : [wholeSentence(decisionWords(frame))];
+  if (frame.rivals) return split(frame.rivals.text);
   const answers = clients.reduce((sum, { accepted }) => sum + accepted, 0);
   if (answers > 1)
     return [`${answers === 2 ? 'Both' : `All ${groupDigits(answers)}`} requests are answered.`];

@@ -1,0 +1,37 @@
+/** Of two payments that spend the same money, one is made and one is refused, and the caption says which. */
+import { describe, expect, it } from 'vitest';
+import * as registry from '../../../src/protocols/registry.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
+
+const scenarios = Object.values(registry).flatMap(
+  ({ opensOn, scenarios }) => opensOn ?? scenarios[0]?.id ?? [],
+);
+
+describe.each(scenarios)('%s', (id) => {
+  it.for([0, 2])('after %i deliveries', async (deliveries, { skip }) => {
+    const page = await sandbox(id);
+    if (page.now().info.task !== undefined) return skip('it has no ledger');
+    await page.play(deliveries);
+    await page.act(await page.engine.rivalPayments(page.now().frame.cursor));
+    const sent = page.now().frame;
+    expect(page.caption().words).toBe(sent.rivals.text);
+    const rivals = sent.clients.slice(-2).map(({ request }) => request);
+    expect(rivals.map(({ state }) => state)).toEqual(['waiting', 'waiting']);
+    const told = [];
+    for (let count = 0; count < 100 && (await page.play(1)) > 0; count++)
+      if (page.now().frame.rivals?.isNews) told.push(page.caption().words);
+    const { clients, rivals: end } = page.now().frame;
+    const inState = (wanted) => clients.slice(-2).find(({ request }) => request.state === wanted).request;
+    const [paid, refused] = ['accepted', 'rejected'].map((state) => inState(state).operation.short);
+    expect(end.text).toMatch(new RegExp(`${paid} is made.*${refused} is refused`));
+    expect(told).toEqual([end.text]);
+    expect(page.caption().words).toContain(end.text);
+  });
+});
+
+it('leaves the payments of a script to that script', async () => {
+  const page = await sandbox('first-light');
+  const [rival] = await page.engine.rivalPayments(page.now().frame.cursor);
+  await page.act([{ ...rival, row: { ...rival.row, nonce: String(rival.row.nonce) } }]);
+  expect(page.now().frame.rivals).toBeUndefined();
+});
