@@ -6,5 +6,8 @@ import { planPaymentPair } from './payments.ts';
 /** If a payment is still on its way to the replicas, only its rival is sent. Null if no account can pay. */
 export function planRivalPayments(run: PageRun, cursor: number): readonly Intervention[] | null {
   const pair = planPaymentPair(run, run.frame(cursor));
-  return pair && (pair.submit === null ? [pair.submitRival] : [pair.submit, pair.submitRival]);
+  if (pair === null) return null;
+  // The caption knows the rival by `newClient`, which does no harm if the client exists.
+  const rival = { ...pair.submitRival, newClient: true };
+  return pair.submit === null ? [rival] : [pair.submit, rival];
 }

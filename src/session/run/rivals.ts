@@ -28,11 +28,12 @@ export function rivalsAt(run: PageRun, frame: Frame): Pick<Frame, 'rivals'> {
 }
 
 /**
- * A liar's second payment belongs to the story of its lie. A challenge, whose script gives the nonce as text,
- * tells its own story too.
+ * A liar's second payment belongs to the story of its lie. A challenge tells its own story too, and its script
+ * never asks for a new client.
  */
 function isRivalPayment(act: ScenarioCommand, acts: readonly ScenarioCommand[]): boolean {
-  if (act.do !== 'submit' || typeof act.row.nonce !== 'number' || act.to !== undefined) return false;
+  if (act.do !== 'submit' || act.row.nonce === undefined || !act.newClient || act.to !== undefined)
+    return false;
   return !acts.some((other) => other.atMs === act.atMs && hasTrait(other, 'isLie'));
 }
 

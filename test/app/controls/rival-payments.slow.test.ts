@@ -29,9 +29,12 @@ describe.each(scenarios)('%s', (id) => {
   });
 });
 
-it('leaves the payments of a script to that script', async () => {
+it.each([true, false])('with an idle client, tells only of the button’s rival: %s', async (isByButton) => {
   const page = await sandbox('first-light');
-  const [rival] = await page.engine.rivalPayments(page.now().frame.cursor);
-  await page.act([{ ...rival, row: { ...rival.row, nonce: String(rival.row.nonce) } }]);
-  expect(page.now().frame.rivals).toBeUndefined();
+  await page.press(page.engine.restart({ clients: 2 }, 0));
+  await page.play();
+  const [first, { newClient, ...scripted }] = await page.engine.rivalPayments(page.now().frame.cursor);
+  await page.act([first, isByButton ? { ...scripted, newClient } : scripted]);
+  expect(page.now().frame.clients).toHaveLength(2);
+  expect(page.now().frame.rivals !== undefined).toBe(isByButton);
 });

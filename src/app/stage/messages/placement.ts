@@ -19,8 +19,8 @@ import {
   valueKey,
 } from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
-import type { Curve } from '../../widgets/geometry/curve.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { type Curve, linkCurve } from '../../widgets/geometry/curve.ts';
+import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { DENSE_FROM } from '../../widgets/geometry/level.ts';
 import { lineBetween } from '../../widgets/geometry/link-curves.ts';
 import { groupFlights, isBetweenReplicas, listQueues, type Singled, type Stack } from './groups.ts';
@@ -73,6 +73,8 @@ const FOR_LETTER = { triangle: 8, diamond: 8, other: 6 } as const;
 const DOT = { min: 3, max: 9, cover: 0.05 } as const;
 /** With fewer replicas, one can count a round's messages at a glance. */
 const TOTALS_FROM = 5;
+/** The distance from a replica's rim to its queue, which leaves room for its bar of votes, px. */
+const QUEUE_GAP = 30;
 /** Offset of a duplicate from the first copy, px. */
 const COPY_ASIDE = 7;
 
@@ -88,23 +90,25 @@ export function layoutMessages(scene: StillScene): MessageLayout {
 /** A queue is one grey stack, which waits in front of its sender. */
 function layOutQueue(queue: Stack, scene: StillScene): MovingMark {
   const [first] = queue;
-  const { length } = scene.layout.replicas;
-  const opposite = (Number(first.from) + Math.floor(length / 2)) % length;
-  const flight: Flight = { ...first, to: opposite, via: [], atSender: true };
+  const { layout } = scene;
+  const flight: Flight = { ...first, via: [], atSender: true };
   const sender = endpointName(first.from);
   const mark: MessageMark = {
     ...styleFlight(flight, scene),
-    size: scene.layout.level.mark + FOR_LETTER.other,
+    size: layout.level.mark + FOR_LETTER.other,
     shape: 'square',
     colour: 'neutral',
     letter: null,
     chips: undefined,
     quiet: false,
+    held: false,
     members: queue.map(({ id }) => id),
     name: `${groupDigits(queue.length)} queued`,
     text: `${formatCount(queue.length, 'message')} wait for the connection of ${sender}`,
   };
-  return { mark, flight, path: createWalker(flight, scene.layout, { isCentred: true }) };
+  const start = endpointPosition(layout, first.from);
+  const curve = linkCurve(start, layout.level.glyph / 2 + QUEUE_GAP, layout.centre, 0, 0);
+  return { mark, flight, path: { ...createWalker(flight, layout), curve, lead: 0 } };
 }
 
 function layOutLinks(scene: StillScene): readonly MovingMark[] {
