@@ -61,6 +61,9 @@ async function watchRing(page: Page, width: number, height: number): Promise<voi
   });
   await expect(page.locator('.stage-branch')).toBeAttached();
   await expectStill('a second branch');
+  await page.evaluate(() => quorumscope.store.getState().actions.intervene({ do: 'drop-all', to: [1] }));
+  await deliver(page);
+  await expectStill('a standing rule');
 }
 
 async function deliver(page: Page): Promise<void> {
