@@ -28,8 +28,8 @@ export function rivalsAt(run: PageRun, frame: Frame): Pick<Frame, 'rivals'> {
 }
 
 /**
- * A liar's second payment belongs to the story of its lie. A challenge tells its own story too, and its script
- * never asks for a new client.
+ * A liar's second payment belongs to the story of its lie. A challenge tells its own story too, and its
+ * script never asks for a new client.
  */
 function isRivalPayment(act: ScenarioCommand, acts: readonly ScenarioCommand[]): boolean {
   if (act.do !== 'submit' || act.row.nonce === undefined || !act.newClient || act.to !== undefined)

@@ -30,11 +30,10 @@ describe.each(scenarios)('%s', (id) => {
 });
 
 it.each([true, false])('with an idle client, tells only of the button’s rival: %s', async (isByButton) => {
-  const page = await sandbox('first-light');
-  await page.press(page.engine.restart({ clients: 2 }, 0));
+  const page = await sandbox('hotstuff-first');
   await page.play();
   const [first, { newClient, ...scripted }] = await page.engine.rivalPayments(page.now().frame.cursor);
   await page.act([first, isByButton ? { ...scripted, newClient } : scripted]);
-  expect(page.now().frame.clients).toHaveLength(2);
+  expect(page.now().frame.clients).toHaveLength(3);
   expect(page.now().frame.rivals !== undefined).toBe(isByButton);
 });
