@@ -100,6 +100,27 @@ test(
       await button(page, 'Undo the crash: R0 crashes').click();
       await expect(without).toHaveCount(0);
     },
+    'the outcome is hidden until it is asked for or reached': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      await crash(page, 0);
+      const faults = page.getByRole('region', { name: 'Faults of this run' });
+      const answer = faults.locator('.outcome-answer');
+      await button(page, 'How does it end?').press('Enter');
+      await expect(answer).toContainText(/820 ms.*100/);
+      await expect(answer).toBeFocused();
+      await expect(faults.locator('.fault-effect')).toContainText('100 ms');
+      await expectNoAxeViolations(areas(page, 'stage'));
+      await waitForMove(page, () => button(page, 'First consequence').press('Enter'));
+      expect(await page.evaluate(() => quorumscope.store.getState().frame.at)).toBe(20_000);
+
+      await crash(page, 3);
+      await expect(answer).toBeEmpty();
+      await expect(faults.locator('.fault-effect')).toHaveCount(0);
+      await button(page, 'Undo the crash: R3 crashes').click();
+      await expect(button(page, 'How does it end?')).toBeVisible();
+      await page.evaluate(() => quorumscope.store.getState().actions.move({ kind: 'quiet' }));
+      await expect(answer).toContainText(/820 ms.*100/);
+    },
     'a comparison waits for Deliver at the choices of a liar': async (page) => {
       await openPage(page, '#/pbft/first-light');
       await page.evaluate(() => quorumscope.store.getState().actions.pickTool('lie'));
