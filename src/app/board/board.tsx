@@ -6,7 +6,6 @@ import { KEY, STATE, speaksOf } from '../../session/frames/step-focus.ts';
 import { useShownBoard } from '../store/hooks/hide-answers.ts';
 import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import { isOver } from '../store/playback/move-shown.ts';
 import type { UiState } from '../store/state/state.ts';
 import { selectIsNarrated, selectToldSlot } from '../store/state/subject.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
@@ -26,7 +25,7 @@ import {
   withRowsFor,
 } from './grid/fit.ts';
 import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
-import { findDifferingSlot, fitBoth, withColumnsOf } from './grid/pair.ts';
+import { fitBoth, withColumnsOf } from './grid/pair.ts';
 import { BalancesContext, withBalances } from './parts/balances.ts';
 import { LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
@@ -143,23 +142,12 @@ function selectGridBeside({ beside }: UiState): GridBoard | undefined {
   return board && 'columns' in board ? board : undefined;
 }
 
-/** At the end, both runs may hold the same values. The slot in which they first differed then matters. */
-function selectSlotThatDiffered({ beside, landed, info }: UiState): number | undefined {
-  if (!beside?.comparison || landed === null || info === null || !isOver(landed, info)) return undefined;
-  const milestones = beside.comparison.differences.flatMap(({ what }) =>
-    'milestone' in what ? what.milestone : [],
-  );
-  return milestones.find((milestone) => milestone.does === 'executes')?.slot;
-}
-
 function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   const other = useUi(selectGridBeside);
   const balances = useContext(BalancesContext);
   const whole = other ? withColumnsOf(own, other) : withBalances(own, balances);
   const hidesCounts = useUi((state) => selectIsNarrated(state) && state.enlarged !== 'board');
-  const firstDiffering = useUi(selectSlotThatDiffered);
-  const differing = other && (findDifferingSlot(own, other) ?? firstDiffering);
-  const pinned = useUi((state) => state.pinnedSlot ?? differing ?? selectToldSlot(state));
+  const pinned = useUi((state) => state.pinnedSlot ?? selectToldSlot(state));
   const earlier = useBoardBefore(whole);
   // A lesson with balances points at the changes itself, so it has no dots.
   const before = balances.length > 0 ? undefined : earlier;

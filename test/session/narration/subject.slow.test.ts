@@ -1,7 +1,8 @@
 /** The ring, the board, Inside and both halves of a comparison are about the same thing. */
 
 import { expect, it, onTestFinished } from 'vitest';
-import { findDifferingSlot, fitBoth, withColumnsOf } from '../../../src/app/board/grid/pair.ts';
+import { fitBoth, withColumnsOf } from '../../../src/app/board/grid/pair.ts';
+import { findDifferingSlot } from '../../../src/app/store/playback/differing-slot.ts';
 import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
 import { compareOutcomes } from '../../../src/session/outcome/text/comparison.ts';
 import { narrated } from '../../support/app/narrated.ts';
@@ -58,10 +59,11 @@ it('compares what is paid with and without a lie, and shows the slot that differ
   await page.play();
   const { here, there } = await compare(page);
   expect([here, there].map(({ values }) => values[0].name)).toEqual(['B', 'A']);
-  const { board, cursor } = page.now().frame;
-  const [{ board: other }] = good(await page.engine.wayBeside(WITHOUT_FAULT, cursor, cursor, 1)).frames;
-  expect([findDifferingSlot(board, other), findDifferingSlot(other, board)]).toEqual([1, 1]);
-  expect(findDifferingSlot(board, board)).toBeUndefined();
+  const { frame } = page.now();
+  const [other] = good(await page.engine.wayBeside(WITHOUT_FAULT, frame.cursor, frame.cursor, 1)).frames;
+  const { differences } = await page.engine.compare(WITHOUT_FAULT);
+  expect(findDifferingSlot(frame, other, [])).toBe(1);
+  expect([[], differences].map((past) => findDifferingSlot(frame, frame, past))).toEqual([undefined, 1]);
 });
 
 it('compares a fork by the same account, and not by what liars tell each other', async () => {

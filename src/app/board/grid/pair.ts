@@ -1,5 +1,4 @@
 /** Gives the two boards of a comparison the same columns in the same places. Pure. */
-import type { Slot } from '../../../core/kernel/ids.ts';
 import type { BoardColumn, GridBoard } from '../../../session/frames/board.ts';
 import type { Room } from '../parts/measure.ts';
 import { computeRowHeight, type Fit, fitGrid, withRowsFor } from './fit.ts';
@@ -11,17 +10,6 @@ export function withColumnsOf(board: GridBoard, other: GridBoard): GridBoard {
   const slots = board.columns.filter(({ slot }) => slot !== undefined);
   const byName = new Map([...variables, ...slots].map((column) => [column.name, column]));
   return { ...withColumns(board, [...byName.values()]), lastSlot: Math.max(board.lastSlot, other.lastSlot) };
-}
-
-/** The first slot in which the two runs hold other values. Undefined if there is none. */
-export function findDifferingSlot(board: GridBoard, other: GridBoard): Slot | undefined {
-  const slots = board.columns.flatMap(({ slot }) => slot ?? []);
-  return slots.find((slot) => listLetters(board, slot).join() !== listLetters(other, slot).join());
-}
-
-function listLetters({ columns, rows }: GridBoard, slot: Slot): readonly string[] {
-  const index = columns.findIndex((column) => column.slot === slot);
-  return [...new Set(rows.flatMap(({ cells }) => cells[index]?.letter ?? []))].sort();
 }
 
 /** Leaves room for the rows of both boards, so that each arrives at the same result. */

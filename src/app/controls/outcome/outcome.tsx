@@ -15,7 +15,12 @@ import { goToConsequence } from './go-to-consequence.ts';
 import { getOutcomeStore } from './outcome-store.ts';
 import './outcome.css';
 
-export function FaultsOutcome(): ReactNode {
+interface FaultsOutcomeProps {
+  /** Closes the popover that holds the faults, because it would cover the consequence. */
+  readonly onLeave?: (() => void) | undefined;
+}
+
+export function FaultsOutcome({ onLeave }: FaultsOutcomeProps): ReactNode {
   const named = useNamed();
   const store = getOutcomeStore(usePage().store);
   const { key, isAsked, report } = useStore(store);
@@ -54,7 +59,7 @@ export function FaultsOutcome(): ReactNode {
           <FastForward size={14} /> How does it end?
         </Button>
       )}
-      {report?.consequence && <ConsequenceButton consequence={report.consequence} />}
+      {report?.consequence && <ConsequenceButton consequence={report.consequence} onLeave={onLeave} />}
     </div>
   );
 }
@@ -67,12 +72,20 @@ export function FaultEffect({ id }: { readonly id: string }): ReactNode {
   return <span className="fault-effect hint">{withChips(describeEffect(effect, report))}</span>;
 }
 
-function ConsequenceButton({ consequence }: { readonly consequence: Consequence }): ReactNode {
+interface ConsequenceButtonProps extends FaultsOutcomeProps {
+  readonly consequence: Consequence;
+}
+
+function ConsequenceButton({ consequence, onLeave }: ConsequenceButtonProps): ReactNode {
   const named = useNamed();
   const { store } = usePage();
   const sentence = divergenceWords(consequence.what, WITH_AND_WITHOUT);
+  const go = (): void => {
+    onLeave?.();
+    void goToConsequence(store, consequence.at, sentence);
+  };
   return (
-    <Button title={named(sentence)} onClick={() => void goToConsequence(store, consequence.at, sentence)}>
+    <Button title={named(sentence)} onClick={go}>
       First consequence
     </Button>
   );

@@ -61,7 +61,7 @@ export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
           <Substitutes />
         </ul>
       </div>
-      <FaultsOutcome />
+      <FaultsOutcome onLeave={onLeave} />
     </section>
   );
 }

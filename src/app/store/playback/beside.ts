@@ -14,6 +14,8 @@ import type { Dependencies } from '../state/dependencies.ts';
 import { selectCursor, type UiState, type UiStore } from '../state/state.ts';
 import type { Beside } from '../state/tools.ts';
 import { sideWords, standingWords, walkedWords } from './branch-names.ts';
+import { findDifferingSlot } from './differing-slot.ts';
+import { isOver } from './move-shown.ts';
 import { differenceFrom, moveToDifference, reachedDifferences } from './step-differences.ts';
 
 /** Most frames of the other branch that one move shows. */
@@ -103,6 +105,21 @@ export class BesideBranch {
     const verdicts = await this.dependencies.engine.verdictsBeside(branch, last.cursor);
     this.update(beside, { landed: { frame: last, verdicts } });
     await this.compare(beside, info, at ?? frame.at);
+    this.turnToDifferingSlot(beside, { frame, info }, last);
+  }
+
+  /** When the run is over, every replica may have caught up, so the slot that once differed is shown. */
+  private turnToDifferingSlot(
+    asked: Beside,
+    { frame, info }: Pick<Moved, 'frame' | 'info'>,
+    other: Frame,
+  ): void {
+    const { beside } = this.store.getState();
+    if (beside === null) return;
+    const past = isOver(frame, info) ? (beside.comparison?.differences ?? []) : [];
+    // Another protocol puts the same payment into another slot.
+    const slot = beside.info === undefined ? findDifferingSlot(frame, other, past) : undefined;
+    if (slot !== beside.slot) this.update(asked, { slot });
   }
 
   /** When the other run's next delivery ends. Null if it has none, or if it is only a local view. */

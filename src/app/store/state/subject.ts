@@ -25,7 +25,7 @@ export function selectToldSlot(state: UiState): Slot | null {
   if (!selectIsNarrated(state)) return null;
   // The subject knows only the first of a liar's choices.
   const chosen = state.choosing.index > 0 ? selectOpenChoice(state)?.about.slot : undefined;
-  return chosen ?? state.frame?.subject?.slot ?? null;
+  return state.beside?.slot ?? chosen ?? state.frame?.subject?.slot ?? null;
 }
 
 export function selectSubjectSlot(state: UiState): Slot {

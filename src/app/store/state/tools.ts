@@ -35,6 +35,8 @@ export interface MoveProgress {
 
 /** The second stage, which shows another branch at the same time on the clock. */
 export interface Beside {
+  /** The slot in which the two runs differ. Both stages and both boards show it. */
+  readonly slot?: number | undefined;
   /** The time of the difference to which the user has stepped last. */
   readonly walkedTo?: TimeUs;
   readonly branch: number;
