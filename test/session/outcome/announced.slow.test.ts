@@ -1,12 +1,14 @@
 /** After random faults in every protocol, Deliver reaches the outcome that was announced. */
 import { describe, expect, it } from 'vitest';
 import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
+import * as registry from '../../../src/protocols/registry.ts';
 import { listUndecided } from '../../../src/session/frames/undecided.ts';
 import { answerSentence, describeEffect } from '../../../src/session/outcome/text/report.ts';
 import { drawFault } from '../../support/app/mixed-faults.ts';
-import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { isSoak } from '../../support/suite.ts';
 
+const openingScenarios = Object.values(registry).map(({ opensOn, scenarios }) => opensOn ?? scenarios[0].id);
 const SEEDS = Number(process.env.RUNS ?? (isSoak ? 20 : 1));
 const MAX_DELIVERIES = 600;
 
@@ -37,12 +39,12 @@ async function deliverPast(page: Sandbox, at: number): Promise<void> {
   }
 }
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(openingScenarios)('%s', (id) => {
   // With a single seed, every other protocol has a liar.
-  const firstSeed = 1 + (firstScenarios.indexOf(id) % 2);
+  const firstSeed = 1 + (openingScenarios.indexOf(id) % 2);
   it.each(Array.from({ length: SEEDS }, (_, index) => firstSeed + index))('seed %i', async (seed) => {
     const page = await sandbox(id);
-    await improvise(page, seed, firstScenarios.indexOf(id));
+    await improvise(page, seed, openingScenarios.indexOf(id));
     const report = await page.engine.outcome();
     const { outcome } = report;
     const words = [answerSentence(report), ...report.effects.map((one) => describeEffect(one, report))];
