@@ -56,10 +56,10 @@ export async function measureBrowser(root: string, isQuick: boolean): Promise<re
     await blank.close();
     note('from localhost to a usable page, median of 5', await usable(ground), 'ms', '<= 1000');
     note('link with ten interventions', await linkLength(ground), 'characters', '<= 600');
-    for (const protocol of ['pbft', 'hotstuff', 'streamlet'])
+    for (const scenario of ['pbft/first-light', 'hotstuff/hotstuff-payment', 'streamlet/streamlet-payment'])
       note(
-        `${protocol}: from "How does it end?" to its answer`,
-        await outcomeTime(ground, protocol),
+        `${scenario}: from "How does it end?" to its answer`,
+        await outcomeTime(ground, scenario),
         'ms',
         '<= 200',
       );
@@ -151,12 +151,9 @@ async function usable({ browser, address }: Ground): Promise<number> {
   return Math.round(times.sort((a, b) => a - b)[2] ?? 0);
 }
 
-/** In the protocol's first scenario, after a crash of R0. */
-async function outcomeTime(ground: Ground, protocol: string): Promise<number> {
-  const { page, close } = await openFresh(
-    ground,
-    `#/${protocol}/${protocol === 'pbft' ? 'first-light' : `${protocol}-first`}`,
-  );
+/** After a crash of R0. */
+async function outcomeTime(ground: Ground, scenario: string): Promise<number> {
+  const { page, close } = await openFresh(ground, `#/${scenario}`);
   await page.keyboard.press('0');
   await page.keyboard.press('x');
   const time = await page.getByRole('button', { name: 'How does it end?' }).evaluate(async (button) => {

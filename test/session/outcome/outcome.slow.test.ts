@@ -55,6 +55,7 @@ it('tells what the crash of the leader costs, and leaves the open run as it is',
 it('leaves out each of two faults that take the quorum away', async () => {
   const page = await sandbox('first-light');
   await page.use('crash', 0);
+  await page.play(1);
   await page.use('crash', 3);
   const { kind, effects, usual } = await ask(page.engine);
   expect([kind, inMs(usual), ...effects.map(({ without }) => inMs(without))]).toEqual([
@@ -136,7 +137,7 @@ it('prefers a fault of the user to those of a long script', async () => {
   good(await engine.open({ kind: 'json', value: { version: 1, session } }, 'inline'));
   const { effects, untried } = await engine.outcome();
   expect(untried).toBeGreaterThan(0);
-  expect(effects.at(-1).id).toBe((await engine.listFaults()).at(-1).id);
+  expect(effects.at(-1).id).toBe((await engine.faultSentences(false)).own.sentences[0].id);
 });
 
 it('tells which value is decided in a protocol without clients', async () => {
