@@ -2,11 +2,19 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { FieldEditor } from '../../src/app/controls/lies/field-editor.tsx';
 import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
 import { VoteSeat } from '../../src/app/stage/glyphs/seats.tsx';
 import { NamesProvider } from '../../src/app/widgets/names.ts';
 import { nameRun } from '../../src/assembly/situation/run-names.ts';
-import { applyNames, renumberAfter, splitWords } from '../../src/core/text/display-names.ts';
+import { numberField } from '../../src/core/replica/lie-kit.ts';
+import {
+  applyNames,
+  readShownNumber,
+  renumberAfter,
+  renumberingOf,
+  splitWords,
+} from '../../src/core/text/display-names.ts';
 import { replicaInitial } from '../../src/core/text/initials.ts';
 import { nameClient } from '../../src/session/frames/text/clients.ts';
 import { sandbox } from '../support/app/sandbox.ts';
@@ -34,6 +42,32 @@ it('keeps a number with its noun', () => {
   expect(renumberAfter('Round of its polka', 1, { viewOffset: 17 })).toBe('18');
   expect(renumberAfter('votes', 32, numbering)).toBe('32');
   expect(lineBreakOptions('in view 1 already')[1]).toContain('view 1');
+});
+
+it.each([
+  ['view', 0, '500'],
+  ['lastTerm', 2, '502'],
+  ['validRound', 1, '501'],
+  ['validRound', -1, '-1'],
+  ['stableSlot', 1, '20'],
+  ['commit', 1, '20'],
+  ['timestamp', 1, '1'],
+])('the editor of lies shows %s %i as %s', (name, value, shown) => {
+  const fields = [numberField(name, value, [Math.min(0, value), 1000], (draft) => draft)];
+  const editor = createElement(FieldEditor, { fields, edits: {}, onEdit: () => {} });
+  const numbering = { slotOffset: 19, viewOffset: 500 };
+  const markup = renderToStaticMarkup(createElement(NamesProvider, { value: numbering }, editor));
+  expect(/ value="(.*?)"/.exec(markup)?.[1]).toBe(shown);
+});
+
+it.each([
+  ['slot', { slotOffset: 19 }],
+  ['term', { viewOffset: 17 }],
+  ['ballot', { viewOffset: -1, viewDecimals: 2 }],
+])('every %s that is shown reads back as itself', (noun, numbering) => {
+  const numbers = Array.from({ length: 300 }, (_, index) => index + 1);
+  const shown = numbers.map((number) => Number(renumberAfter(noun, number, numbering)));
+  expect(shown.map((one) => readShownNumber(one, renumberingOf(noun, numbering)))).toEqual(numbers);
 });
 
 const labelFour = (list) => [0, 1, 2, 3].map((id) => replicaInitial(id, { replicas: { ...list } }));

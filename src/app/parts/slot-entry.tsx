@@ -2,8 +2,7 @@
 import type { ReactElement } from 'react';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { parseSlot, slots } from '../store/state/filter.ts';
-import { NumberEntry } from '../widgets/fields/number-entry.tsx';
-import { useNames } from '../widgets/names.ts';
+import { NumberedEntry } from '../widgets/fields/numbered-entry.tsx';
 
 interface SlotEntryProps {
   readonly id: string;
@@ -15,14 +14,14 @@ interface SlotEntryProps {
 
 export function SlotEntry({ restMs, ...input }: SlotEntryProps): ReactElement {
   const slot = useUi(({ filter }) => parseSlot(filter));
-  const offset = useNames()?.slotOffset ?? 0;
   const { setFilter } = useActions();
   return (
-    <NumberEntry
+    <NumberedEntry
       {...input}
-      range={{ ...slots, min: slots.min + offset }}
-      value={slot === null ? null : slot + offset}
-      onChange={(typed) => void setFilter({ slot: typed === null ? '' : String(typed - offset) }, restMs)}
+      noun="slot"
+      range={slots}
+      value={slot}
+      onChange={(typed) => void setFilter({ slot: String(typed ?? '') }, restMs)}
     />
   );
 }

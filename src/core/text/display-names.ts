@@ -47,6 +47,7 @@ const NUMBERED = new RegExp(
   String.raw`\b(?:${CLIENT}|R(\d+)|[Aa]ccount\s(\d+)|(?:(${SLOT})|${VIEW})(?:${NUMBERS}))\b`,
   'g',
 );
+const NUMBERED_NOUN = new RegExp(String.raw`\b(?:(${SLOT})|(${VIEW}))$`);
 const NOUN_AT_END = new RegExp(String.raw`\b(?:[Aa]ccount|${SLOT}|${VIEW})$`);
 
 /**
@@ -87,12 +88,35 @@ export function renumberAfter(noun: string, text: string | number, names: Displa
   });
 }
 
+/** How the simulator's numbers become the shown ones: the offset is added, and then the point is set. */
+export interface Renumbering {
+  readonly offset: number;
+  readonly decimals: number;
+}
+
+/** For a noun such as "stable slot" or "valid round". Null if the scenario leaves its numbers as they are. */
+export function renumberingOf(noun: string, numbering: Numbering = {}): Renumbering | null {
+  const { slotOffset = 0, viewOffset = 0, viewDecimals = 0 } = numbering;
+  const [, slotWord, viewWord] = NUMBERED_NOUN.exec(noun) ?? [];
+  if (slotWord && slotOffset !== 0) return { offset: slotOffset, decimals: 0 };
+  const isRenumbered = viewWord && (viewOffset !== 0 || viewDecimals > 0);
+  return isRenumbered ? { offset: viewOffset, decimals: viewDecimals } : null;
+}
+
+export function toShownNumber(number: number, { offset, decimals }: Renumbering): number {
+  return (number + offset) / 10 ** decimals;
+}
+
+export function readShownNumber(shown: number, { offset, decimals }: Renumbering): number {
+  return Math.round(shown * 10 ** decimals) - offset;
+}
+
 function slotNumber(slot: number, { slotOffset = 0 }: Numbering): string {
   return String(slot + slotOffset);
 }
 
 /** If the user's first ballot is 0, the simulator's 0 comes before it, and means that there is none yet. */
 function viewNumber(view: number, { viewOffset = 0, viewDecimals = 0 }: Numbering): string {
-  const shifted = view + viewOffset;
-  return shifted < 0 ? '–' : (shifted / 10 ** viewDecimals).toFixed(viewDecimals);
+  const shown = toShownNumber(view, { offset: viewOffset, decimals: viewDecimals });
+  return shown < 0 ? '–' : shown.toFixed(viewDecimals);
 }

@@ -49,6 +49,20 @@ test(
       await waitForMove(page, () => button(page, 'Change the message').click());
       expect(await proposals(page)).toEqual({ 1: 'B2', 2: 'B1', 3: 'B1' });
     },
+    'the fields take the numbers that the scenario shows': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      const names = { slotOffset: 19, viewOffset: 500 };
+      await page.evaluate((given) => quorumscope.store.getState().actions.restart({ names: given }), names);
+      await waitForMove(page, () => useTool(page, 'Lie', 0));
+      await waitForMove(page, () => page.getByRole('button', { name: /^Deliver/ }).click());
+      await button(page, 'Edit the message').click();
+      await panel(page).getByRole('checkbox', { name: 'R1' }).check();
+      await panel(page).getByText('Other fields').click();
+      await expect(panel(page).getByRole('textbox', { name: 'view' })).toHaveValue('500');
+      await panel(page).getByRole('textbox', { name: 'slot' }).fill('21');
+      await waitForMove(page, () => button(page, 'Change the message').click());
+      expect(await proposals(page)).toEqual({ 1: 'A2', 2: 'A1', 3: 'B1' });
+    },
     'an address opens the editor, and a named lie takes one press': async (page) => {
       await openPage(page, '#/pbft/proving-ground?tool=compose');
       await panel(page).getByRole('button', { name: 'R1' }).click();

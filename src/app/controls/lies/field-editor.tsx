@@ -1,8 +1,9 @@
 /** The fields of a message. A field that the liar cannot change says why. */
 
 import type { LieChoice, LieEdits, LieField, LieValue } from '../../../core/kernel/lie.ts';
+import { renumberAfter } from '../../../core/text/display-names.ts';
 import { NumberChoice, OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
-import { useNamed } from '../../widgets/names.ts';
+import { useNamed, useNames } from '../../widgets/names.ts';
 
 interface FieldEditorProps {
   readonly fields: readonly LieField[];
@@ -12,6 +13,7 @@ interface FieldEditorProps {
 
 export function FieldEditor({ fields, edits, onEdit }: FieldEditorProps) {
   const named = useNamed();
+  const names = useNames();
   const set = (field: LieField, value: LieValue) => {
     const { [field.field]: _before, ...others } = edits;
     onEdit(same(value, field.value) ? others : { ...others, [field.field]: value });
@@ -20,11 +22,12 @@ export function FieldEditor({ fields, edits, onEdit }: FieldEditorProps) {
     <dl className="name-values">
       {fields.map((field) => (
         <div key={field.field} className={field.edit === null ? 'muted' : ''}>
-          <dt>{labelOf(field)}</dt>
+          <dt>{named(labelOf(field))}</dt>
           <dd>
             {field.edit === null ? (
               <>
-                {named(field.text)} <p className="hint">{named(field.cannot)}</p>
+                {named(renumberAfter(labelOf(field), field.text, names))}{' '}
+                <p className="hint">{named(field.cannot)}</p>
               </>
             ) : (
               <Editor
@@ -49,10 +52,10 @@ interface EditorProps {
 
 function Editor({ field, value, onChange }: EditorProps) {
   const { edit } = field;
-  const label = labelOf(field);
+  const label = useNamed()(labelOf(field));
   switch (edit?.kind) {
     case 'number':
-      return <NumberChoice {...edit} label={label} isWhole value={value} onChange={onChange} />;
+      return <NumberChoice {...edit} label={label} noun={label} isWhole value={value} onChange={onChange} />;
     case 'flag':
       return (
         <input
@@ -80,10 +83,20 @@ function Editor({ field, value, onChange }: EditorProps) {
   }
 }
 
-/** "validRound" becomes "valid round", and "prepared.3" becomes "prepared 3". */
-function labelOf({ field }: LieField): string {
-  if (field === 'replica') return 'sender';
-  return field.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`).replace('.', ' ');
+/** The numbers whose names do not say what they count. */
+const LABELS: Readonly<Record<string, string>> = {
+  replica: 'sender',
+  commit: 'committed slot',
+  executed: 'executed slot',
+  first: 'first slot',
+  high: 'highest certified view',
+};
+
+/** "validRound" becomes "valid round", and "prepared.3" becomes "prepared in slot 3". */
+function labelOf({ field, value }: LieField): string {
+  const words = field.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+  const label = typeof value === 'number' ? LABELS[field] : undefined;
+  return label ?? words.replace('prepared.', 'prepared in slot ').replace('.', ' ');
 }
 
 /** Adds the honest value to the choices. */

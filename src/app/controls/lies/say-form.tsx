@@ -50,7 +50,7 @@ export function SayForm({ replica, task: { sayable, values, inputs }, onDone }: 
         <label key={name} className="field" htmlFor={id + name}>
           {name}
           <NumberChoice
-            {...{ id: id + name, least, most, isWhole: true, value: typed[name] ?? least }}
+            {...{ id: id + name, noun: name, least, most, isWhole: true, value: typed[name] ?? least }}
             onChange={(number) => setTyped({ ...typed, [name]: number })}
           />
         </label>

@@ -3,7 +3,7 @@
 import type { LieChoice } from '../../../core/kernel/lie.ts';
 import { useNamed } from '../names.ts';
 import { Checkbox } from './checkbox.tsx';
-import { NumberEntry } from './number-entry.tsx';
+import { NumberedEntry } from './numbered-entry.tsx';
 import { Select } from './select.tsx';
 
 /** Either the id for a label, or the label itself where none is visible. */
@@ -13,6 +13,8 @@ interface LabelProps {
 }
 
 interface NumberChoiceProps extends LabelProps {
+  /** What the number counts, if that may be slots or views. */
+  readonly noun?: string;
   readonly least: number;
   readonly most: number;
   readonly isWhole: boolean;
@@ -20,9 +22,11 @@ interface NumberChoiceProps extends LabelProps {
   readonly onChange: (value: number) => void;
 }
 
-export function NumberChoice({ id, label, least, most, isWhole, value, onChange }: NumberChoiceProps) {
+export function NumberChoice(props: NumberChoiceProps) {
+  const { id, label, noun = '', least, most, isWhole, value, onChange } = props;
   return (
-    <NumberEntry
+    <NumberedEntry
+      noun={noun}
       id={id}
       className="input lie-number"
       aria-label={label}

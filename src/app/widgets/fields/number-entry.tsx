@@ -6,6 +6,8 @@ import { readTyped } from './typed.ts';
 
 interface NumberEntryProps extends Omit<NumberInputProps, 'onChange' | 'value'> {
   readonly range: NumberRange;
+  /** A number outside the range that the input takes too. */
+  readonly none?: number | undefined;
   readonly value: number | null;
   /** Null while the text is no number of the range. */
   readonly onChange: (value: number | null) => void;
@@ -17,16 +19,18 @@ function show(problem: HTMLElement | null): void {
 }
 
 /** While the text has a problem, the input says so and its form is not sent. */
-export function NumberEntry({ range, value, onChange, ...input }: NumberEntryProps) {
+export function NumberEntry({ range, none, value, onChange, ...input }: NumberEntryProps) {
   const id = useId();
   const [typed, setTyped] = useState<{ readonly text: string; readonly before: number | null } | null>(null);
-  const read = typed === null ? null : readTyped(typed.text, range);
+  const readText = (text: string): number | string =>
+    none !== undefined && text.trim() === String(none) ? none : readTyped(text, range);
+  const read = typed === null ? null : readText(typed.text);
   // A value that somebody else has set replaces the text.
   const isOwn = typeof read === 'string' ? value === null || value === typed?.before : value === read;
   const text = isOwn && typed !== null ? typed.text : clearText(value ?? '');
   const problem = isOwn && typeof read === 'string' && (text !== '' || value !== null) ? read : null;
   const type = (next: string) => {
-    const number = readTyped(next, range);
+    const number = readText(next);
     setTyped({ text: next, before: value });
     onChange(typeof number === 'number' ? number : null);
   };
