@@ -17,6 +17,7 @@ import { runWithCommands } from './insert.ts';
 import { findChosen, listOpenChoices, type OpenChoice } from './open-choices.ts';
 import { isForNoValue, type Option } from './options.ts';
 import { rehearse } from './rehearse.ts';
+import { optionLabels } from './text/options.ts';
 
 /** Changes the open run, unless the user has seen or planned what follows. Returns the same moment in it. */
 export async function preselect(session: OpenSession, playhead: number): Promise<number> {
@@ -42,7 +43,9 @@ export async function preselect(session: OpenSession, playhead: number): Promise
 /** Null if the lie is fine as it is. Only a replica that can hear the liar counts as one that is lied to. */
 function chooseHears(run: PageRun, cursor: number, open: OpenChoice): ChoiceAnswer['hears'] | null {
   const { kind, options, spoken } = open;
-  if ((kind !== 'proposal' && kind !== 'vote') || findChosen(run, spoken) !== undefined) return null;
+  if (findChosen(run, spoken) !== undefined) return null;
+  if (kind === 'report') return chooseHiding(run, open);
+  if (kind !== 'proposal' && kind !== 'vote') return null;
   const frame = run.frame(cursor);
   const receivers = open.receivers.filter(({ replica }) => canHear(replica, spoken.liar, frame));
   const heard = { ...open, receivers };
@@ -61,6 +64,22 @@ function chooseHears(run: PageRun, cursor: number, open: OpenChoice): ChoiceAnsw
   if (!isSplit(all, sides) && findUsersChoice(lie) !== undefined) return null;
   const second = listSecondGroup(all, sides);
   return Object.fromEntries(all.map((id) => [id, second.includes(id) ? 'b' : 'a']));
+}
+
+/** A liar that has no other lie to tell hides its certificate, or it would act like an honest replica. */
+function chooseHiding(
+  run: PageRun,
+  { options, receivers, spoken }: OpenChoice,
+): ChoiceAnswer['hears'] | null {
+  const hiding = options.find(({ label, cannot }) => label === optionLabels.hide && cannot === undefined);
+  const lie = run.recording.stateAt(spoken.liar, spoken.event.index)?.behaviour;
+  const isOfferedReport = ({ type, preselected }: Choice): boolean =>
+    !!preselected &&
+    run.assembly.manifest.messages.some((style) => style.type === type && style.hue === 'change');
+  const hasOtherLie =
+    !lie || lie.parameters.client !== undefined || !(lie.choices ?? []).every(isOfferedReport);
+  if (hiding === undefined || hasOtherLie) return null;
+  return Object.fromEntries(receivers.map(({ replica }) => [replica, hiding.id]));
 }
 
 function canHear(id: ReplicaId, liar: ReplicaId, { replicas, cuts }: Frame): boolean {

@@ -29,18 +29,20 @@ interface DoubleSpend {
 /**
  * The two copies come first. The protocol's own equivocation follows, if it has one. The last plans are
  * for a liar whose turn to propose is still some way off.
+ * @param payer the account that is tried first, if both payments are new
  */
 export function planLies(
   run: PageRun,
   frame: Frame,
   added: readonly ReplicaId[],
+  payer?: number,
 ): readonly (readonly Intervention[])[] {
   const { collude, equivocate } = run.assembly.manifest.behaviours;
   const liars = [...new Set([...added, ...listLiars(frame)])];
   const alone =
     equivocate?.parameters?.firstClient && planLieOfOne(run, frame, added, sidesAgainst(liars, frame));
   if (alone) return [alone];
-  const spend = frame.task ? null : planDoubleSpend(run, frame);
+  const spend = frame.task ? null : planDoubleSpend(run, frame, payer);
   const own = liars.map((replica) => ({
     do: 'behave',
     replica,
@@ -63,7 +65,7 @@ export function planLies(
   const [liar = 0] = liars;
   const direct = liars.length === 1 && isUnknownLeader(run, frame, liar) && { to: liar };
   const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];
-  const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar) : [];
+  const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar, payer) : [];
   const laterLies = ownFor(freeClients(run, frame)[1]);
   return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...laterLies, ...payments])];
 }
@@ -115,8 +117,13 @@ function isUnknownLeader(run: PageRun, { replicas, clients }: Frame, id: Replica
  * Where leaders take turns, the next one would use up both payments. These lists send them to the liar alone.
  * Each list has one more ordinary payment, because some chains reach the liar's turn only if there is work.
  */
-function planForNextTurn(run: PageRun, frame: Frame, to: ReplicaId): readonly (readonly Intervention[])[] {
-  const first = immediatePayment(run, frame.cursor);
+function planForNextTurn(
+  run: PageRun,
+  frame: Frame,
+  to: ReplicaId,
+  payer?: number,
+): readonly (readonly Intervention[])[] {
+  const first = immediatePayment(run, frame.cursor, payer);
   if (first === null) return [];
   const [one, other, third] = freeClients(run, frame);
   const submit = (client: number, row: OperationRow, ahead: number): Intervention =>
@@ -129,13 +136,13 @@ function planForNextTurn(run: PageRun, frame: Frame, to: ReplicaId): readonly (r
 }
 
 /** It uses the transfers that are on their way, and adds what is missing. Null if no account can pay. */
-function planDoubleSpend(run: PageRun, frame: Frame): DoubleSpend | null {
+function planDoubleSpend(run: PageRun, frame: Frame, payer?: number): DoubleSpend | null {
   const transfers = frame.clients.map(({ id, request }): OperationReading | null => {
     const isNew = frame.inFlight.some(({ from, resend }) => from === id && !resend);
     return isNew && request?.operation?.row.kind === 'transfer' ? request.operation : null;
   });
   const sent = transfers.find((transfer) => transfer !== null);
-  const first = sent ?? immediatePayment(run, frame.cursor);
+  const first = sent ?? immediatePayment(run, frame.cursor, payer);
   if (first === null) return null;
   const rival = transfers.findIndex(
     (other) => other !== first && other?.account === first.account && other.nonce === first.nonce,

@@ -47,6 +47,12 @@ export function immediatePayment(run: PageRun, cursor: number, payer?: number): 
   return row === undefined ? null : tryPayment(row);
 }
 
+/** An account for which no client is waiting, so that its new clients have names of their own. */
+export function findFreePayer(run: PageRun, { clients }: Frame): number | undefined {
+  const busy = clients.flatMap(({ request }) => (request?.state === 'waiting' ? request.account : []));
+  return busy.length === 0 ? undefined : listAccounts(run).find((account) => !busy.includes(account));
+}
+
 /**
  * A double spend: the same money goes to somebody else. It has the account and the nonce of this transfer,
  * so a ledger executes only one of them.

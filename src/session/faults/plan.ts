@@ -9,6 +9,7 @@ import { findHoldingPartition, listDirections } from '../frames/holding.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Problem } from '../run/problem.ts';
 import { planLies } from './lie.ts';
+import { findFreePayer } from './payments.ts';
 import { planTextbookLie } from './textbook-lie.ts';
 
 /** What Corrupt adds to a balance, in smallest units: 1,000 USD, or 10 BTC. */
@@ -38,7 +39,8 @@ export function planFault(
     case 'lie': {
       const added = [replica, ...fellows];
       const textbook = planTextbookLie(run, frame, added);
-      const plans = textbook === null ? planLies(run, frame, added) : [textbook];
+      const payer = byHand ? findFreePayer(run, frame) : undefined;
+      const plans = textbook === null ? planLies(run, frame, added, payer) : [textbook];
       return byHand ? plans.map(withControl) : plans;
     }
     case 'corrupt':

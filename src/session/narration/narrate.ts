@@ -150,8 +150,10 @@ function tell(top: Fact, telling: Telling): Narration {
     if (isFact) facts.push(said);
     if (!sentences.includes(sentence)) sentences.push(sentence);
   };
+  // A new lie may begin in the delivery that decides an earlier one.
+  const ending = (top.kind === 'equivocation' && ranked.find(({ kind }) => kind === 'decision')) || top;
   // A lie that leaves one replica locked alone has not failed yet.
-  const failedLie = loneLockWords(top, telling) ? undefined : tellFailedLie(top, telling);
+  const failedLie = loneLockWords(top, telling) ? undefined : tellFailedLie(ending, telling);
   const lie = tellFalseVote(top, telling) ?? failedLie;
   const outcome = lie ?? tellSurvivedFault(top, telling) ?? tellSplitVote(top, telling);
   if (outcome !== undefined) {
@@ -159,7 +161,7 @@ function tell(top: Fact, telling: Telling): Narration {
     sentences.push(...outcome.sentences);
     add(refusedPaymentWords(top, telling), true);
   } else if (mayBeStalled(top, telling)) add(quorumTrouble(telling));
-  if (outcome === undefined || top.isKey) add(top, true);
+  if (outcome === undefined || top.isKey || ending !== top) add(top, true);
   if (top.kind === 'decision') add(returnedPaymentWords(telling, top), true);
   if (top.isKey || top.kind === 'replies' || top.kind === 'repair') add(factCause(top, telling), true);
   // A false leader makes its claim with a proposal.

@@ -88,6 +88,52 @@ it('the next leader gets no payments if it has a slot to take over', async () =>
   expect([countAddedPayments(page), listChoices(page).length]).toEqual([0, 1]);
 });
 
+it('the next leader is offered to hide the payment, and the others refuse that', async () => {
+  const page = await sandbox('first-light');
+  await page.play(2);
+  await page.act([{ do: 'drop-all', type: 'COMMIT', to: [0, 1, 2], view: 0 }]);
+  await page.play(1);
+  await takeLiar(page, 1);
+  const { receivers, options } = await playToChoice(page, 'NEW-VIEW');
+  const heard = receivers.map(({ hears }) => options.find(({ id }) => id === hears).label);
+  expect(heard).toEqual(['Hide', 'Hide', 'Hide']);
+  await page.play(1);
+  expect(page.now().frame.narration.facts[0]).toMatchObject({ kind: 'refusal', who: [0, 2, 3] });
+});
+
+it.each([3, 4])(
+  'after %i deliveries, a leader’s two payments are not those of the waiting payer',
+  async (count) => {
+    const page = await sandbox('first-light');
+    await page.play(count);
+    await takeLiar(page, 0);
+    const { clients, names } = page.now().frame;
+    expect(clients.map(({ id }) => names.clients[id])).toEqual([
+      'Alice',
+      'Tom (paying Alice)',
+      'Tom (paying Susan)',
+    ]);
+  },
+);
+
+it.each(
+  [
+    { protocol: 'streamlet', liar: 1 },
+    { protocol: 'gasper', liar: 2 },
+    { protocol: 'gasper', liar: 3 },
+  ].filter(({ protocol }) => protocol in registry),
+)(
+  '$protocol: the lie of R$liar has a conclusion when several blocks become final',
+  async ({ protocol, liar }) => {
+    const page = await sandbox(`${protocol}-payment`);
+    await takeLiar(page, liar);
+    says(page.caption().words);
+    const isDecided = (): boolean => page.now().frame.narration.facts.some(({ kind }) => kind === 'decision');
+    for (let left = 70; left > 0 && !isDecided(); left--) await page.play(1);
+    says(page.caption().words);
+  },
+);
+
 it('a follower with nothing left to vote on gets one ordinary payment', async () => {
   const page = await sandbox('first-light');
   await page.play();

@@ -17,9 +17,11 @@ function groupName(group: unknown): string {
 
 /** Empty unless the commands make replicas tell two sides different values, with or without payments. */
 export function lieSentences(commands: readonly FaultCommand[], { task, clients }: Frame): readonly string[] {
-  const lies = commands.filter(({ as, b, client }) => b && (as === 'equivocate' || client !== undefined));
   const payments = commands.filter((command) => command.do === 'submit').length;
   const controls = commands.filter((command) => command.do === 'control').length;
+  const lies = commands.filter(
+    ({ as, b, client }) => b && (as === 'equivocate' || client !== undefined || controls > 0),
+  );
   const retries = commands.filter((command) => command.do === 'retry').length;
   const [first] = lies;
   if (first === undefined || lies.length + payments + controls + retries < commands.length) return [];

@@ -29,7 +29,7 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
   if (top.kind === 'decision' && top.weight === 'essential' && (winner || frame.task)) {
     const decision = factWords(top, telling).replace(/^[A-Z](?!\d)/, (first) => first.toLowerCase());
     const why = loser
-      ? shortfallWords(lie, loser, telling)
+      ? shortfallWords(top, lie, loser, telling)
       : `${versionsWords(lie, telling)} It would take more liars to split the honest replicas.`;
     // A key event brings its own cause.
     return { facts: [top], sentences: [`${failed} ${decision}`, ...(top.isKey ? [] : [why])] };
@@ -72,18 +72,20 @@ function findLie(top: Fact, { earlier, frame }: Telling): Fact | undefined {
     frame.choices?.some(
       ({ liar, about }) => who.includes(liar) && !!message && isSameStatement(about, statementOf(message)),
     ) ?? false;
+  // A block has one place in its chain, whereas a request that has lost a slot may get a later one.
+  const isInSlot = ({ message, values = [] }: Fact): boolean =>
+    !message?.slot ||
+    message.slot === (top.slot ?? message.slot) ||
+    (frame.board?.kind === 'tree' && values.some((value) => backs(top, value)));
   const lies = earlier
     .filter((fact) => fact.kind === 'equivocation' && !isOpen(fact))
-    .filter(
-      ({ weight, message, event }) =>
-        weight === undefined &&
-        event < top.event &&
-        (!message?.slot || message.slot === (top.slot ?? message.slot)),
-    );
+    .filter((fact) => fact.weight === undefined && fact.event < top.event && isInSlot(fact));
   return lies.findLast(({ values }) => values?.some((value) => backs(top, value))) ?? lies.at(-1);
 }
 
-function backs({ because, values = [] }: Fact, value: Digest | null): boolean {
+function backs({ kind, because, values = [] }: Fact, value: Digest | null): boolean {
+  // One decision may finalise several blocks, and its digest names only the last.
+  if (kind === 'decision' && values.includes(value)) return true;
   return because?.digest ? because.digest === value : values.includes(value);
 }
 
@@ -131,11 +133,17 @@ function spentVotesWords(
   return areNamed ? [why] : [why, factWords(top, telling)];
 }
 
-function shortfallWords({ who }: Fact, { value, receivers }: Version, telling: Telling): string {
-  return (
-    `${groupName(who)} proposed ${valueNames([value], telling)} only to ${groupName(receivers)}, ` +
-    'which is not enough for a quorum. Any two quorums share an honest replica, so no other split works.'
+function shortfallWords(decision: Fact, lie: Fact, { value, receivers }: Version, telling: Telling): string {
+  const lost = valueNames([value], telling);
+  // Another block with the same payment has the same letter.
+  const hasReturned = decision.values?.some(
+    (other) => !lie.values?.includes(other) && other !== null && telling.frame.letters[other] === lost,
   );
+  const more = hasReturned
+    ? `A later block has brought ${lost} back.`
+    : 'Any two quorums share an honest replica, so no other split works.';
+  const proposal = `${groupName(lie.who)} proposed ${lost} only to ${groupName(receivers)}`;
+  return `${proposal}, which is not enough for a quorum. ${more}`;
 }
 
 function versionsWords(lie: Fact, telling: Telling): string {
