@@ -8,7 +8,7 @@ import type { Fact } from '../../frames/narration.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { styleOf } from '../replica-facts.ts';
 import { about, groupName } from '../text/replicas.ts';
-import { type FaultCaption, factWords, type Telling, valueNames, versionWords } from './facts.ts';
+import { type FaultCaption, factWords, letterOf, type Telling, valueNames, versionWords } from './facts.ts';
 
 /** One version of a lie, and who got it. */
 interface Version {
@@ -136,9 +136,9 @@ function spentVotesWords(
 function shortfallWords(decision: Fact, lie: Fact, { value, receivers }: Version, telling: Telling): string {
   const lost = valueNames([value], telling);
   // Another block with the same payment has the same letter.
-  const hasReturned = decision.values?.some(
-    (other) => !lie.values?.includes(other) && other !== null && telling.frame.letters[other] === lost,
-  );
+  const hasReturned =
+    letterOf(value, telling) &&
+    decision.values?.some((other) => !lie.values?.includes(other) && valueNames([other], telling) === lost);
   const more = hasReturned
     ? `A later block has brought ${lost} back.`
     : 'Any two quorums share an honest replica, so no other split works.';
