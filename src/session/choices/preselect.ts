@@ -1,7 +1,8 @@
 /**
  * Makes a choice that offers two values send both. A lie may have nothing to say to one of its sides, for
  * example because its second copy has not got a quorum, or that side may be down. A command `choose` then
- * gives some receivers the other value. It is no act of the user, so undo does not stop at it.
+ * gives some receivers the other value. It is no act of the user, so undo does not stop at it. A report
+ * that would be the liar's first word hides its certificate in the same way.
  */
 import type { Choice } from '../../core/kernel/choice.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
