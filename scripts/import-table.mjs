@@ -26,6 +26,7 @@ export const PURE_FOLDERS = [
   'protocols',
   'assembly/catalogue',
   'session/frames',
+  'session/*/model',
   'session/*/text',
   'explore/attack/tables',
   'explore/minimise/candidates',
@@ -53,6 +54,7 @@ const PAGE_IMPORTS = [
 ];
 const APP_IMPORTS = [
   ...PAGE_IMPORTS,
+  'session/*/model',
   'session/*/text',
   'session/history/number-column.ts',
   'session/history/arrow-columns.ts',

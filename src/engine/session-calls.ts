@@ -10,6 +10,7 @@ import { branchService } from '../session/branches/service.ts';
 import { withoutFaultService } from '../session/branches/without/service.ts';
 import { lieService } from '../session/choices/editor/service.ts';
 import { choiceService } from '../session/choices/service.ts';
+import { everyLieService } from '../session/every-lie/service.ts';
 import { sentenceService } from '../session/faults/sentences/service.ts';
 import { faultService } from '../session/faults/service.ts';
 import { insideService } from '../session/inspection/inside/service.ts';
@@ -26,6 +27,7 @@ export const sessionServices = [
   faultService,
   sentenceService,
   choiceService,
+  everyLieService,
   branchService,
   comparisonService,
   withoutFaultService,

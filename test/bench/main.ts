@@ -57,6 +57,8 @@ async function part(name: string, replicas: number): Promise<unknown> {
       return measureGrowth(values.protocol, values.quick ? 10 : 100);
     case 'threshold-runs':
       return measureThresholdRuns(values.quick);
+    case 'every-lie':
+      return (await import('./every-lie.ts')).measureEveryLie();
     case 'memory':
       return measureMemory(replicas, values.quick ? 10 : 100);
     case 'history':
@@ -79,6 +81,7 @@ function whole(): void {
       throughputFigures(sizes.map((n) => inProcess('throughput', n, id))),
     ),
     ...inProcess<readonly Figure[]>('threshold-runs', 4),
+    ...inProcess<readonly Figure[]>('every-lie', 4),
     ...memoryFigures(inProcess('memory', values.quick ? 16 : 128)),
     ...[4, 16].flatMap((n) => historyFigures(inProcess('history', n))),
     ...(values.quick ? [] : [4, 33]).flatMap((n) => longFigures(inProcess('long', n))),
@@ -88,6 +91,7 @@ function whole(): void {
       ...sizeFigures(),
       ...browserFigures('start', ['--tries', values.quick ? '1' : '5']),
       ...browserFigures('browser-frames', ['--tries', values.quick ? '1' : '3']),
+      ...browserFigures('browser-lies', []),
       ...browserFigures('browser', values.quick ? ['--quick'] : []),
     );
   report(figures);

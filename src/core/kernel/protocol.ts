@@ -79,6 +79,8 @@ export interface Manifest<S = unknown> {
   readonly behaviours: Readonly<Record<string, Behaviour<S>>>;
   /** Which fields of its messages a liar can change. Absent: a liar can only omit messages. */
   readonly lies?: LieKit<S>;
+  /** True if the outcomes of all proposals of a liar form groups that teach something. */
+  readonly offersEveryLie?: true;
   /** The fields of its messages, from which a liar can build any of them. */
   readonly grammar: Grammar;
   /** Rules that can be removed, by name. The code checks {@link StepContext.bugs} where it applies a rule. */

@@ -45,6 +45,7 @@ export const generals = defineProtocol({
   assumes: ['lock-step', 'no-signatures'],
   sender: commander,
   values: orders,
+  offersEveryLie: true,
   overview: [
     'A commander sends an order to its lieutenants, but it may tell each of them something different.',
     'So the lieutenants tell each other what they were told, and with more liars, also what the others ' +

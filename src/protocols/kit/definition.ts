@@ -87,6 +87,8 @@ export interface ProtocolDefinition<M extends Message, State, Recheck> {
   chartNumbers?(ctx: DescribeContext): ChartNumbers;
   /** The numbers of votes that the replicas test, by the option that changes each. Default: none. */
   readonly thresholds?: NonNullable<Manifest['thresholds']>;
+  /** True if the sandbox offers "Try every lie" for a liar's proposal. Default: it does not. */
+  readonly offersEveryLie?: true;
   /** Whom a client asks, and what it believes. Default: `askAll`, or `firstReply` in a crash cluster. */
   readonly client?: ClientRule & Pick<Manifest<State>, 'acceptRule'>;
   /**

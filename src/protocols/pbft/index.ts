@@ -75,6 +75,7 @@ export const pbft = defineProtocol({
     changes: changeTeller,
   },
   lies: { edits, behaviours },
+  offersEveryLie: true,
   verdicts: {
     properties: pbftProperties,
     certificate: {

@@ -157,6 +157,7 @@ export const raft = defineProtocol({
   client: { ...firstReply, acceptRule: () => 'raft/accept' },
   view: { view: (state) => state.currentTerm, glyph: glyphOf, describe: describeReplica, board, waitingFor },
   lies: { edits, behaviours },
+  offersEveryLie: true,
   verdicts: {
     notPromised: { certificates: 'its replicas sign nothing, so nothing proves a decision to others' },
     properties: raftProperties,

@@ -106,6 +106,7 @@ export const tendermint = defineProtocol({
     convicted: convictedBy,
   },
   lies: { edits, behaviours },
+  offersEveryLie: true,
   verdicts: {
     properties: tendermintProperties,
     valueDigest: ([request]) => (request ? requestDigest(request) : nil),

@@ -53,7 +53,7 @@ interface Inserted {
  * The parts go to the start of the event's instant, but behind the user's earlier acts in it. They replace
  * earlier answers to the same choices. Later acts of this instant count the new commands as events.
  */
-function insertCommands(
+export function insertCommands(
   run: PageRun,
   cursor: number,
   event: number,

@@ -11,6 +11,7 @@ import type { ChoiceAnswer } from '../frames/liar-choice.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
+import type { PageRun } from '../run/page-run.ts';
 import { toChoice } from './answer.ts';
 import { listControlled } from './control.ts';
 import { runWithCommands } from './insert.ts';
@@ -30,7 +31,17 @@ export const choiceService = (session: OpenSession) => ({
 });
 
 async function choose(session: OpenSession, cursor: number, answer: ChoiceAnswer): Promise<Moved | Problem> {
-  const { run } = session;
+  const plan = planAnswer(session.run, cursor, answer);
+  return 'problem' in plan ? plan : actBefore(session, cursor, plan.before, plan.parts);
+}
+
+interface AnswerPlan {
+  /** The liar's first open choice, before which the parts go. */
+  readonly before: OpenChoice;
+  readonly parts: readonly Intervention[];
+}
+
+export function planAnswer(run: PageRun, cursor: number, answer: ChoiceAnswer): AnswerPlan | Problem {
   const { liar, about, stands } = answer;
   const open = listOpenChoices(run, cursor).filter(({ spoken }) => spoken.liar === liar);
   const answered = open.find(({ spoken }) => isSameStatement(spoken.about, about));
@@ -46,8 +57,9 @@ async function choose(session: OpenSession, cursor: number, answer: ChoiceAnswer
   const fellows =
     answered.kind === 'proposal' ? [...listControlled(run, cursor)].filter((id) => id !== liar) : [];
   const versions = choice.versions.map(({ to, side }) => ({ to, ...(side && { side }) }));
-  const followers = fellows.map((replica) => ({ do: 'choose', replica, ...about, versions }));
-  return actBefore(session, cursor, open[0] ?? answered, [...commands, ...followers]);
+  const shared = answer.bindsFellows && { stands: true, ...(choice.nothing && { nothing: choice.nothing }) };
+  const followers = fellows.map((replica) => ({ do: 'choose', replica, ...about, versions, ...shared }));
+  return { before: open[0] ?? answered, parts: [...commands, ...followers] };
 }
 
 async function stopLying(session: OpenSession, cursor: number, liar: ReplicaId): Promise<Moved | Problem> {

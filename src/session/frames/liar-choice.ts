@@ -68,4 +68,6 @@ export interface ChoiceAnswer extends Pick<LiarChoice, 'liar' | 'about' | 'edits
   readonly editOf?: OptionId;
   /** The liar goes on like this, and the run does not stop for it again. */
   readonly stands?: true;
+  /** The other liars that the user plays keep to this proposal too, and to its silences. */
+  readonly bindsFellows?: true;
 }

@@ -125,6 +125,7 @@ function describeProtocol(run: PageRun): RunInfo['protocol'] {
     ...(manifest.spec && { solves: manifest.spec.solves }),
     ...(notPromised && { notPromised }),
     ...(manifest.changes && { tellsChanges: true }),
+    ...(manifest.offersEveryLie && { offersEveryLie: true }),
     behaviours: Object.entries(behaviours)
       .filter(([name]) => !(manifest.spec?.values && ABOUT_REQUESTS.includes(name)))
       .map(([name, behaviour]) => ({

@@ -50,6 +50,8 @@ export interface RunInfo {
     readonly notPromised?: NotPromised;
     /** The page can tell the story of a view change; absent: this protocol has none. */
     readonly tellsChanges?: true;
+    /** The page offers to try every proposal of a liar; absent: it does not. */
+    readonly offersEveryLie?: true;
   };
   /** The protocol's fault model, and the numbers that follow from the size of this run. */
   readonly cluster: {

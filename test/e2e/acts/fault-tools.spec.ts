@@ -154,6 +154,24 @@ test(
       await button(page, 'Take control (R0)').press('Enter');
       await expect(button(page, 'Take control (R0)')).toBeHidden();
     },
+    'the table of every lie shows forks only with a second liar, and a tile opens its run': async (page) => {
+      await openPage(page);
+      await useTool(page, 'Lie', 0);
+      await expect(button(page, 'Stop lying (R0)')).toBeVisible();
+      await button(page, 'Try every lie').press('Enter');
+      const forks = page.locator('.lie-group[data-kind="violated"] .lie-tile');
+      await expect(button(page, 'Add a second liar')).toBeVisible();
+      await expect(page.locator('.lie-tile')).toHaveCount(27);
+      await expect(forks).toHaveCount(0);
+      await expectNoAxeViolations(page.locator('.sandbox-stage'));
+      await page.keyboard.press('Escape');
+      await button(page, 'Try every lie').click();
+      await button(page, 'Add a second liar').click();
+      await expect(page.locator('.lie-tile')).toHaveCount(9);
+      await expect(forks).toHaveCount(2);
+      await forks.first().press('Enter');
+      await expect(button(page, 'Take control (R0)')).toBeVisible();
+    },
     'a vote that the lie would send to only one side is preselected for both': async (page) => {
       await openPage(page);
       await useTool(page, 'Lie', 0);

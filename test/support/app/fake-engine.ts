@@ -109,6 +109,8 @@ export function createFakeEngine(): FakeEngine {
     keepProtocol: async () => problem,
     wayBeside: async () => problem,
     compare: async () => problem,
+    tryLie: async () => problem,
+    addLiar: async () => problem,
     outcome: async () => null,
     outcomesBeside: async () => null,
     verdictsBeside: async () => [],

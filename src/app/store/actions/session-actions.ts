@@ -192,6 +192,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     },
     choose: (answer) => controller.jump('faults', () => engine.choose(selectCursor(get()), answer)),
     stopLying: (liar) => controller.jump('faults', () => engine.stopLying(selectCursor(get()), liar)),
+    addLiar: (liar, added) => changeFault((cursor) => engine.addLiar(cursor, liar, added)),
     undo: () => again('Undone', 'undo'),
     redo: () => again('Done again', 'redo'),
     switchBranch: (id) =>

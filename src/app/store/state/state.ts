@@ -172,6 +172,8 @@ export interface RunActions {
   choose(answer: ChoiceAnswer): Promise<boolean>;
   /** The liar tells the truth again, from before the choice at the playhead on. */
   stopLying(liar: ReplicaId): Promise<boolean>;
+  /** Lets a further replica join this liar's lie, from its beginning. */
+  addLiar(liar: ReplicaId, added: ReplicaId): Promise<boolean>;
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
   /** Opens another branch at the same simulated time. If it is on the second stage, the two swap places. */

@@ -18,12 +18,12 @@ import type { PageVerdict } from '../../../session/verdicts/obstacle.ts';
 import { type Filter, NO_FILTER } from './filter.ts';
 import type { UntilGoal } from './goals.ts';
 
-/** `change` for the story of a view change, `loop` for a loop's picture, or the id of a lab. */
+/** The story of a view `change`, the picture of a `loop`, the table of `lies`, or the id of a lab. */
 export type StageOverlay = string;
 
 /** A lab's overlay hides the messages. */
 export function isLabOverlay(cover: StageOverlay | null | undefined): cover is StageOverlay {
-  return typeof cover === 'string' && cover !== 'change' && cover !== 'loop';
+  return typeof cover === 'string' && !['change', 'loop', 'lies'].includes(cover);
 }
 
 export interface MoveProgress {

@@ -42,6 +42,7 @@ const AlgorithmCards = lazyPart(() => import('../../../algorithm/algorithm-cards
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
 const LoopPanel = lazyPart(() => import('../../../loop/loop-panel.tsx'), 'LoopPanel');
+const LieTable = lazyPart(() => import('../../../tools/every-lie/lie-table.tsx'), 'LieTable');
 const ChangeStory = lazyPart(() => import('../../../tools/view-change/change-story.tsx'), 'ChangeStory');
 
 const labPanels = new Map(labOverlays.map(({ id, panel }) => [id, lazyPart(panel, (Panel) => Panel)]));
@@ -157,6 +158,7 @@ export function PictureOrPanel(): ReactNode {
   const cover = useUi((state) => state.cover);
   if (cover === null) return <Stages />;
   if (cover === 'loop') return <LoopPanel />;
+  if (cover === 'lies') return <LieTable />;
   const Panel = labPanels.get(cover) ?? ChangeStory;
   return <Panel />;
 }

@@ -10,6 +10,7 @@ import { Caption } from '../../../picture/caption.tsx';
 import { askQuestion, describeStatement } from '../../../stage/liar-choice/question.ts';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice } from '../../../store/state/choosing.ts';
+import { EveryLieButton } from '../../../tools/every-lie/every-lie-button.tsx';
 import { Button, IconButton } from '../../../widgets/button.tsx';
 import { CloseButton } from '../../../widgets/close-button.tsx';
 import { useNamed } from '../../../widgets/names.ts';
@@ -74,6 +75,7 @@ function LiarButtons({ choice: { liar, about, kind } }: ChoiceProps): ReactNode 
       >
         Keep lying like this
       </Button>
+      <EveryLieButton />
       {kind !== 'block' && (
         <Button look="quiet" onClick={() => editLie({ liar, about })}>
           Edit the message

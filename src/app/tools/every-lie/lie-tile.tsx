@@ -1,0 +1,57 @@
+/** One lie: what each receiver hears, and what is decided. A click opens its run. */
+import { ArrowRight, VolumeX } from 'lucide-react';
+import { memo, type ReactNode } from 'react';
+import { joinWithAnd } from '../../../core/text/names.ts';
+import type { TriedLie } from '../../../session/every-lie/model/groups.ts';
+import type { OptionId } from '../../../session/frames/liar-choice.ts';
+import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
+import { ValueChip } from '../../parts/value-chip.tsx';
+import { useActions } from '../../store/hooks/use-store.ts';
+import { useNamed } from '../../widgets/names.ts';
+
+interface TileProps {
+  readonly lie: TriedLie;
+  readonly letters: ReadonlyMap<OptionId, string | null>;
+  /** False if the title of its group names the decision. */
+  readonly showsDecision: boolean;
+}
+
+export const LieTile = memo(function LieTile({ lie, letters, showsDecision }: TileProps): ReactNode {
+  const named = useNamed();
+  const { choose, coverStage } = useActions();
+  const { answer, decided } = lie;
+  const heard = Object.entries(answer.hears).map(([id, option]) => ({
+    name: named(`R${id}`),
+    letter: letters.get(option) ?? null,
+  }));
+  const told = heard.map(({ name, letter }) => `${letter ?? 'nothing'} to ${name}`).join(', ');
+  const label = `Send ${told}. Decided: ${joinWithAnd(decided) || 'nothing'}.`;
+  const open = (): void => {
+    document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
+    coverStage(null);
+    void choose(answer);
+  };
+  return (
+    <button type="button" className="lie-tile" aria-label={label} title={label} onClick={open}>
+      {heard.map(({ name, letter }) => (
+        <span key={name} className="lie-cell">
+          <small>{name}</small>
+          {letter === null ? <VolumeX size="1.2em" /> : <ValueChip name={letter} />}
+        </span>
+      ))}
+      {showsDecision && decided.length > 0 && (
+        <>
+          <ArrowRight className="lie-arrow" size={14} />
+          <span className="lie-cell">
+            <small>{decided.length > 1 ? 'fork' : 'wins'}</small>
+            <span className="lie-decided">
+              {decided.map((name) => (
+                <ValueChip key={name} name={name} />
+              ))}
+            </span>
+          </span>
+        </>
+      )}
+    </button>
+  );
+});

@@ -1,0 +1,13 @@
+/** Decides for which choice "Try every lie" is offered. */
+import { isSide, type LiarChoice } from '../../../session/frames/liar-choice.ts';
+import { selectCanChoose } from '../../store/state/choosing.ts';
+import type { UiState } from '../../store/state/state.ts';
+
+/** The shown choice, if it is a proposal with two values. Only the sandbox's full view has one. */
+export function selectVariedChoice(state: UiState): LiarChoice | null {
+  if (!selectCanChoose(state) || !state.info?.protocol.offersEveryLie) return null;
+  const choices = state.frame?.choices ?? [];
+  const choice = choices[Math.min(state.choosing.index, choices.length - 1)];
+  if (choice?.kind !== 'proposal') return null;
+  return choice.options.filter((option) => isSide(option) && !option.cannot).length === 2 ? choice : null;
+}

@@ -1,0 +1,61 @@
+/** The words of the table of lies. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { formatCount, plural } from '../../../core/text/names.ts';
+import { markValue } from '../../narration/text/values.ts';
+import { formatTime } from '../../outcome/text/outcome.ts';
+import type { GroupKind, LieGroup } from '../model/groups.ts';
+
+const TITLES: Readonly<Record<GroupKind, string>> = {
+  decided: 'Nothing is decided',
+  'on-time': 'On time',
+  behind: 'On time, but somebody falls behind',
+  late: 'Late',
+  unanswered: 'Somebody is left waiting',
+  limit: 'Too long to try to the end',
+  violated: 'Safety is violated',
+};
+
+export function nameGroup({ kind, value, lies }: LieGroup): string {
+  if (kind === 'late' && lies.every(({ outcome }) => outcome.leaderChanges > 0))
+    return 'Late, with a change of leader';
+  return value === null ? TITLES[kind] : `Everybody decides ${markValue(value)}`;
+}
+
+/** "13 runs, answered after 540 ms to 820 ms" */
+export function describeGroup({ kind, lies }: LieGroup): string {
+  const runs = formatCount(lies.length, 'run');
+  const waits = lies.flatMap(({ wait }) => wait ?? []);
+  if (waits.length === 0 || !['on-time', 'behind', 'late'].includes(kind)) return runs;
+  const times = new Set([Math.min(...waits), Math.max(...waits)].map(formatTime));
+  return `${runs}, first answer after ${[...times].join(' to ')}`;
+}
+
+/** The headline of a complete table. */
+export function summariseLies(liar: ReplicaId, groups: readonly LieGroup[], isSample: boolean): string {
+  const count = (kind: GroupKind): number => groups.find((group) => group.kind === kind)?.lies.length ?? 0;
+  const total = groups.reduce((sum, { lies }) => sum + lies.length, 0);
+  const unsafe = count('violated');
+  const all = isSample ? `these ${total} proposals of R${liar}` : `R${liar}’s ${total} possible proposals`;
+  if (unsafe > 0) return `${unsafe} of ${all} ${plural(unsafe, 'violates', 'violate')} safety.`;
+  return `None of ${all} violates safety${count('limit') > 0 ? ' as far as it was tried' : ''}.`;
+}
+
+/**
+ * Says why two values can or cannot both win. Null if the count does not explain the table.
+ * @param needed the fewest receivers that have heard a value which was decided without delay
+ */
+export function explainCount(needed: number, receivers: number, hasFork: boolean): string | null {
+  const isRoomForTwo = 2 * needed <= receivers;
+  if (needed === 0 || isRoomForTwo !== hasFork) return null;
+  const hearers = `${needed} of the ${receivers} honest replicas ${plural(needed, 'hears', 'hear')} it`;
+  return hasFork
+    ? `A value can win if only ${hearers}, so two values can both win.`
+    : `A value wins on time only if at least ${hearers}. Two values would need ${2 * needed}.`;
+}
+
+export function describeLimits(isSample: boolean): string {
+  const sample = isSample
+    ? 'There are too many to try, so this random sample says nothing about the rest. '
+    : '';
+  return `${sample}Only this message is varied, and liars keep to their story. The table is no proof.`;
+}

@@ -1,0 +1,113 @@
+/** "Try every lie": the groups of the table, and that each tile opens a run with its outcome. */
+import { expect, it } from 'vitest';
+import { countFewestHearers, groupLies } from '../../../src/session/every-lie/model/groups.ts';
+import { listLies } from '../../../src/session/every-lie/model/lies.ts';
+import { listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { good } from '../../support/pages.ts';
+
+const cursorOf = (page: Sandbox) => page.now().frame.cursor;
+
+async function lieAsLeader(id: string, leader: number, changes?: object): Promise<Sandbox> {
+  const page = await sandbox(id);
+  if (changes) await page.press(page.engine.restart(changes, cursorOf(page)));
+  await takeLiar(page, leader);
+  await playToChoice(page);
+  return page;
+}
+
+async function tryAll(page: Sandbox) {
+  const tried = [];
+  for (const answer of listLies(listChoices(page)[0], 1).answers)
+    tried.push({ ...good(await page.engine.tryLie(cursorOf(page), answer)), answer });
+  const groups = groupLies(tried, page.now().info.delayMs.max * 1000);
+  const sizes = Object.fromEntries(groups.map(({ kind, value, lies }) => [value ?? kind, lies.length]));
+  return { tried, groups, sizes };
+}
+
+/** Opens each tile, delivers until Play stops, and takes the tile back with one undo. */
+async function expectSameRuns(page: Sandbox, tried): Promise<void> {
+  const { frame, info } = page.now();
+  for (const { answer, outcome, isUnsafe } of tried) {
+    await page.press(page.engine.choose(frame.cursor, answer));
+    expect(listChoices(page)).toEqual([]);
+    if (outcome.ending !== 'unanswered') await page.play();
+    expect(page.now().frame.broken?.kind === 'always').toBe(isUnsafe);
+    const { ending, violation, waits, values, behind } = (await page.engine.outcome()).outcome;
+    expect(outcome).toMatchObject({ ending, violation, waits, values, behind });
+    await page.press(page.engine.undo());
+    expect(page.now().info.interventions).toEqual(info.interventions);
+    expect(listChoices(page)).toEqual(frame.choices);
+  }
+}
+
+const LETTERS = new Map([
+  ['a', 'A'],
+  ['b', 'B'],
+] as const);
+
+it('finds no fork with one liar among four PBFT replicas, and two with a second liar', async () => {
+  const page = await lieAsLeader('first-light', 0);
+  const { interventions } = page.now().info;
+  const one = await tryAll(page);
+  expect(one.sizes).toEqual({ 'on-time': 2, behind: 12, late: 13, violated: 0 });
+  expect(countFewestHearers(one.groups, LETTERS)).toBe(2);
+  await expectSameRuns(page, one.tried);
+
+  await page.press(page.engine.addLiar(cursorOf(page), 0, 1));
+  const two = await tryAll(page);
+  expect(two.groups[0].lies.map(({ answer, decided }) => [answer.hears, decided])).toEqual([
+    [{ 2: 'a', 3: 'b' }, ['A', 'B']],
+    [{ 2: 'b', 3: 'a' }, ['A', 'B']],
+  ]);
+  expect(countFewestHearers(two.groups, LETTERS)).toBe(1);
+  await expectSameRuns(page, two.tried);
+  await page.press(page.engine.undo());
+  expect(page.now().info.interventions).toEqual(interventions);
+});
+
+it.each([
+  ['tendermint-payment', 0, { late: 13, violated: 0 }],
+  ['raft-first', 2, { violated: 5 }],
+  ['generals-honest', 0, { attack: 7, retreat: 20, violated: 0 }],
+])('groups the lies in %s, and opens the runs that it has tried', async (id, leader, sizes) => {
+  const page = await lieAsLeader(id, leader);
+  expect(page.now().info.protocol.offersEveryLie).toBe(true);
+  const table = await tryAll(page);
+  expect(table.sizes).toMatchObject(sizes);
+  await expectSameRuns(
+    page,
+    table.groups.flatMap(({ lies }) => lies.slice(0, 2)),
+  );
+});
+
+it.each([
+  ['a smaller quorum', { own: { prepareQuorum: 2, commitQuorum: 2 } }],
+  ['two changed rules', { bugs: ['short-prepare-quorum', 'short-commit-quorum'] }],
+])('finds forks of a single liar after %s', async (_name, changes) => {
+  const { sizes } = await tryAll(await lieAsLeader('first-light', 0, changes));
+  expect(sizes.violated).toBeGreaterThan(0);
+});
+
+it('takes a seeded sample of more than 81 lies, and keeps other faults when a liar is added', async () => {
+  const page = await lieAsLeader('first-light', 0, { replicas: 7 });
+  const [choice] = listChoices(page);
+  const { answers, isSample } = listLies(choice, 1);
+  expect([isSample, new Set(answers.map(({ hears }) => JSON.stringify(hears))).size]).toEqual([true, 81]);
+  expect(new Set(Object.values(answers[0].hears))).toEqual(new Set(['a']));
+  expect(listLies(choice, 1).answers).toEqual(answers);
+  expect(listLies(choice, 2).answers).not.toEqual(answers);
+  expect(listLies({ ...choice, receivers: choice.receivers.slice(2) }, 1).isSample).toBe(false);
+
+  await page.use('crash', 6);
+  for (const added of [1, 2]) await page.press(page.engine.addLiar(cursorOf(page), 0, added));
+  expect(listChoices(page)[0].receivers.map(({ replica }) => replica)).toEqual([3, 4, 5, 6]);
+  expect(page.now().info.interventions.filter(({ kind }) => kind === 'crash')).toHaveLength(1);
+});
+
+it('reveals nothing in a local view', async () => {
+  const page = await lieAsLeader('first-light', 0);
+  const [answer] = listLies(listChoices(page)[0], 1).answers;
+  await page.engine.setLocalView(1, cursorOf(page));
+  expect(await page.engine.tryLie(cursorOf(page), answer)).toHaveProperty('problem');
+});
