@@ -52,7 +52,8 @@ test(
       await expect(option(page, 'R0')).toBeFocused();
       await expect(page.locator('.highlight path')).toHaveCount(3);
       await page.keyboard.press('ArrowRight');
-      await expect(page.locator('.highlight path')).toHaveCount(6);
+      // The two directions between R0 and R1 share one band.
+      await expect(page.locator('.highlight path')).toHaveCount(5);
       await page.keyboard.press('Enter');
       await expect(choice(page, 'Senders')).toHaveText('R0 and R1');
       await expectNoAxeViolations(page.locator('.fault-options'));
