@@ -14,6 +14,8 @@ export function FaultToolbar(): ReactNode {
   const { pickTool } = useActions();
   const onEscape = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || active === null) return;
+    // In a menu or a dialog, Escape closes only that.
+    if (event.target instanceof Element && event.target.closest('dialog, [role=dialog]') !== null) return;
     event.preventDefault();
     pickTool(null);
   };
