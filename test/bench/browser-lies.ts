@@ -20,6 +20,8 @@ for (let turn = 0; turn < Number(values.tries); turn++) {
   const { page, close } = await openFresh(ground);
   await page.getByRole('toolbar', { name: 'Fault tools' }).getByRole('button', { name: 'Lie' }).click();
   await page.locator('.stage [data-replica="0"]').press('Enter');
+  await page.getByRole('button', { name: 'Stop lying (R0)' }).waitFor();
+  await page.getByRole('button', { name: 'Deliver' }).click();
   times.push(await page.getByRole('button', { name: 'Try every lie' }).evaluate(timeTable));
   await close();
 }

@@ -14,7 +14,7 @@ export async function measureEveryLie(): Promise<readonly Figure[]> {
   const opened = good(await engine.open({ kind: 'catalogue', id: 'first-light' }, 'inline'));
   const fault = { tool: 'lie', target: { kind: 'replica', replica: 0 }, byHand: true } as const;
   const lied = good(await engine.applyFault(opened.frame.cursor, fault));
-  const { frame } = lied.frame.choices ? lied : await engine.move(lied.frame.cursor, { kind: 'round' });
+  const { frame } = await engine.move(lied.frame.cursor, { kind: 'round' });
   const { answers } = listLies(frame.choices[0], 1);
 
   const ends: number[] = [];

@@ -158,6 +158,7 @@ test(
       await openPage(page);
       await useTool(page, 'Lie', 0);
       await expect(button(page, 'Stop lying (R0)')).toBeVisible();
+      await round(page);
       await button(page, 'Try every lie').press('Enter');
       const forks = page.locator('.lie-group[data-kind="violated"] .lie-tile');
       await expect(button(page, 'Add a second liar')).toBeVisible();

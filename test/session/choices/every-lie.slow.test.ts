@@ -1,5 +1,6 @@
 /** "Try every lie": the groups of the table, and that each tile opens a run with its outcome. */
 import { expect, it } from 'vitest';
+import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
 import { countFewestHearers, groupLies } from '../../../src/session/every-lie/model/groups.ts';
 import { listLies } from '../../../src/session/every-lie/model/lies.ts';
 import { listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
@@ -103,6 +104,17 @@ it('takes a seeded sample of more than 81 lies, and keeps other faults when a li
   for (const added of [1, 2]) await page.press(page.engine.addLiar(cursorOf(page), 0, added));
   expect(listChoices(page)[0].receivers.map(({ replica }) => replica)).toEqual([3, 4, 5, 6]);
   expect(page.now().info.interventions.filter(({ kind }) => kind === 'crash')).toHaveLength(1);
+});
+
+it('is offered only for a proposal, in the sandbox, and where the protocol says so', async () => {
+  const page = await lieAsLeader('first-light', 0);
+  const shown = { offersChoices: true, beside: null, lecture: null, choosing: { index: 0 } };
+  const isOffered = (more = {}) => selectVariedChoice({ ...shown, ...page.now(), ...more }) !== null;
+  expect(isOffered()).toBe(true);
+  for (const more of [{ offersChoices: false }, { lecture: {} }, { info: { protocol: {} } }])
+    expect(isOffered(more)).toBe(false);
+  await playToChoice(page, 'COMMIT');
+  expect(isOffered()).toBe(false);
 });
 
 it('reveals nothing in a local view', async () => {

@@ -5,10 +5,10 @@ import { countFewestHearers, groupLies, type LieGroup } from '../../../session/e
 import { listLies } from '../../../session/every-lie/model/lies.ts';
 import {
   describeGroup,
-  describeLimits,
   explainCount,
   nameGroup,
   summariseLies,
+  tableNotes,
 } from '../../../session/every-lie/text/table.ts';
 import { listLiars } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -55,7 +55,7 @@ function Table({ choice, frame }: TableProps): ReactNode {
 
   const isDone = tried.length === answers.length;
   const groups = groupLies(tried, delayMs * 1000).filter(({ lies }) => isDone || lies.length > 0);
-  const needed = isDone && !isSample ? countFewestHearers(groups, letters) : null;
+  const needed = isDone ? countFewestHearers(groups, letters) : null;
   const hasFork = tried.some(({ decided }) => decided.length > 1);
   const reason = needed === null ? null : explainCount(needed, choice.receivers.length, hasFork);
   const pending = problem === null ? `Trying ${answers.length} proposals of R${choice.liar}…` : `${problem}.`;
@@ -69,7 +69,7 @@ function Table({ choice, frame }: TableProps): ReactNode {
       </div>
       <div className="lie-groups" aria-busy={!isDone && problem === null}>
         <p className="lie-reason">
-          {isDone && `${reason ?? ''} Each tile is a real run. Choose one to watch it.`}
+          {isDone && `${isSample ? tableNotes.sample : (reason ?? '')} ${tableNotes.tiles}`}
           {!isDone && problem === null && (
             <progress aria-label="Lies tried" value={tried.length} max={answers.length} />
           )}
@@ -79,7 +79,7 @@ function Table({ choice, frame }: TableProps): ReactNode {
             <AddLiarButton choice={choice} frame={frame} />
           </Group>
         ))}
-        <p className="lie-limits">{describeLimits(isSample)}</p>
+        <p className="lie-limits">{tableNotes.noProof}</p>
       </div>
     </section>
   );

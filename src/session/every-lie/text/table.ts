@@ -53,9 +53,8 @@ export function explainCount(needed: number, receivers: number, hasFork: boolean
     : `A value wins on time only if at least ${hearers}. Two values would need ${2 * needed}.`;
 }
 
-export function describeLimits(isSample: boolean): string {
-  const sample = isSample
-    ? 'There are too many to try, so this random sample says nothing about the rest. '
-    : '';
-  return `${sample}Only this message is varied, and liars keep to their story. The table is no proof.`;
-}
+export const tableNotes = {
+  sample: 'There are too many to try, so this is a random sample, which says nothing about the rest.',
+  tiles: 'Each tile is a real run. Choose one to watch it.',
+  noProof: 'Only this message is varied, and liars keep to their story. The table is no proof.',
+} as const;
