@@ -20,6 +20,7 @@ import { localViewService } from '../session/local-view/service.ts';
 import { loopService } from '../session/loop/service.ts';
 import { reasonService } from '../session/narration/reasons/service.ts';
 import { outcomeService } from '../session/outcome/service.ts';
+import { previewService } from '../session/preview/service.ts';
 import { timelineService } from '../session/timeline/service.ts';
 
 export const sessionServices = [
@@ -33,6 +34,7 @@ export const sessionServices = [
   withoutFaultService,
   outcomeService,
   timelineService,
+  previewService,
   inspectionService,
   algorithmService,
   insideService,

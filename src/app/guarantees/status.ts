@@ -81,7 +81,9 @@ function describePastFaults({ frame, info }: JudgedMoment): string {
   if (kinds.some((kind) => ENDS.includes(kind))) return 'No faults now';
   if (count('drop') > 0) return `${formatCount(count('drop'), 'message')} lost`;
   if (count('delay') > 0) return `${formatCount(count('delay'), 'message')} delayed`;
-  return kinds.some((kind) => kind !== 'request' && kind !== 'change') ? 'No faults now' : 'No faults';
+  if (kinds.some((kind) => kind !== 'request' && kind !== 'change')) return 'No faults now';
+  // The user's faults may lie ahead of the playhead.
+  return info.hasFaults.own && (info.planned ?? 0) > frame.at ? 'No faults yet' : 'No faults';
 }
 
 const ENDS: readonly ActionKind[] = ['recovery', 'healing', 'mending', 'lifting'];

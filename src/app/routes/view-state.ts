@@ -15,10 +15,12 @@ import { type FormerView, type LinkedView, NOWHERE } from './place.ts';
 import { encodeSessionHash, toSessionFile } from './session-link.ts';
 
 type Seen = Pick<UiState, 'frame' | 'info' | 'selection' | 'panels' | 'side' | 'pinnedSlot'> &
-  Partial<Pick<UiState, 'swapped' | 'beside' | 'cover'>>;
+  Partial<Pick<UiState, 'swapped' | 'showsEnd' | 'beside' | 'cover'>>;
 
 /** Listed among the open panels while the diagram takes the stage's room. So is a lab's cover. */
 const DIAGRAM = 'diagram';
+/** The same diagram shows the run to its end. */
+const END = 'end';
 
 /** The names in `open=` that open the side panel, each with its first view. Of several, the first counts. */
 const SIDE_NAMES = { table: 'table', inspector: 'replica', feed: 'events' } as const;
@@ -61,6 +63,7 @@ export function placeNow(seen: Seen): LinkedView {
       ...(panels.timeline ? ['timeline'] : []),
       ...(panels.algorithm ? ['algorithm'] : []),
       ...(swapped ? [DIAGRAM] : []),
+      ...(swapped && seen.showsEnd ? [END] : []),
       ...(isLabOverlay(cover) ? [cover] : []),
     ],
     tab: view === null || view === SIDE_NAMES[sideViewName(view)] ? null : view,
@@ -118,6 +121,7 @@ function listMissing({ at, selection, panels, seat }: LinkedView, state: Seen): 
   const cursor = selectCursor(state);
   const known = [
     DIAGRAM,
+    END,
     ...availableOverlays(info).map(({ id }) => id),
     ...Object.keys({ ...SIDE_NAMES, ...state.panels }),
   ];
@@ -159,6 +163,7 @@ function lookAt(store: UiStore, place: LinkedView): void {
   state.actions.coverStage(availableOverlays(state.info).find(({ id }) => panels.includes(id))?.id ?? null);
   state.actions.setPanel('timeline', panels.includes('timeline'));
   state.actions.setSwapped(panels.includes(DIAGRAM));
+  state.actions.setShowsEnd(panels.includes(END));
 }
 
 function exists(selection: Selection, { info }: Pick<UiState, 'info'>): boolean {

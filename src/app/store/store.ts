@@ -67,6 +67,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
           swapped,
           ...(swapped && { enlarged: null, cover: cover === 'loop' ? null : cover }),
         })),
+      setShowsEnd: (showsEnd) => set({ showsEnd }),
       setTheme: (theme) => setPreference(store, { theme }),
       setLetterKeys: (letterKeys) => setPreference(store, { letterKeys }),
       notify: (control, notice) => set({ notices: withNotice(get(), control, notice) }),

@@ -1,13 +1,13 @@
 /** The tools above the diagram: axis, filters and zoom. */
 
-import { Minus, MoveHorizontal, Plus } from 'lucide-react';
-import { type RefObject, useId } from 'react';
+import { FastForward, Minus, MoveHorizontal, Plus } from 'lucide-react';
+import { type ReactNode, type RefObject, useId } from 'react';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { FilterParts } from '../parts/filter-parts.tsx';
 import { endChoices, typeChoices } from '../parts/filter-words.ts';
 import { SlotEntry } from '../parts/slot-entry.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
-import { IconButton } from '../widgets/button.tsx';
+import { Button, IconButton } from '../widgets/button.tsx';
 import { Select } from '../widgets/fields/select.tsx';
 import { useNames } from '../widgets/names.ts';
 import type { DiagramLayer } from './drawing/diagram-layer.ts';
@@ -21,11 +21,14 @@ interface ToolsProps {
 }
 
 export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
-  const { type, end } = useUi((state) => state.filter);
-  const names = useNames();
-  const { setFilter } = useActions();
+  const { setShowsEnd } = useActions();
   return (
     <div className="timeline-tools flex-row" role="toolbar" aria-label="Diagram">
+      {info.viewer === undefined && (
+        <Button look="timeline-end" onClick={() => setShowsEnd(true)}>
+          <FastForward size={14} /> Show it to the end, and draw faults
+        </Button>
+      )}
       <select
         className="input"
         aria-label="Axis"
@@ -35,20 +38,7 @@ export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
         <option value="time">Time</option>
         <option value="steps">Steps</option>
       </select>
-      <Select
-        aria-label="Messages"
-        value={type}
-        options={typeChoices(info)}
-        onChange={(chosen) => setFilter({ type: chosen })}
-      />
-      <Select
-        aria-label="Sender or receiver"
-        value={end}
-        options={[['', 'all replicas'], ...endChoices(info, names)]}
-        onChange={(chosen) => setFilter({ end: chosen })}
-      />
-      {info.task === undefined && <SlotFilter />}
-      <FilterParts />
+      <Filters info={info} />
       <span className="timeline-zoom">
         <IconButton
           label="Narrower"
@@ -65,6 +55,30 @@ export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
         />
       </span>
     </div>
+  );
+}
+
+export function Filters({ info }: Pick<ToolsProps, 'info'>): ReactNode {
+  const { type, end } = useUi((state) => state.filter);
+  const names = useNames();
+  const { setFilter } = useActions();
+  return (
+    <>
+      <Select
+        aria-label="Messages"
+        value={type}
+        options={typeChoices(info)}
+        onChange={(chosen) => setFilter({ type: chosen })}
+      />
+      <Select
+        aria-label="Sender or receiver"
+        value={end}
+        options={[['', 'all replicas'], ...endChoices(info, names)]}
+        onChange={(chosen) => setFilter({ end: chosen })}
+      />
+      {info.task === undefined && <SlotFilter />}
+      <FilterParts />
+    </>
   );
 }
 

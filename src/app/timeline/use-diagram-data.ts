@@ -7,7 +7,7 @@ import type { EngineApi } from '../../engine/engine.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { useEngine, useUi } from '../store/hooks/use-store.ts';
 import { runKey } from '../store/state/run-key.ts';
-import { ArrowStore, FATES, sliceArrows } from './scene/arrow-store.ts';
+import { ArrowStore, FATES, type FetchedArrows, sliceArrows } from './scene/arrow-store.ts';
 import { type FetchedLaneMark, MarkStore } from './scene/mark-store.ts';
 import { BusyRanges } from './scene/time-map.ts';
 
@@ -71,6 +71,24 @@ export function useDiagramData(info: RunInfo): readonly [DiagramData, number] {
   return [data.current, version];
 }
 
+/** The data of a run that has come in one piece. */
+export function createDiagramData(
+  rows: FetchedArrows,
+  marks: readonly FetchedLaneMark[],
+  info: RunInfo,
+): DiagramData {
+  const data = emptyData('');
+  data.marks.append(0, marks);
+  data.arrows.append(rows);
+  const joined = addBusy(data, 0, listIdle(info), marks, 0, axisUnit(info));
+  for (const mark of marks.slice(joined)) addMark(data, mark, axisUnit(info));
+  return data;
+}
+
+function listIdle({ protocol }: RunInfo): readonly boolean[] {
+  return protocol.messages.map(({ type }) => protocol.idleTypes.includes(type));
+}
+
 /** Returns false if an answer does not continue the existing data. */
 export async function extendDiagramData(
   data: DiagramData,
@@ -81,8 +99,7 @@ export async function extendDiagramData(
   const firstMark = data.marks.count;
   const marks = await marksUpTo(engine, firstMark, length);
   if (!data.marks.append(firstMark, marks)) return false;
-  const idle = new Set(info.protocol.idleTypes);
-  const isIdle = info.protocol.messages.map(({ type }) => idle.has(type));
+  const isIdle = listIdle(info);
   let joined = 0;
   for (;;) {
     const rows = await engine.arrows(data.arrows.count, ROWS_ASKED);
@@ -166,4 +183,9 @@ export function axisUnit({ gst, delayMs, isHurried, planned }: RunInfo): number 
   if (isHurried && planned) return planned / 5 + 1;
   const unitMs = gst ? Math.max(gst.deltaMs, gst.atMs / 12) : Number.POSITIVE_INFINITY;
   return Math.max(1, Math.min(delayMs.max, unitMs) * 1000);
+}
+
+/** With uneven delays, a phase lasts about as long as an average one. */
+export function axisDelay(info: RunInfo): number {
+  return Math.min(Math.max(1, 500 * (info.delayMs.min + info.delayMs.max)), axisUnit(info));
 }

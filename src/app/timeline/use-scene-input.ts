@@ -29,7 +29,7 @@ import {
 import { letterColumn, liveRows } from './scene/live-rows.ts';
 import { createArrowFilter, type RowRef, type Scene, withinSlot } from './scene/scene.ts';
 import { BusyRanges, timeMap } from './scene/time-map.ts';
-import { axisUnit, type DiagramData, useDiagramData } from './use-diagram-data.ts';
+import { axisDelay, type DiagramData, useDiagramData } from './use-diagram-data.ts';
 
 interface SceneProps {
   readonly info: RunInfo;
@@ -53,8 +53,7 @@ export function useSceneInput(
   const selection = useUi((state) => state.selection);
   const found = useUi((state) => state.search?.found ?? NONE);
   const seen = useUi(({ lecture }) => shownUpTo(lecture, figure ? frame.cursor : info.length, frame.cursor));
-  const palette = usePalette();
-  const isForced = useMedia('(forced-colors: active)');
+  const palette = useDiagramPalette();
   const [data, version] = useDiagramData(info);
   const lanes = nameLanes(createLanes(info.clients, info.replicas, isScrubber), frame);
   const arrowFilter = useArrowFilter(given, found);
@@ -87,7 +86,7 @@ export function useSceneInput(
           styles: info.protocol.messages,
           inputs: info.task?.values,
           values: frame,
-          palette: isForced ? FORCED : palette,
+          palette,
           cursor: frame.cursor,
           seen,
           focus,
@@ -146,9 +145,7 @@ function useAxis(
   live: ArrowStore,
   hasRoutine: boolean,
 ): DiagramAxis {
-  // With uneven delays, a phase lasts about as long as an average one.
-  const average = Math.max(1, 500 * (info.delayMs.min + info.delayMs.max));
-  const delay = Math.min(average, axisUnit(info));
+  const delay = axisDelay(info);
   const last = Math.max(frame.at, info.endedAt, data.arrows.lastEnd());
   const busy = figure?.until !== undefined ? NEVER_IDLE : hasRoutine ? data.busy : data.active;
   // The scrubber must reach every moment, a lesson may point at any, and a filter shows all that it finds.
@@ -162,6 +159,11 @@ function useAxis(
         : stepAxis(data.arrows, lastStep(flying)),
     [data, busy, version, flying, delay, last, repeated],
   );
+}
+
+export function useDiagramPalette(): Palette {
+  const palette = usePalette();
+  return useMedia('(forced-colors: active)') ? FORCED : palette;
 }
 
 /** The system's colours, for a reader who forces them. */

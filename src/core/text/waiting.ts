@@ -31,6 +31,13 @@ export function waitingLines(waiting: Waiting, nameOf?: NameOf): readonly string
   return [`${subjectWords(waiting.subject, nameOf)} needs`, ...describeNeeds(waiting)];
 }
 
+/** What is missing, for a label in a picture: "2 of 3 COMMITs", "no PRE-PREPARE". */
+export function waitingLabel(waiting: Waiting): string {
+  if ('needs' in waiting) return `${votesHeld(waiting)} of ${waiting.needs} ${pluralOf(waiting.type)}`;
+  if ('message' in waiting) return `no ${waiting.message}`;
+  return 'part' in waiting ? `no ${waiting.part}` : `no ${waiting.blocks} blocks in a row`;
+}
+
 function describeNeeds(waiting: Waiting): readonly string[] {
   if ('needs' in waiting) return [`${votesNeeded(waiting)},`, `has ${votesHeld(waiting) || 'none'}`];
   if ('message' in waiting) return [`the ${waiting.message} of R${waiting.of}`];

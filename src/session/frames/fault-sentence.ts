@@ -47,8 +47,13 @@ export interface FaultGroup {
 export interface FaultSentences {
   readonly own: FaultGroup;
   /** Those of the scenario. Its sentences are empty unless they were asked for. */
-  readonly prepared: FaultGroup & { readonly count: number };
+  readonly prepared: FaultGroup;
 }
+
+export const NO_SENTENCES: FaultSentences = {
+  own: { sentences: [], summary: null },
+  prepared: { sentences: [], summary: null },
+};
 
 /** The option with this label, in one choice of one fault. */
 export interface FaultEdit {

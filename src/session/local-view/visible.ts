@@ -31,6 +31,7 @@ export function localInfo(info: RunInfo, viewer: ReplicaId, { session }: PageRun
       text: digestText(JSON.stringify(act)),
     })),
     marks: [],
+    hasFaults: { own: false, prepared: false },
     undoes: info.canUndo ? unknownHere.undone : null,
     undoKind: undefined,
     redoes: info.canRedo ? unknownHere.redone : null,

@@ -3,6 +3,7 @@
 import { listModules } from '../../assembly/ledger.ts';
 import { loaded } from '../../assembly/loaded.ts';
 import { findShortfall } from '../../core/kernel/cluster.ts';
+import { affects } from '../../core/kernel/commands/traits.ts';
 import { digestValue } from '../../core/kernel/crypto/hash.ts';
 import { remembered } from '../../core/kernel/maps/remembered.ts';
 import { firstMembers } from '../../core/kernel/members.ts';
@@ -11,7 +12,13 @@ import { isLockStep, plainSpec } from '../../core/kernel/spec.ts';
 import { findValueField, inputAt } from '../../core/kernel/verdicts/values.ts';
 import { listQuorumOptions } from '../../core/run/changed-thresholds.ts';
 import { lastMsWithCommands } from '../../core/scenario/last-ms.ts';
-import { type SavedBranch, type Scenario, toMicroseconds } from '../../core/scenario/types.ts';
+import {
+  type SavedBranch,
+  type Scenario,
+  type ScenarioCommand,
+  toMicroseconds,
+} from '../../core/scenario/types.ts';
+import { listSettingFaults } from '../branches/without/setting-faults.ts';
 import { actionKind } from '../frames/action-kind.ts';
 import { taskOf, viewWordFor } from '../frames/task.ts';
 import { commandWords } from '../run/command-words.ts';
@@ -71,6 +78,10 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
     start: startCursor(run),
     endedAt: engine.state.now,
     ...describePlanned(run),
+    hasFaults: {
+      own: session.interventions.some(isFault),
+      prepared: scenario.commands.some(isFault) || listSettingFaults(scenario).length > 0,
+    },
     until: toMicroseconds(lastMsWithCommands(scenario, session.rows)),
     ended: run.ended,
     traceHash: engine.traceHash,
@@ -180,6 +191,10 @@ export function describeRounds({
   const begun = Math.min(count ?? ROUNDS_NAMED, ROUNDS_NAMED, Math.floor(engine.state.now / length) + 1);
   const starts = Array.from({ length: begun }, (_, before) => recording.log.index.cursorAt(before * length));
   return { rounds: { length, count, starts } };
+}
+
+function isFault(command: ScenarioCommand): boolean {
+  return !affects(command, 'client');
 }
 
 /** Commands are sorted by time. */

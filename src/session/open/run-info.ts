@@ -121,6 +121,8 @@ export interface RunInfo {
   readonly endedAt: TimeUs;
   /** The time of the last planned command; absent: none is planned. */
   readonly planned?: TimeUs;
+  /** Whose commands or settings hold faults. Both are false in a local view. */
+  readonly hasFaults: { readonly own: boolean; readonly prepared: boolean };
   /** Commands deliver one message after another within a single network delay, as in a found attack. */
   readonly isHurried?: true;
   /** The latest time at which the scenario ends its run. */

@@ -21,9 +21,7 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     playBeside(session, played, (await simulateWithout(original, fault)).run);
 
   const faults = listFaults(original.run);
-  const [first, ...others] = faults;
-  const sound =
-    first === undefined ? played : await playWithout(await combineFaults(original, [first, ...others]));
+  const sound = await playSound(session, original, played);
   const usual = readOutcome(sound);
 
   const effects: EffectOfFault[] = [];
@@ -50,6 +48,23 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
   };
 }
 
+/** How the open run would end without any fault. */
+export async function findUsualOutcome(session: OpenSession, played: PlayedCopy): Promise<Outcome> {
+  const original = await session.openCopy(session.run.session, findSeenPast(session, session.run));
+  return readOutcome(await playSound(session, original, played));
+}
+
+async function playSound(
+  session: OpenSession,
+  original: OpenSession,
+  played: PlayedCopy,
+): Promise<PlayedCopy> {
+  const [first, ...others] = listFaults(original.run);
+  if (first === undefined) return played;
+  const { run } = await simulateWithout(original, await combineFaults(original, [first, ...others]));
+  return playBeside(session, played, run);
+}
+
 /** How the open run ends, and how another one does that stands beside it. */
 export async function compareEnds(session: OpenSession, other: PageRun): Promise<OutcomePair> {
   const here = await playOpenRun(session);
@@ -62,7 +77,7 @@ function doesLengthMatter(outcome: Outcome, without: Outcome, withLonger: Outcom
   return withLonger.leaderChanges > outcome.leaderChanges;
 }
 
-function playOpenRun(session: OpenSession): Promise<PlayedCopy> {
+export function playOpenRun(session: OpenSession): Promise<PlayedCopy> {
   const { run, seen } = session.branches.current;
   return playToEnd(session, run.session, { run, cursor: Math.min(seen, run.length) });
 }

@@ -116,7 +116,7 @@ test(
       await openPage(page, '#/pbft/primary-crash');
       await expect(list(page)).toHaveCount(0);
       await page.locator('.indicator-faults').click();
-      await button(page, '1 prepared fault').click();
+      await button(page, 'Prepared faults').click();
       await choose(page, 'When', 'at the start');
       await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
     },

@@ -254,7 +254,7 @@ describe('a prepared run', () => {
     };
     await page.press(page.engine.open({ kind: 'json', value }, 'inline'));
     const { prepared } = await page.engine.faultSentences(true);
-    expect([prepared.count, prepared.sentences.length]).toEqual([151, 20]);
+    expect(prepared.sentences).toHaveLength(20);
     expect(prepared.summary).toMatch(/131 pauses/);
     expect(prepared.sentences[0].parts).toEqual([expect.stringContaining('R0 → R1')]);
     await remove(page, 1);
@@ -265,7 +265,9 @@ describe('a prepared run', () => {
     const page = await sandbox('primary-crash');
     const [{ id, key }] = await listSentences(page);
     good(await page.engine.setLocalView(1, 0));
-    expect(await page.engine.faultSentences(true)).toMatchObject({ prepared: { count: 0, summary: null } });
+    expect(await page.engine.faultSentences(true)).toMatchObject({
+      prepared: { sentences: [], summary: null },
+    });
     expect((await page.engine.faultOptions(0, id, 'Replicas')).options).toEqual([]);
     expect(await page.engine.editFault(0, { id, choice: 'Replicas', label: 'R1' })).toHaveProperty('problem');
     expect(await page.engine.removeFault(0, key)).toHaveProperty('problem');

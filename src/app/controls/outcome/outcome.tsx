@@ -8,26 +8,28 @@ import { answerSentence, describeEffect, listCaveats } from '../../../session/ou
 import { withChips } from '../../parts/value-chip.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { goToTime } from '../../store/playback/go-to-time.ts';
 import { selectHasEnded } from '../../store/playback/run-end.ts';
 import { Button } from '../../widgets/button.tsx';
 import { useNamed } from '../../widgets/names.ts';
-import { goToConsequence } from './go-to-consequence.ts';
 import { getOutcomeStore } from './outcome-store.ts';
 import './outcome.css';
 
 interface FaultsOutcomeProps {
   /** Closes the popover that holds the faults, because it would cover the consequence. */
   readonly onLeave?: (() => void) | undefined;
+  /** The screen has the answer as its headline, so only the effects of the faults are needed. */
+  readonly isShownElsewhere?: boolean;
 }
 
-export function FaultsOutcome({ onLeave }: FaultsOutcomeProps): ReactNode {
+export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutcomeProps): ReactNode {
   const named = useNamed();
   const store = getOutcomeStore(usePage().store);
   const { key, isAsked, report } = useStore(store);
   const hasEnded = useUi(selectHasEnded);
   const isLocal = useUi(({ info }) => info?.viewer !== undefined);
   const answer = useRef<HTMLParagraphElement>(null);
-  const isWanted = !isLocal && (isAsked || hasEnded);
+  const isWanted = !isLocal && (isAsked || hasEnded || isShownElsewhere);
   // The user may have played beyond the limit of an earlier try, so the end of the run asks again.
   const { value, loading } = useAsk(isWanted ? `${hasEnded} ${key}` : null, async (engine) => ({
     key,
@@ -36,7 +38,7 @@ export function FaultsOutcome({ onLeave }: FaultsOutcomeProps): ReactNode {
   useEffect(() => {
     if (!loading && value?.key === store.getState().key) store.setState({ report: value.report });
   }, [store, value, loading]);
-  if (isLocal) return null;
+  if (isLocal || isShownElsewhere) return null;
 
   const ask = (): void => {
     store.setState({ isAsked: true });
@@ -82,7 +84,7 @@ function ConsequenceButton({ consequence, onLeave }: ConsequenceButtonProps): Re
   const sentence = divergenceWords(consequence.what, WITH_AND_WITHOUT);
   const go = (): void => {
     onLeave?.();
-    void goToConsequence(store, consequence.at, sentence);
+    void goToTime(store, consequence.at, sentence);
   };
   return (
     <Button title={named(sentence)} onClick={go}>

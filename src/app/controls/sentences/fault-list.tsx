@@ -1,10 +1,14 @@
 /** The faults of the open run as sentences. The newest stay in sight, and the others fold. */
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { formatCount } from '../../../core/text/names.ts';
-import type { FaultGroup, FaultSentences } from '../../../session/frames/fault-sentence.ts';
+import {
+  type FaultGroup,
+  type FaultSentences,
+  NO_SENTENCES,
+} from '../../../session/frames/fault-sentence.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { selectShowsEnd } from '../../store/state/state.ts';
 import { Button } from '../../widgets/button.tsx';
 import { FaultsOutcome } from '../outcome/outcome.tsx';
 import { Substitutes } from '../rules/substitutes.tsx';
@@ -24,12 +28,13 @@ interface FaultListProps {
 export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
   const [showsEarlier, setShowsEarlier] = useState(false);
   const [showsPrepared, setShowsPrepared] = useState(false);
-  const faults = useFaultSentences(showsPrepared);
-  if (faults === null) return null;
-  const { own, prepared } = faults;
-  const hasOwn = own.sentences.length > 0 || own.summary !== null;
-  const hasPrepared = prepared.count > 0 || prepared.summary !== null;
+  const showsEnd = useUi(selectShowsEnd);
+  const hasOwn = useUi(({ info }) => info?.hasFaults.own === true);
+  const hasPrepared = useUi(({ info }) => info?.hasFaults.prepared === true);
+  // Until somebody unfolds its script, a prepared run need not load the code that reads sentences.
+  const faults = useFaultSentences(hasOwn || (hasPrepared && showsPrepared), showsPrepared);
   if (!hasOwn && !hasPrepared) return null;
+  const { own, prepared } = faults ?? NO_SENTENCES;
   const earlier = own.sentences.slice(0, -IN_SIGHT);
   return (
     <section
@@ -48,7 +53,7 @@ export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
           )}
           {hasPrepared && (
             <Fold isOpen={showsPrepared} onToggle={setShowsPrepared}>
-              {prepared.count > 0 ? formatCount(prepared.count, 'prepared fault') : 'The prepared script'}
+              Prepared faults
             </Fold>
           )}
         </div>
@@ -61,17 +66,18 @@ export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
           <Substitutes />
         </ul>
       </div>
-      <FaultsOutcome onLeave={onLeave} />
+      <FaultsOutcome onLeave={onLeave} isShownElsewhere={showsEnd} />
     </section>
   );
 }
 
-function useFaultSentences(withPrepared: boolean): FaultSentences | null {
+function useFaultSentences(isWanted: boolean, withPrepared: boolean): FaultSentences | null {
   const runKey = useRunKey();
   // The run's key knows neither planned commands nor a restart with other rules.
   const version = useUi(({ info }) => `${info?.generation} ${info?.planned} ${info?.undoes} ${info?.redoes}`);
-  return useAsk(`${runKey} ${version} ${withPrepared}`, (engine) => engine.faultSentences(withPrepared))
-    .value;
+  return useAsk(isWanted ? `${runKey} ${version} ${withPrepared}` : null, (engine) =>
+    engine.faultSentences(withPrepared),
+  ).value;
 }
 
 interface FoldProps {

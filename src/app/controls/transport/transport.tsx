@@ -107,17 +107,18 @@ function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
           onClick={() => setPanel('timeline', !isOpen)}
         />
       )}
-      <IconButton
-        look="quiet"
-        icon={isLarge ? Minimize2 : Maximize2}
-        label={enlarge}
+      <Button
+        look="quiet transport-enlarge"
+        aria-label={enlarge}
         title={`${enlarge} (d)`}
         onClick={() => {
           // In a small window, an open panel would take the diagram's room.
           if (canFold && !isLarge) showSide(null);
           setSwapped(!isLarge);
         }}
-      />
+      >
+        {isLarge ? <Minimize2 size={16} /> : <Maximize2 size={16} />} <span>Diagram</span>
+      </Button>
     </div>
   );
 }

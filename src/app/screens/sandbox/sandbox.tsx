@@ -15,8 +15,10 @@ import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useMedia } from '../../widgets/use-media.ts';
 import { useTitle } from '../../widgets/use-title.ts';
 import { PictureOrPanel, SandboxCards } from './cards/cards.tsx';
-import { SMALL_WINDOW, selectHasSide } from './cards/layout.ts';
+
+import { SMALL_WINDOW, selectHasSide, selectListsBelowDiagram } from './cards/layout.ts';
 import { closePastMessage } from './close-past-message.ts';
+
 import { listenForKeys } from './keys.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
@@ -64,7 +66,9 @@ export function Sandbox() {
 function Laboratory() {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
   const isSmall = useMedia(SMALL_WINDOW);
-  const hasSide = useUi((state) => selectHasSide(state, isSmall));
+  const showsFaults = useUi(
+    (state) => selectHasSide(state, isSmall) || selectListsBelowDiagram(state, isSmall),
+  );
   const { setSkipsRoutine } = useActions();
   useTitle(title);
   useEffect(() => {
@@ -76,7 +80,7 @@ function Laboratory() {
       <h1 className="visually-hidden">Sandbox</h1>
       <SkipToStage />
       <div className="sandbox-head">
-        <HeaderBar rules={<AlgorithmButton />} listsFaults={!hasSide}>
+        <HeaderBar rules={<AlgorithmButton />} listsFaults={!showsFaults}>
           <CreateDraftMenu />
         </HeaderBar>
       </div>

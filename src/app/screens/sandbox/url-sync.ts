@@ -124,7 +124,17 @@ function editsKey({ info, frame }: UiState): string {
   return [id, acts?.length, info?.undoes, info?.branches.length, info?.notes.length, names].join();
 }
 
-const KEPT = ['info', 'mode', 'selection', 'panels', 'side', 'pinnedSlot', 'swapped', 'cover'] as const;
+const KEPT = [
+  'info',
+  'mode',
+  'selection',
+  'panels',
+  'side',
+  'pinnedSlot',
+  'swapped',
+  'showsEnd',
+  'cover',
+] as const;
 
 function isElsewhere(state: UiState, before: UiState): boolean {
   const { branch, viewer } = state.beside ?? {};

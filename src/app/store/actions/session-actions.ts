@@ -184,6 +184,12 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       return act(dependencies, store, controller, [fault], control);
     },
     editFault: (edit) => changeFault((cursor) => engine.editFault(cursor, edit)),
+    applyGesture: (gesture) => {
+      // The tool stays in hand, and Deliver need not ask whether it has a target.
+      const { activeTool } = get();
+      if (activeTool !== null) store.setState({ activeTool: { ...activeTool, isUsed: true } });
+      return changeFault((cursor) => engine.applyGesture(cursor, gesture));
+    },
     removeFault: (key) => changeFault((cursor) => engine.removeFault(cursor, key)),
     followCorruption: () => {
       applyChosenSide(store);

@@ -9,6 +9,7 @@ import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { FaultEdit, FaultSentence } from '../../../session/frames/fault-sentence.ts';
 import type { Fault } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { Gesture } from '../../../session/frames/gesture.ts';
 import type { ChoiceAnswer } from '../../../session/frames/liar-choice.ts';
 import type { StopReason } from '../../../session/frames/stop.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
@@ -111,6 +112,8 @@ export interface UiState extends Preferences, ToolState, TeachingState, Choosing
   readonly panels: Readonly<Record<PanelName, boolean>>;
   /** True if the diagram takes the picture's place. */
   readonly swapped: boolean;
+  /** The enlarged diagram shows the run to its end. */
+  readonly showsEnd: boolean;
   readonly notices: Readonly<Partial<Record<ControlId, Notice>>>;
   readonly faultMenu: OpenFaultMenu | null;
 }
@@ -128,6 +131,7 @@ export interface UiActions extends MoveActions, RunActions, ToolActions, ViewAct
   setPanel(panel: PanelName, open: boolean): void;
   enlarge(card: CardName | null): void;
   setSwapped(swapped: boolean): void;
+  setShowsEnd(showsEnd: boolean): void;
   setTheme(theme: ThemeChoice): void;
   setLetterKeys(on: boolean): void;
   notify(control: ControlId, notice: Notice | null): void;
@@ -165,6 +169,8 @@ export interface RunActions {
   applyFault(fault: Fault, control?: ControlId): Promise<boolean>;
   /** Changes one fault, and replays the run with the others. */
   editFault(edit: FaultEdit): Promise<boolean>;
+  /** Adds or moves a fault on the diagram of the whole run. */
+  applyGesture(gesture: Gesture): Promise<boolean>;
   removeFault(key: FaultSentence['key']): Promise<boolean>;
   /** Goes on to the next consequence of a corrupted ledger. */
   followCorruption(): Promise<boolean>;
@@ -229,6 +235,19 @@ export function selectPlaying({ mode }: Pick<UiState, 'mode'>): boolean {
   return mode === 'playing';
 }
 
+export function selectHasFaults({ info }: Pick<UiState, 'info'>): boolean {
+  return info !== null && (info.hasFaults.own || info.hasFaults.prepared);
+}
+
+/** A single replica does not know the future. */
+export function selectShowsEnd({
+  swapped,
+  showsEnd,
+  info,
+}: Pick<UiState, 'swapped' | 'showsEnd' | 'info'>): boolean {
+  return swapped && showsEnd && info?.viewer === undefined;
+}
+
 /** True if two runs are shown side by side. A replica's knowledge beside the truth is only one run. */
 export function selectIsCompared({ beside }: Pick<UiState, 'beside'>): boolean {
   return beside !== null && beside.viewer === undefined;
@@ -282,6 +301,7 @@ export function initialState(kept: Preferences): UiState {
     side: null,
     panels: { timeline: false, algorithm: false, keys: false, share: false },
     swapped: false,
+    showsEnd: false,
     notices: {},
     ...kept,
     ...INITIAL_TOOLS,

@@ -90,6 +90,7 @@ export function createDiagramLayer(
     const playhead = playheadPosition(given, time);
     const { axis, geometry, figure } = given;
     const length = Math.max(axis.length, playhead);
+    if (figure?.whole) return { ...given, view: spanView(0, figure.whole.units, geometry), time, playhead };
     if (figure !== undefined) {
       const [from = 0, to] = [figure.from, figure.until].map((at) => at && axis.map?.position(at));
       const view =
@@ -223,7 +224,8 @@ function upright(along: number, across: number, turned: boolean): readonly [numb
 function drawPlayhead(ink: Ink, { view, playhead, geometry, palette, figure }: Scene): void {
   const at = view.applyX(playhead);
   if (at > geometry.along) return;
-  ink.pen.strokeStyle = figure ? palette.line : palette.ink;
+  const isFaint = figure !== undefined && figure.whole === undefined;
+  ink.pen.strokeStyle = isFaint ? palette.line : palette.ink;
   ink.pen.lineWidth = figure ? 1 : 2;
   ink.stroke(at, geometry.top, at, geometry.across - geometry.foot);
 }

@@ -10,7 +10,9 @@ import { drawValues } from './arrow-values.ts';
 import type { Content } from './content.ts';
 import { drawArrows } from './draw-arrows.ts';
 import { drawFoot, drawGround, drawGst, drawRepeats, drawViewNames } from './draw-background.ts';
+import { drawPartitions, drawWholeFaults } from './draw-edges.ts';
 import { drawFaults } from './draw-faults.ts';
+import { drawAnswers, drawDecisions, drawWaits } from './draw-labels.ts';
 import { drawMarks, drawStateNames, drawViolations, visibleMarks } from './draw-marks.ts';
 import { drawPhases } from './draw-phases.ts';
 import { FONT, type Ink } from './ink.ts';
@@ -23,9 +25,12 @@ export function drawDiagram(
   drawMessages = (): void => drawArrows(ink, scene, content),
 ): void {
   const { head, along, across } = scene.geometry;
+  const whole = scene.figure?.whole;
+  const faults = visibleMarks(scene, scene.marks.faults);
   ink.pen.save();
   ink.clip(head, 0, along - head, across);
   drawGround(ink, scene);
+  if (whole) drawPartitions(ink, scene, whole.edges);
   drawPhases(ink, scene, content.phases);
   drawMessages();
   if (content.level !== 'columns') drawMarks(ink, scene);
@@ -33,9 +38,15 @@ export function drawDiagram(
   drawViolations(ink, scene);
   // Whatever is drawn first keeps its place, and later text gives way to it.
   drawGst(ink, scene);
-  drawFaults(ink, scene, visibleMarks(scene, scene.marks.faults));
+  if (whole) {
+    drawWholeFaults(ink, scene, whole, faults);
+    drawDecisions(ink, scene, whole.decisions);
+    drawWaits(ink, scene, whole.waits);
+    drawAnswers(ink, scene);
+  } else drawFaults(ink, scene, faults);
   drawViewNames(ink, scene);
-  drawValues(ink, scene, content);
+  // With a single value, the decisions of a whole run say which it is.
+  if (!whole || scene.inputs || scene.arrows.contested.size > 0) drawValues(ink, scene, content);
   if (content.level === 'single') drawStateNames(ink, scene);
   drawFoot(ink, scene);
   ink.pen.restore();

@@ -64,8 +64,8 @@ export function placeFaults(scene: Scene, marks: readonly FetchedLaneMark[]): re
   for (const mark of marks) {
     const kind = mark.command && actionKind(mark.command);
     // A lesson steers its network with many commands, which are not what its figure is about.
-    if (kind === undefined || !(kind in ICONS) || (mark.lane === null && scene.figure !== undefined))
-      continue;
+    const isSteering = mark.lane === null && scene.figure !== undefined && scene.figure.whole === undefined;
+    if (kind === undefined || !(kind in ICONS) || isSteering) continue;
     const [at, across] = [scene.view.applyX(scene.axis.moment(mark)), markMiddle(scene, mark)];
     if (at < scene.geometry.head || at > scene.geometry.along) continue;
     const near = placed.filter(
@@ -93,21 +93,28 @@ function affectedEndpoint({ command }: FetchedLaneMark): Endpoint | undefined {
 }
 
 export function drawFaults(ink: Ink, scene: Scene, marks: readonly FetchedLaneMark[]): void {
+  for (const fault of placeFaults(scene, marks))
+    drawFaultIcon(ink, scene, fault, fault.mark.cursor > scene.cursor);
+}
+
+/** @param isPale for a fault that is still to come */
+export function drawFaultIcon(
+  ink: Ink,
+  { palette, geometry }: Scene,
+  { kind, along, across }: Omit<PlacedFault, 'mark'>,
+  isPale: boolean,
+): void {
   const { pen } = ink;
-  const { palette, geometry, cursor } = scene;
-  for (const { mark, kind, along, across } of placeFaults(scene, marks)) {
-    const colour = mark.cursor <= cursor ? palette.ink : palette.line;
-    pen.fillStyle = colour;
-    pen.strokeStyle = palette.surface;
-    pen.lineWidth = 1;
-    pen.beginPath();
-    ink.dot(along, across, RADIUS);
-    pen.fill();
-    pen.stroke();
-    const [x, y] = geometry.turned ? [across, along] : [along, across];
-    strokeIcon(pen, iconPaths(kind), x, y, SIZE);
-    ink.reserve(along, across, 2 * RADIUS - 1, 2 * RADIUS - 1);
-  }
+  pen.fillStyle = isPale ? palette.line : palette.ink;
+  pen.strokeStyle = palette.surface;
+  pen.lineWidth = 1;
+  pen.beginPath();
+  ink.dot(along, across, RADIUS);
+  pen.fill();
+  pen.stroke();
+  const [x, y] = geometry.turned ? [across, along] : [along, across];
+  strokeIcon(pen, iconPaths(kind), x, y, SIZE);
+  ink.reserve(along, across, 2 * RADIUS - 1, 2 * RADIUS - 1);
 }
 
 /** Empty for an action without an icon. */

@@ -89,14 +89,17 @@ export function drawStateNames(ink: Ink, scene: Scene): void {
   ink.pen.strokeStyle = palette.surface;
   const room = geometry.turned ? geometry.pitch : 1.4 * view.k;
   const named = new Set<string>();
-  const lowestFirst = reachedInSight(scene).toSorted((a, b) => Number(b.lane) - Number(a.lane));
+  const lowestFirst = reachedInSight(scene).toSorted(
+    (a, b) => Number(b.lane) - Number(a.lane) || a.at - b.at || rankState(b) - rankState(a),
+  );
   const firstAtPlace = new Set<string>();
   for (const mark of lowestFirst) {
     const name = applyNames(mark.name || `slot ${mark.number}`, scene.values.names);
     const place = `${mark.at} ${mark.lane}`;
     const isRepeat = firstAtPlace.has(place) || named.has(`${mark.at} ${name}`);
     firstAtPlace.add(place);
-    if (isRepeat) continue;
+    // The figure of a whole run marks decisions with their values, and leaves the way there to the arrows.
+    if (isRepeat || (scene.figure?.whole && mark.name !== 'locked')) continue;
     const lines = ink.measure(name) < room ? [name] : splitAtHyphens(name);
     const width = Math.max(...lines.map(ink.measure)) + 2;
     const height = lines.length * LINE;
@@ -119,6 +122,13 @@ export function drawStateNames(ink: Ink, scene: Scene): void {
       ink.centred(line, ...pointAt(offset + (index + 0.5) * LINE - height / 2), true);
   }
 }
+
+/** Of several states that a replica reaches at once, the one nearest to a decision is named. */
+function rankState({ kind, name }: FetchedLaneMark): number {
+  return kind === 'executed' ? 0 : STATE_RANKS.indexOf(name) + 2;
+}
+
+const STATE_RANKS: readonly string[] = ['certified', 'locked', 'committed'];
 
 /** A timer is routine unless it has fired, and something came of that. */
 export function isTimerShown(

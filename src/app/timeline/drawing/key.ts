@@ -44,7 +44,7 @@ export function listKey(scene: KeyScene, letters: readonly string[], isPrinted =
   if (axis.folds.some(({ repeats }) => repeats === undefined)) kinds.add('wait');
   const entries = KEY_MARKS.filter(({ kind }) => kinds.has(kind));
   // A lesson has little room, and its caption tells of the payments and the faults.
-  if (scene.figure !== undefined) return entries;
+  if (scene.figure !== undefined && scene.figure.whole === undefined) return entries;
   return [...listValues(letters, scene.values.board?.key ?? []), ...entries, ...listFaults(scene)];
 }
 

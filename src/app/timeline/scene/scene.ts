@@ -3,7 +3,9 @@
 import { type Endpoint, parseEndpoint, type Slot, type TimeUs } from '../../../core/kernel/ids.ts';
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { FaultEdge } from '../../../session/frames/gesture.ts';
 import type { TimelineMark } from '../../../session/history/timeline-mark.ts';
+import type { RunPicture } from '../../../session/preview/run-picture.ts';
 import type { NamedValues } from '../../format/value-colours.ts';
 import { asksForEvents, type Filter, leavesRoutineOut, parseSlot } from '../../store/state/filter.ts';
 import type { Palette } from '../../theme/tokens.ts';
@@ -80,8 +82,16 @@ export interface DiagramFigure {
   readonly from: TimeUs;
   /** If present, it ends at this time, and no waiting is cut out. */
   readonly until?: TimeUs | undefined;
+  /** Present in the sandbox's figure of a whole run. */
+  readonly whole?: WholeFigure;
   /** Whether a mark is in the focus of the lesson, by its `markKey`. */
   readonly focusOf: (key: string) => 'pointed' | 'in' | 'out' | undefined;
+}
+
+export interface WholeFigure extends Pick<RunPicture, 'waits' | 'decisions' | 'dropped'> {
+  /** The length of the axis that fills the figure. */
+  readonly units: number;
+  readonly edges: readonly FaultEdge[];
 }
 
 /** One message: a row of one of the two stores. */

@@ -1,8 +1,6 @@
 /** The faults of a run that can be left out: those in its commands, and those in its scenario's settings. */
 
-import { getManifest } from '../../../assembly/loaded.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { listSetThresholds } from '../../../core/kernel/options.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import { type Scenario, toMicroseconds } from '../../../core/scenario/types.ts';
 import type { ListedFault } from '../../frames/way.ts';
@@ -10,6 +8,7 @@ import type { PageRun } from '../../run/page-run.ts';
 import { commandCursor } from '../carried.ts';
 import { faultName } from '../text/fault-names.ts';
 import { findFaults, readScript, type ScriptFault } from './script-faults.ts';
+import { listSettingFaults } from './setting-faults.ts';
 
 export interface RunFault extends ListedFault {
   /** Stays the same when the user adds or undoes other faults. */
@@ -20,58 +19,13 @@ export interface RunFault extends ListedFault {
   remove(): { readonly scenario: Scenario; readonly script: readonly SingleCommand[] };
 }
 
-interface SettingFault {
-  readonly id: string;
-  readonly name: string;
-  readonly sentence: string;
-  isIn(scenario: Scenario): boolean;
-  removeFrom(scenario: Scenario): Scenario;
-}
-
-const SETTING_FAULTS: readonly SettingFault[] = [
-  {
-    id: 'bugs',
-    name: 'the change to the rules',
-    sentence: 'The rules of the protocol are changed.',
-    isIn: ({ protocol }) => protocol.bugs.length + listThresholds(protocol).length > 0,
-    removeFrom: (scenario) => ({ ...scenario, protocol: withUsualRules(scenario.protocol) }),
-  },
-  {
-    id: 'ledger',
-    name: 'the bug in the ledger',
-    sentence: 'Some replicas have a bug in their ledger.',
-    isIn: ({ applicationBugs = [] }) => applicationBugs.length > 0,
-    removeFrom: (scenario) => ({ ...scenario, applicationBugs: [] }),
-  },
-  {
-    id: 'cuts',
-    name: 'the links cut from the start',
-    sentence: 'Some links are cut from the start.',
-    isIn: ({ network }) => network.links.some(({ cut }) => cut),
-    removeFrom: (scenario) => {
-      const links = scenario.network.links.map(({ cut: _cut, ...link }) => link);
-      return { ...scenario, network: { ...scenario.network, links } };
-    },
-  },
-  {
-    id: 'losses',
-    name: 'the network’s random losses',
-    sentence: 'The network loses messages at random.',
-    isIn: ({ network }) => network.lossRate > 0 || network.links.some(({ lossRate }) => lossRate),
-    removeFrom: (scenario) => {
-      const links = scenario.network.links.map(({ lossRate: _lossRate, ...link }) => link);
-      return { ...scenario, network: { ...scenario.network, lossRate: 0, links } };
-    },
-  },
-];
-
 /** Settings come first, and the other faults follow in order of time. */
 export function listFaults(
   run: PageRun,
   script: readonly SingleCommand[] = readScript(run.session),
 ): readonly RunFault[] {
   const { scenario } = run.session;
-  const settings = SETTING_FAULTS.filter(({ isIn }) => isIn(scenario)).map((setting) => ({
+  const settings = listSettingFaults(scenario).map((setting) => ({
     id: setting.id,
     name: setting.name,
     at: null,
@@ -122,16 +76,4 @@ export function withoutFellow(command: SingleCommand, fellow: ReplicaId): Single
   const hasSides = Array.isArray(a) && Array.isArray(b) && ![...a, ...b].includes(fellow);
   const side = hasSides && (a.length <= b.length ? { a: [...a, fellow] } : { b: [...b, fellow] });
   return { ...lie, with: others, ...side };
-}
-
-function listThresholds({ id, options }: Scenario['protocol']): readonly string[] {
-  return listSetThresholds(getManifest(id).options, options.own).map(({ name }) => name);
-}
-
-function withUsualRules(protocol: Scenario['protocol']): Scenario['protocol'] {
-  const { own = {}, ...shared } = protocol.options;
-  const thresholds = listThresholds(protocol);
-  const kept = Object.entries(own).filter(([name]) => !thresholds.includes(name));
-  const options = { ...shared, ...(kept.length > 0 && { own: Object.fromEntries(kept) }) };
-  return { ...protocol, options, bugs: [] };
 }

@@ -25,6 +25,8 @@ import {
 export interface NewAction {
   /** Where it would stand in the open run. */
   readonly place: Place;
+  /** The playhead goes on to this action, if it is still to come. */
+  readonly isShown?: boolean;
   /** Its commands, for the changed run as it is at that moment. */
   plan(run: PageRun, cursor: number): readonly Intervention[] | Promise<readonly Intervention[]>;
 }
@@ -74,7 +76,8 @@ export async function replay(
     const repeated = await takeStep(step, open, run);
     unmatched.push(...commandsAt(open, at).filter((event) => namesOneOf(event, repeated.missing)));
     commands.push(repeated.commands);
-    run = await begin(run, at);
+    // A tool places its commands at the last instant before the step.
+    run = await begin(run, Math.min(at, toMicroseconds(repeated.commands[0]?.atMs ?? at)));
   }
   await reach(run, open.recording.log.commands.slice().at(-1)?.at ?? 0, open);
   const refused = run.recording.log.commands.slice().filter((event) => isNewlyRefused(event, open));

@@ -13,6 +13,7 @@ import { listSendings } from './sendings.ts';
 import {
   type Choice,
   createOption,
+  type Edge,
   endOfInstant,
   type FaultContext,
   hasBegun,
@@ -53,6 +54,7 @@ export function readCrash(context: FaultContext): Sentence | null {
   return {
     tool: 'crash',
     affected: replaceWith(crash).affected,
+    edges: listEdges(crash),
     parts: [
       replicasChoice(crash, context),
       plural(crash.replicas.length, ' crashes ', ' crash '),
@@ -72,7 +74,7 @@ function findLastSent({ replicas }: Crash, { inFlight }: Frame): readonly Flight
   return own.filter(({ sentStep }) => sentStep === step);
 }
 
-function replaceWith(crash: Crash): Replacement {
+function replaceWith(crash: Crash, isShown = false): Replacement {
   const { replicas, missed, place } = crash;
   const crashes = replicas.map((replica) => ({ do: crash.losesDisk ? 'lose-disk' : 'crash', replica }));
   const plan: NewAction['plan'] = (run, cursor) => {
@@ -85,7 +87,37 @@ function replaceWith(crash: Crash): Replacement {
     plan: () => same.map(({ replica }) => ({ do: 'recover', replica })),
   }));
   const links = replicas.flatMap((from) => missed.map((to) => [from, to] as const));
-  return { actions: [{ place, plan }, ...restarts], affected: { messages: [], links, replicas } };
+  return { actions: [{ place, plan, isShown }, ...restarts], affected: { messages: [], links, replicas } };
+}
+
+function listEdges(crash: Crash): readonly Edge[] {
+  const { replicas, restarts } = crash;
+  const at = toMicroseconds(crash.place.atMs);
+  const byTime = groupBy(restarts, ({ place }) => toMicroseconds(place.atMs));
+  const start: Edge = {
+    edge: 'start',
+    replicas,
+    at,
+    min: 0,
+    max: restarts.length === 0 ? null : Math.min(...byTime.keys()) - 1,
+    moveTo: (place) => (place === null ? [] : replaceWith({ ...crash, place, missed: [] }).actions),
+  };
+  const ends = [...byTime].map(([time, same]): Edge => {
+    const others = restarts.filter((restart) => !same.includes(restart));
+    const moveTo: Edge['moveTo'] = (place) => {
+      const moved = place === null ? [] : same.map(({ replica }) => ({ replica, place }));
+      return replaceWith({ ...crash, restarts: [...others, ...moved] }).actions;
+    };
+    return {
+      edge: 'end',
+      replicas: same.map(({ replica }) => replica),
+      at: time,
+      min: at + 1,
+      max: null,
+      moveTo,
+    };
+  });
+  return [start, ...ends];
 }
 
 function replicasChoice(crash: Crash, { frame }: FaultContext): Choice {
@@ -115,7 +147,7 @@ function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultConte
   const time = place.atMs === 0 ? 'at the start' : `at ${inMs(toMicroseconds(place.atMs))}`;
   const text = sent[0] === undefined ? time : `after sending ${sent[0].summary.type}`;
   const offer = (label: string, moved: Place): Option =>
-    createOption(label, false, replaceWith({ ...crash, place: moved, missed: [] }));
+    createOption(label, false, replaceWith({ ...crash, place: moved, missed: [] }, true));
   const listOptions = async (): Promise<readonly Option[]> => {
     const sendings = await listSendings(await context.runWithout(), replicas, toMicroseconds(place.atMs));
     const others = sendings

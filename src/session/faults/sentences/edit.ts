@@ -1,6 +1,6 @@
 /**
- * Replaces or removes one fault of the open run, and replays all else that was done. That is one action for
- * undo, and makes no branch.
+ * Adds, replaces or removes one fault of the open run, and replays all else that was done. That is one action
+ * for undo, and makes no branch.
  */
 import { affects } from '../../../core/kernel/commands/traits.ts';
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
@@ -29,13 +29,25 @@ import { forkedAt, type PageSession, withInterventions, withScenario } from '../
 import { createOwnTest } from './read.ts';
 
 export interface Change {
-  /** The script of the open run, to which the fault's commands belong. */
+  /** The session that is changed. It has the same events as the open run, as far as the user has seen. */
+  readonly from: PageSession;
+  /** Its script, to which the fault's commands belong. */
   readonly script: readonly SingleCommand[];
-  readonly fault: RunFault;
+  /** Null if a fault is added. */
+  readonly fault: RunFault | null;
   /** What takes the fault's place, beginning with its start. Empty if it is removed. */
   readonly actions: readonly NewAction[];
   /** What undo calls this change. */
   readonly words: string;
+}
+
+export interface PlannedChange {
+  readonly changed: PageSession;
+  /** A copy without workers that has the same events, and the playhead in it. */
+  readonly run: PageRun;
+  readonly cursor: number;
+  /** Empty if all other actions are still possible. */
+  readonly sideEffects: string;
 }
 
 /** A step, and whether it belongs to the user or to the scenario. */
@@ -50,35 +62,62 @@ export async function changeFault(
   change: Change,
 ): Promise<Moved | Problem> {
   const { run: open, branches } = session;
-  const { fault, actions } = change;
-  const steps = listSteps(open, change);
-  const changedAt = Math.min(fault.at ?? 0, ...actions.map(({ place }) => toMicroseconds(place.atMs)));
-  const { scenario } = fault.remove();
-  const replayed = await replay(
-    session,
-    scenario,
-    steps.map(({ step }) => step),
-    changedAt,
-  );
-  const changed = toSession(open, scenario, change, steps, replayed);
-  if ('problem' in changed) return changed;
-
-  const now = placeCommand(open.recording, cursor, { do: '' });
-  const target = await findPlayhead(open, replayed, now, steps, actions);
-  const next = await forkRun(session, forkedAt(changed, cursorAt(open, changedAt - 1)), target);
+  const planned = await planChange(session, cursor, change);
+  if ('problem' in planned) return planned;
+  const { changed, cursor: target, sideEffects } = planned;
+  const next = await forkRun(session, changed, target);
   const act = { first: change.words, parts: 1, kind: 'edit' } as const;
   branches.act(next, { session: open.session, cursor, act }, false);
   branches.current.seen = 0;
   const moved = movedTo(session, (await moveFrom(next, 0, { kind: 'event', target })).cursor);
-  const sideEffects = describeSideEffects(replayed);
   return sideEffects === '' ? moved : { ...moved, sideEffects };
 }
 
+/** Works the change out on copies, so the open run stays as it is. */
+export async function planChange(
+  session: OpenSession,
+  cursor: number,
+  change: Change,
+): Promise<PlannedChange | Problem> {
+  const { from, fault, actions } = change;
+  const original = await openOriginal(session, from);
+  const steps = listSteps(original.run, change);
+  const times = actions.map(({ place }) => toMicroseconds(place.atMs));
+  const changedAt = Math.min(...times, ...(fault === null ? [] : [fault.at ?? 0]));
+  const { scenario } = fault?.remove() ?? from;
+  const bareSteps = steps.map(({ step }) => step);
+  const replayed = await replay(original, scenario, bareSteps, changedAt);
+  const changed = toSession(original.run, scenario, change, steps, replayed);
+  if ('problem' in changed) return changed;
+  const now = placeCommand(session.run.recording, cursor, { do: '' });
+  return {
+    changed: forkedAt(changed, cursorAt(original.run, changedAt - 1)),
+    run: replayed.run,
+    cursor: await findPlayhead(original.run, replayed, now, steps, actions),
+    sideEffects: describeSideEffects(replayed),
+  };
+}
+
+/** The last copy, because a drag plans many changes of the same session. */
+const originals = new WeakMap<OpenSession, OpenSession>();
+
+async function openOriginal(session: OpenSession, from: PageSession): Promise<OpenSession> {
+  const known = originals.get(session);
+  if (known?.run.session === from) return known;
+  const { run, seen } = session.branches.current;
+  const cursor = Math.min(seen, run.length);
+  const original = await session.openCopy(from, { run, cursor });
+  await original.run.extend(() => original.run.length >= cursor);
+  originals.set(session, original);
+  return original;
+}
+
 /** The changed script in order of time. The fault keeps its position among the commands of its moment. */
-function listSteps(open: PageRun, { script, fault: { source }, actions }: Change): readonly OwnedStep[] {
+function listSteps(open: PageRun, { script, fault, actions }: Change): readonly OwnedStep[] {
   const isOwn = createOwnTest(open);
-  const first = typeof source === 'string' ? null : source.causes[0];
-  const removed = new Set(typeof source === 'string' ? [] : listRemoved(script, source, actions));
+  const source = typeof fault?.source === 'object' ? fault.source : null;
+  const first = source?.causes[0];
+  const removed = new Set(source === null ? [] : listRemoved(script, source, actions));
   const steps: OwnedStep[] = [];
   for (const original of script) {
     if (original === first) steps.push(...actions.map((step) => ({ step, isOwn: isOwn(original) })));
@@ -90,6 +129,7 @@ function listSteps(open: PageRun, { script, fault: { source }, actions }: Change
       steps.push({ step: [command], isOwn: isOwn(original) });
     else steps.splice(-1, 1, { step: [...action, command], isOwn: isOwn(original) });
   }
+  if (fault === null) steps.push(...actions.map((step) => ({ step, isOwn: true })));
   return steps.sort((a, b) => comparePlaces(placeOf(a.step), placeOf(b.step)));
 }
 
@@ -142,9 +182,8 @@ async function findPlayhead(
   steps: readonly OwnedStep[],
   actions: readonly NewAction[],
 ): Promise<number> {
-  const start = actions[0]?.place;
-  const hasMoved = start?.after === Number.MAX_SAFE_INTEGER && isBefore(now, start);
-  const place = hasMoved ? start : now;
+  const [start] = actions;
+  const place = start?.isShown && isBefore(now, start.place) ? start.place : now;
   const at = toMicroseconds(place.atMs);
   await reach(open, at, open);
   await reach(run, at, open);

@@ -10,6 +10,7 @@ import { withFlights } from './message-fault.ts';
 import {
   type Choice,
   createOption,
+  type Edge,
   type FaultContext,
   type FaultEnd,
   findEnd,
@@ -21,7 +22,7 @@ import {
   toPlace,
 } from './sentence.ts';
 
-interface Partition {
+export interface Partition {
   readonly everybody: readonly ReplicaId[];
   /** The replicas that are cut off from the others. */
   readonly side: readonly ReplicaId[];
@@ -48,7 +49,8 @@ export function readPartition(context: FaultContext): Sentence | null {
   const start = context.isPrepared ? ` at ${inMs(toMicroseconds(first.atMs))} ` : ' ';
   return {
     tool: 'partition',
-    affected: replaceWith(partition).affected,
+    affected: planPartition(partition).affected,
+    edges: listEdges(partition),
     parts: [
       'Cut off ',
       sideChoice(partition),
@@ -70,7 +72,7 @@ function readGroups({ fault: { causes }, frame }: FaultContext): readonly (reado
   return rules.length === 2 ? findHoldingPartition(rules, frame.replicas.length) : null;
 }
 
-function replaceWith({ everybody, side, holds, place, end }: Partition): Replacement {
+export function planPartition({ everybody, side, holds, place, end }: Partition): Replacement {
   const groups = [everybody.filter((id) => !side.includes(id)), side] as const;
   const directions = listDirections(groups);
   const cut = holds
@@ -82,12 +84,31 @@ function replaceWith({ everybody, side, holds, place, end }: Partition): Replace
   return { actions: [withFlights(place, cut), ...ends], affected: { messages: [], links, replicas: side } };
 }
 
+function listEdges(partition: Partition): readonly Edge[] {
+  const { side: replicas, end } = partition;
+  const at = toMicroseconds(partition.place.atMs);
+  const endAt = end && toMicroseconds(end.place.atMs);
+  const start: Edge = {
+    edge: 'start',
+    replicas,
+    at,
+    min: 0,
+    max: endAt && endAt - 1,
+    moveTo: (place) => (place === null ? [] : planPartition({ ...partition, place }).actions),
+  };
+  const moveTo: Edge['moveTo'] = (place) =>
+    planPartition({ ...partition, end: place && { place, isShared: false } }).actions;
+  // An end that other faults share stays where it is.
+  const range = end?.isShared ? { min: endAt ?? 0, max: endAt } : { min: at + 1, max: null };
+  return [start, { edge: 'end', replicas, at: endAt, ...range, moveTo }];
+}
+
 function sideChoice(partition: Partition): Choice {
   const { everybody, side } = partition;
   const withSide = (members: readonly ReplicaId[]): Replacement | null =>
     members.length === 0 || members.length === everybody.length
       ? null
-      : replaceWith({ ...partition, side: members });
+      : planPartition({ ...partition, side: members });
   return { name: 'Replicas', text: nameSet(side), listOptions: () => listToggles(everybody, side, withSide) };
 }
 
@@ -101,9 +122,9 @@ function endChoice(partition: Partition, context: FaultContext): Choice | string
     name: 'How long',
     text,
     listOptions: () => [
-      createOption(endless, end === null, replaceWith({ ...partition, end: null })),
-      ...(end === null ? [] : [createOption(text, true, replaceWith(partition))]),
-      ...(hasBegun(context) ? [createOption('until now', false, replaceWith(healed))] : []),
+      createOption(endless, end === null, planPartition({ ...partition, end: null })),
+      ...(end === null ? [] : [createOption(text, true, planPartition(partition))]),
+      ...(hasBegun(context) ? [createOption('until now', false, planPartition(healed))] : []),
     ],
   };
 }
@@ -117,8 +138,8 @@ function fateChoice(partition: Partition): Choice | string {
     name: 'Messages across the cut',
     text,
     listOptions: () => [
-      createOption('lose them', !holds, replaceWith({ ...partition, holds: false })),
-      createOption('hold them until it heals', holds, replaceWith({ ...partition, holds: true })),
+      createOption('lose them', !holds, planPartition({ ...partition, holds: false })),
+      createOption('hold them until it heals', holds, planPartition({ ...partition, holds: true })),
     ],
   };
 }

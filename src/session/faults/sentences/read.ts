@@ -47,8 +47,7 @@ export async function listSentences(session: OpenSession, withPrepared: boolean)
   const isOwn = createOwnTest(session.run);
   const isOwnFault = ({ source }: RunFault): boolean => typeof source !== 'string' && isOwn(source.causes[0]);
   const own = faults.filter(isOwnFault).slice(-limits.faultSentences);
-  const allPrepared = faults.filter((fault) => !isOwnFault(fault));
-  const prepared = allPrepared.slice(0, limits.faultSentences);
+  const prepared = faults.filter((fault) => !isOwnFault(fault)).slice(0, limits.faultSentences);
   const told = new Set([...own, ...prepared].flatMap(listCommands));
   const untold = script.filter((command) => !told.has(command) && !affects(command, 'client'));
   const toGroup = async (group: readonly RunFault[], rest: readonly SingleCommand[]): Promise<FaultGroup> => {
@@ -59,7 +58,7 @@ export async function listSentences(session: OpenSession, withPrepared: boolean)
   const untoldPrepared = untold.filter((command) => !isOwn(command));
   return {
     own: await toGroup(own, untold.filter(isOwn)),
-    prepared: { ...(await toGroup(withPrepared ? prepared : [], untoldPrepared)), count: allPrepared.length },
+    prepared: await toGroup(withPrepared ? prepared : [], untoldPrepared),
   };
 }
 
@@ -126,7 +125,7 @@ async function simulateThrough(open: PageRun, command: SingleCommand): Promise<P
 }
 
 /** The commands that a tool would add to a run. Empty if it cannot be used there. */
-async function useTool(
+export async function useTool(
   session: OpenSession,
   run: PageRun,
   cursor: number,

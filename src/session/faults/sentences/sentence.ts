@@ -10,6 +10,7 @@ import type { ScriptFault } from '../../branches/without/script-faults.ts';
 import type { Affected, SentenceChoice, SentenceOption } from '../../frames/fault-sentence.ts';
 import type { Fault, FaultTool } from '../../frames/fault-tools.ts';
 import type { Frame } from '../../frames/frame.ts';
+import type { FaultEdge } from '../../frames/gesture.ts';
 import type { PageRun } from '../../run/page-run.ts';
 
 export interface FaultContext {
@@ -32,6 +33,13 @@ export interface Sentence {
   readonly tool: FaultTool | null;
   readonly parts: readonly (string | Choice)[];
   readonly affected?: Affected | undefined;
+  /** Its moments that can be moved in time. */
+  readonly edges?: readonly Edge[];
+}
+
+export interface Edge extends Pick<FaultEdge, 'edge' | 'replicas' | 'at' | 'min' | 'max'> {
+  /** @param place null leaves this moment out, and with a start the whole fault */
+  moveTo(place: Place | null): readonly NewAction[];
 }
 
 export interface Choice extends SentenceChoice {

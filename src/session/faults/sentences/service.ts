@@ -5,6 +5,7 @@ import {
   type FaultEdit,
   type FaultOptions,
   type FaultSentences,
+  NO_SENTENCES,
   sentenceText,
 } from '../../frames/fault-sentence.ts';
 import { shownAt } from '../../local-view/shown.ts';
@@ -14,14 +15,13 @@ import { changeFault } from './edit.ts';
 import { listSentences, readSentence } from './read.ts';
 import { NOTHING_AFFECTED, type Option, type Sentence } from './sentence.ts';
 
-const NO_GROUP = { sentences: [], summary: null } as const;
 const UNKNOWN: Problem = { problem: 'a single replica does not know the faults: press “What is true” first' };
 const GONE: Problem = { problem: 'that fault has changed in the meantime, so choose again' };
 
 export const sentenceService = (session: OpenSession) => ({
   faultSentences: defineCall({
     full: (withPrepared: boolean): Promise<FaultSentences> => listSentences(session, withPrepared),
-    local: () => ({ own: NO_GROUP, prepared: { ...NO_GROUP, count: 0 } }),
+    local: () => NO_SENTENCES,
   }),
   /** The options of one choice in a sentence. */
   faultOptions: defineCall({
@@ -60,7 +60,13 @@ async function editFault(session: OpenSession, cursor: number, edit: FaultEdit):
   if (option === undefined) return GONE;
   if (option.isSelected && !option.isToggle) return shownAt(session, cursor);
   const words = `“${sentenceText(sentence.parts)}” is changed`;
-  return changeFault(session, cursor, { script, fault, actions: option.actions, words });
+  return changeFault(session, cursor, {
+    from: session.run.session,
+    script,
+    fault,
+    actions: option.actions,
+    words,
+  });
 }
 
 async function removeFault(
@@ -72,5 +78,11 @@ async function removeFault(
   const fault = listFaults(session.run, script).find((candidate) => candidate.key === key);
   // A double click asks twice.
   if (fault === undefined) return shownAt(session, cursor);
-  return changeFault(session, cursor, { script, fault, actions: [], words: `${fault.name} is removed` });
+  return changeFault(session, cursor, {
+    from: session.run.session,
+    script,
+    fault,
+    actions: [],
+    words: `${fault.name} is removed`,
+  });
 }

@@ -14,7 +14,7 @@ import { StageFoot } from '../../../stage/stage-foot.tsx';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice, selectReplyChoices } from '../../../store/state/choosing.ts';
 import type { CardName } from '../../../store/state/side.ts';
-import { selectCursor, type UiState } from '../../../store/state/state.ts';
+import { selectCursor, selectHasFaults, selectShowsEnd, type UiState } from '../../../store/state/state.ts';
 import { Stages } from '../../../tools/branches/stages.tsx';
 import { Button } from '../../../widgets/button.tsx';
 import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
@@ -26,7 +26,7 @@ import {
   selectHasSide,
   selectIsCrowded,
   selectLayout,
-  selectMayHaveFaults,
+  selectListsBelowDiagram,
   selectShowsRing,
 } from './layout.ts';
 import './cards.css';
@@ -41,6 +41,7 @@ const ReplyButton = lazyPart(() => import('./reply-choice.tsx'), 'ReplyButton');
 const AlgorithmCards = lazyPart(() => import('../../../algorithm/algorithm-cards.tsx'), 'AlgorithmCards');
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
+const WholeRunView = lazyPart(() => import('../../../timeline/whole-run/whole-run.tsx'), 'WholeRunView');
 const LoopPanel = lazyPart(() => import('../../../loop/loop-panel.tsx'), 'LoopPanel');
 const LieTable = lazyPart(() => import('../../../tools/every-lie/lie-table.tsx'), 'LieTable');
 const ChangeStory = lazyPart(() => import('../../../tools/view-change/change-story.tsx'), 'ChangeStory');
@@ -54,7 +55,7 @@ export function SandboxCards(): ReactNode {
   const isSmall = useMedia(SMALL_WINDOW);
   const hasListing = useUi((state) => selectHasListing(state, isSmall));
   const hasSide = useUi((state) => selectHasSide(state, isSmall));
-  const mayHaveFaults = useUi(selectMayHaveFaults);
+  const hasFaults = useUi(selectHasFaults);
   const isNarrow = isSmall || hasListing;
   const only = useUi((state) => (isNarrow ? selectOnlyCard(state) : null));
   const hasBoard = !isNarrow && (layout === 'all' || layout === 'tall-panel' || layout === 'large-board');
@@ -72,7 +73,7 @@ export function SandboxCards(): ReactNode {
       {hasBoard && <BoardCard />}
       {hasSide && (
         <div className="sandbox-side">
-          {mayHaveFaults && <FaultList look="surface" />}
+          {hasFaults && <FaultList look="surface" />}
           <SidePanel />
         </div>
       )}
@@ -140,8 +141,12 @@ function StageCaption(): ReactNode {
 function StageContent(): ReactNode {
   const showsRing = useUi(selectShowsRing);
   const swapped = useUi((state) => state.swapped);
+  const showsEnd = useUi(selectShowsEnd);
+  const isSmall = useMedia(SMALL_WINDOW);
+  const listsFaults = useUi((state) => selectListsBelowDiagram(state, isSmall) && selectHasFaults(state));
   if (showsRing) return <RingPicture editable isAlone={false} />;
   if (!swapped) return <PictureOrPanel />;
+  if (showsEnd) return <WholeRunView>{listsFaults && <FaultList />}</WholeRunView>;
   // A small ring stays beside the diagram, so that the tools still have their targets.
   return (
     <div className="large-diagram flex-fill">

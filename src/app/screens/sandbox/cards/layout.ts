@@ -2,7 +2,7 @@
 import type { TreeBoard } from '../../../../session/frames/board.ts';
 import { GROUPED_FROM } from '../../../../session/frames/equal-rows.ts';
 import { tabForView } from '../../../store/state/side.ts';
-import type { UiState } from '../../../store/state/state.ts';
+import { selectShowsEnd, type UiState } from '../../../store/state/state.ts';
 
 export type CardLayout =
   /** The stage, with the board and the panel beside it. */
@@ -45,12 +45,9 @@ export function selectHasSide(state: UiState, isSmall: boolean): boolean {
   return !isSmall && !state.panels.algorithm && selectLayout(state) !== 'stage-only';
 }
 
-/** False for a run that certainly has no fault, which then need not load the list. */
-export function selectMayHaveFaults({ info, frame }: UiState): boolean {
-  if (info === null || frame === null || info.viewer !== undefined) return false;
-  const { planned, setsThresholds, lossRate, bugs = [], applicationBugs = [] } = info;
-  const changes = bugs.length + applicationBugs.length + frame.cuts.length + frame.links.length;
-  return planned !== undefined || setsThresholds === true || lossRate > 0 || changes > 0;
+/** True if the faults stand below the diagram of the whole run. */
+export function selectListsBelowDiagram(state: UiState, isSmall: boolean): boolean {
+  return !isSmall && selectShowsEnd(state) && !selectHasSide(state, isSmall);
 }
 
 /** The most replicas whose rows fit above the panel on a laptop. */

@@ -1,0 +1,133 @@
+/** Draws the faults of a whole run: partitions, the edges that can be dragged, and single messages. */
+import { affects } from '../../../core/kernel/commands/traits.ts';
+import type { FaultEdge } from '../../../session/frames/gesture.ts';
+import type { DroppedMessage } from '../../../session/preview/run-picture.ts';
+import { messageId } from '../scene/arrow-store.ts';
+import { laneMiddle } from '../scene/lanes.ts';
+import type { FetchedLaneMark } from '../scene/mark-store.ts';
+import type { Scene, WholeFigure } from '../scene/scene.ts';
+import { arrowSpan } from './arrow-span.ts';
+import { drawFaultIcon, drawFaults } from './draw-faults.ts';
+import type { Ink } from './ink.ts';
+
+export type EdgeScene = Pick<Scene, 'axis' | 'view' | 'geometry' | 'lanes'>;
+
+/** The end of a partition that never heals stands this far from the edge of the figure, in CSS px. */
+const END_MARGIN = 14;
+/** More single messages than this keep only their crosses. */
+const MAX_MESSAGE_ICONS = 6;
+/** The share of its way after which a dropped message ends. */
+const DROPPED_AT = 0.75;
+/** The place and the size of a handle's label, in CSS px. */
+const HANDLE_LABEL = { up: 19, width: 60, height: 12 } as const;
+
+const KINDS = {
+  crash: { start: 'crash', end: 'recovery' },
+  partition: { start: 'partition', end: 'healing' },
+} as const;
+
+/** An edge lies on the lane of its first replica. */
+export function placeEdge(scene: EdgeScene, { at, replicas }: FaultEdge): Record<'along' | 'across', number> {
+  const { axis, view, geometry, lanes } = scene;
+  const along = at === null ? geometry.along - END_MARGIN : view.applyX(axis.map?.position(at) ?? 0);
+  return { along, across: laneMiddle(geometry, lanes.of(replicas[0] ?? 0)) };
+}
+
+/** The lanes that a partition cuts off have a dashed outline while it lasts. */
+export function drawPartitions(ink: Ink, scene: Scene, edges: readonly FaultEdge[]): void {
+  const { geometry, lanes, palette } = scene;
+  const { pen } = ink;
+  pen.strokeStyle = palette.ink;
+  pen.fillStyle = palette.hair;
+  pen.lineWidth = 1.5;
+  for (const [index, start] of edges.entries()) {
+    const end = edges[index + 1];
+    if (start.tool !== 'partition' || start.edge !== 'start' || end === undefined) continue;
+    const from = placeEdge(scene, start).along;
+    const to = placeEdge(scene, end).along;
+    for (const replica of start.replicas) {
+      const top = laneMiddle(geometry, lanes.of(replica)) - geometry.pitch / 2;
+      const bottom = top + geometry.pitch;
+      pen.globalAlpha = 0.5;
+      ink.box(from, top, to - from, geometry.pitch);
+      pen.globalAlpha = 1;
+      pen.setLineDash([5, 4]);
+      for (const along of [from, to]) ink.stroke(along, top, along, bottom);
+      if (!start.replicas.includes(replica - 1)) ink.stroke(from, top, to, top);
+      if (!start.replicas.includes(replica + 1)) ink.stroke(from, bottom, to, bottom);
+      pen.setLineDash([]);
+    }
+  }
+}
+
+export function drawWholeFaults(
+  ink: Ink,
+  scene: Scene,
+  whole: WholeFigure,
+  marks: readonly FetchedLaneMark[],
+): void {
+  const others = marks.filter((mark) => !whole.edges.some((edge) => isPartOf(mark, edge)));
+  const isSingle = ({ command }: FetchedLaneMark): boolean =>
+    command !== undefined && affects(command, 'message');
+  const singles = others.filter(isSingle);
+  const withIcons = singles.length > MAX_MESSAGE_ICONS ? [] : singles;
+  for (const message of whole.dropped)
+    drawDropped(
+      ink,
+      scene,
+      message,
+      withIcons.some(({ cursor }) => cursor === message.cursor),
+    );
+  for (const { command } of withIcons) if (command?.do === 'delay') drawDelay(ink, scene, command.message);
+  for (const edge of whole.edges) drawEdge(ink, scene, edge);
+  drawFaults(
+    ink,
+    scene,
+    others.filter((mark) => !isSingle(mark)),
+  );
+}
+
+function drawEdge(ink: Ink, scene: Scene, edge: FaultEdge): void {
+  const { along, across } = placeEdge(scene, edge);
+  const isCrash = edge.tool === 'crash';
+  const kind = KINDS[isCrash ? 'crash' : 'partition'][edge.edge];
+  for (const replica of edge.replicas.slice(0, isCrash ? undefined : 1)) {
+    const middle = laneMiddle(scene.geometry, scene.lanes.of(replica));
+    drawFaultIcon(ink, scene, { kind, along, across: middle }, edge.at === null);
+  }
+  // The handle writes its time above the icon.
+  const { up, width, height } = HANDLE_LABEL;
+  if (scene.geometry.turned) ink.reserve(along - up, across, width, height);
+  else ink.reserve(along, across - up, width, height);
+}
+
+/** A dashed line that ends most of the way to the receiver, in the tool's icon or in a cross. */
+function drawDropped(ink: Ink, scene: Scene, { from, to, sentAt }: DroppedMessage, hasIcon: boolean): void {
+  const { axis, view, geometry, lanes, palette } = scene;
+  const a0 = view.applyX(axis.map?.position(sentAt) ?? 0);
+  const c0 = laneMiddle(geometry, lanes.of(from));
+  const along = a0 + DROPPED_AT * view.k;
+  const across = c0 + DROPPED_AT * (laneMiddle(geometry, lanes.of(to)) - c0);
+  ink.pen.strokeStyle = palette.muted;
+  ink.pen.lineWidth = 1.2;
+  ink.pen.setLineDash([3, 3]);
+  ink.stroke(a0, c0, along, across);
+  ink.pen.setLineDash([]);
+  if (hasIcon) drawFaultIcon(ink, scene, { kind: 'drop', along, across }, false);
+  else for (const slant of [-3.5, 3.5]) ink.stroke(along - 3.5, across - slant, along + 3.5, across + slant);
+}
+
+function drawDelay(ink: Ink, scene: Scene, id: string): void {
+  for (let row = 0; row < scene.arrows.count; row++) {
+    if (messageId(scene.arrows, row) !== id) continue;
+    const { a0, c0, a1, c1 } = arrowSpan(scene, scene.arrows, row);
+    drawFaultIcon(ink, scene, { kind: 'delay', along: (a0 + a1) / 2, across: (c0 + c1) / 2 }, false);
+  }
+}
+
+/** While an edge is dragged, the picture may still have its mark at an earlier place. */
+function isPartOf({ kind, lane, at, command }: FetchedLaneMark, edge: FaultEdge): boolean {
+  if (edge.tool === 'crash')
+    return (kind === 'down' || kind === 'up') && edge.replicas.some((id) => id === lane);
+  return lane === null && (at === edge.at || command?.do === 'partition' || command?.do === 'heal');
+}

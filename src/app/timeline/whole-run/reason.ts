@@ -1,0 +1,26 @@
+/** The line below the outcome: who had to wait for what, and whether that cost the leader its place. */
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import { plural } from '../../../core/text/names.ts';
+import { classifyOutcome, type Outcome } from '../../../session/frames/outcome.ts';
+import { formatLeaderChanges, nameReplicas } from '../../../session/outcome/text/outcome.ts';
+import { listAssumptions } from '../../../session/outcome/text/report.ts';
+import type { RunLayout } from './layout.ts';
+
+export function explainRun({ picture: { outcome, waits } }: RunLayout, usual: Outcome): string {
+  const kind = classifyOutcome(outcome, usual);
+  const ofReplicas = waits.flatMap(({ lane, at, text }) =>
+    typeof lane === 'number' ? { lane, at, text } : [],
+  );
+  const first = ofReplicas.filter(({ at }) => at === ofReplicas[0]?.at);
+  const [largest] = [...groupBy(first, ({ text }) => text)].sort(([, a], [, b]) => b.length - a.length);
+  const sentences: string[] = [];
+  if (largest !== undefined && kind !== 'on-time' && kind !== 'violated') {
+    const [lack, same] = largest;
+    const who = nameReplicas(same.map(({ lane }) => lane));
+    sentences.push(`${who} ${plural(same.length, 'has', 'have')} ${lack}, and must wait.`);
+  }
+  if (outcome.leaderChanges > usual.leaderChanges)
+    sentences.push(`It takes ${formatLeaderChanges(outcome.leaderChanges)} to go on.`);
+  else if (kind === 'on-time') sentences.push('That is as fast as without a fault.');
+  return [...sentences, ...listAssumptions([outcome])].join(' ');
+}

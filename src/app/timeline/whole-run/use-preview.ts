@@ -1,0 +1,111 @@
+/** Keeps the picture of the whole run, and that of the run under a gesture while the gesture lasts. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { TimeUs } from '../../../core/kernel/ids.ts';
+import type { FaultEdge, Gesture } from '../../../session/frames/gesture.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
+import type { WholeRun } from '../../../session/preview/run-picture.ts';
+import { useAsk } from '../../store/hooks/use-ask.ts';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { selectOutcomeKey } from '../../store/playback/run-end.ts';
+import { selectCursor } from '../../store/state/state.ts';
+import { layOutRun, type RunLayout } from './layout.ts';
+
+/** An edge that the user holds. */
+export interface Drag {
+  readonly edge: FaultEdge;
+  /** Where it is now. */
+  readonly at: TimeUs | null;
+  /** The run that it belongs to. It ends when another one has arrived. */
+  readonly of: WholeRun;
+}
+
+export interface Preview {
+  readonly whole: WholeRun;
+  /** The run as it is. */
+  readonly rest: RunLayout;
+  /** What to draw: the same, or the latest result of the drag. */
+  readonly shown: RunLayout;
+  /** True while a newer picture is on its way. */
+  readonly isStale: boolean;
+  readonly drag: Drag | null;
+  /** Takes hold of an edge. Resolves to the run without it, on whose axis the hand is read. */
+  grab(edge: FaultEdge): Promise<RunLayout>;
+  moveTo(at: TimeUs): void;
+  /** Applies the drag as one action. */
+  release(): void;
+  cancel(): void;
+}
+
+/** Null until the first picture has come. */
+export function usePreview(info: RunInfo): Preview | null {
+  const { engine, store } = usePage();
+  const key = useUi(selectOutcomeKey);
+  const { value: whole, loading } = useAsk(key, (api) => api.wholeRun());
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each change that matters brings a new picture.
+  const rest = useMemo(() => whole && layOutRun(whole.picture, info), [whole]);
+  const [held, setHeld] = useState<Drag | null>(null);
+  const [result, setResult] = useState<{ readonly drag: Drag; readonly layout: RunLayout } | null>(null);
+  const latest = useRef<Drag | null>(null);
+  const isAsking = useRef(false);
+  const [answers, setAnswers] = useState(0);
+  const drag = held?.of === whole ? held : null;
+  const hold = (next: Drag | null): void => {
+    latest.current = next;
+    setHeld(next);
+  };
+  const play = async ({ edge, at }: Pick<Drag, 'edge' | 'at'>): Promise<RunLayout | null> => {
+    const picture = await engine.previewGesture(selectCursor(store.getState()), toGesture(edge, at));
+    return 'problem' in picture ? null : layOutRun(picture, info);
+  };
+
+  // Only one request is outstanding, so a slow replay skips places and never holds the hand back.
+  const isMoved = drag !== null && drag.at !== drag.edge.at;
+  const asked = useRef<Drag | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each answer makes room for the next request.
+  useEffect(() => {
+    if (!isMoved || isAsking.current || loading || asked.current === drag) return;
+    isAsking.current = true;
+    asked.current = drag;
+    void play(drag)
+      .then((layout) => layout && setResult({ drag, layout }))
+      .finally(() => {
+        isAsking.current = false;
+        setAnswers((count) => count + 1);
+      });
+  }, [drag, answers]);
+
+  if (whole === null || rest === null) return null;
+  const dragged = isMoved && result?.drag.edge === drag.edge ? result : null;
+  return {
+    whole,
+    rest,
+    shown: dragged?.layout ?? rest,
+    isStale: isMoved ? dragged?.drag.at !== drag.at : loading,
+    drag,
+    async grab(edge) {
+      setResult(null);
+      hold({ edge, at: edge.at, of: whole });
+      return (edge.at === null ? null : await play({ edge, at: null })) ?? rest;
+    },
+    moveTo(at) {
+      const now = latest.current;
+      const isAllowed = now !== null && at >= now.edge.min && at <= (now.edge.max ?? at);
+      if (isAllowed && at !== now.at) hold({ ...now, at });
+    },
+    release() {
+      const last = latest.current;
+      if (last === null || last.at === last.edge.at) return hold(null);
+      latest.current = null;
+      // The picture of the drag stays until that of the new run has come.
+      void store
+        .getState()
+        .actions.applyGesture(toGesture(last.edge, last.at))
+        .then((isDone) => isDone || hold(null));
+    },
+    cancel: () => hold(null),
+  };
+}
+
+function toGesture({ id, index }: FaultEdge, at: TimeUs | null): Gesture {
+  return { kind: 'move', id, index, at };
+}

@@ -1,0 +1,108 @@
+/**
+ * How soon the diagram of the whole run follows a dragged crash, beside a bare replay of the same run, and
+ * whether many edits leave anything behind. `node scripts/run-ts.mjs test/bench/drag.ts` runs only this.
+ */
+import type { Page } from '@playwright/test';
+import { collectGarbage, rendererMemory } from './browser-measures.ts';
+import { type Ground, MARKER, openFresh } from './browser-page.ts';
+
+type Note = (name: string, value: number | string, unit: string, aim: string) => void;
+
+const MOVES = 21;
+const EDITS = 250;
+
+export async function measureDrag(ground: Ground, note: Note): Promise<void> {
+  for (const [replicas, aim] of [
+    [4, '<= 50'],
+    [16, '<= 100'],
+  ] as const) {
+    const { page, close } = await openFresh(ground, '#/pbft/first-light');
+    await drawCrash(page, replicas);
+    const { drag, bare } = await timeDrag(page);
+    note(`n = ${replicas}: from the pointer to the picture of the whole run`, drag, 'ms', aim);
+    note(`n = ${replicas}: a bare replay of the longer of the two runs`, bare, 'ms', '');
+    for (let round = 1; replicas === 4 && round <= 4; round++) {
+      await editOften(page);
+      await collectGarbage(page);
+      note(`memory after ${round * EDITS} edits`, rendererMemory(MARKER).footprint, 'MB', 'stops growing');
+      note(`workers after ${round * EDITS} edits`, page.workers().length, '', 'stops growing');
+    }
+    await close();
+  }
+}
+
+async function drawCrash(page: Page, replicas: number): Promise<void> {
+  await page.evaluate(async (count) => {
+    const { actions } = quorumscope.store.getState();
+    await actions.restart({ replicas: count });
+    await actions.applyGesture({ kind: 'lane', tool: 'crash', replica: 0, at: 10_000 });
+    actions.setSwapped(true);
+    actions.setShowsEnd(true);
+  }, replicas);
+  await page.locator('.fault-effect').waitFor();
+}
+
+/** The hand goes back and forth between the start and the moment after the proposal. Medians. */
+async function timeDrag(page: Page): Promise<{ drag: number; bare: number }> {
+  const box = await page.getByRole('slider', { name: 'Crash of R0' }).boundingBox();
+  const strip = await page.locator('.timeline-strip').boundingBox();
+  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  await page.mouse.move(middle.x, middle.y);
+  await page.mouse.down();
+  const places = [middle.x + 2.2 * (middle.x - strip.x - 64), strip.x + 40];
+  const drag = await page.evaluate(
+    async ({ xs, y, moves }) => {
+      const handle = document.querySelector('.fault-handle');
+      const headline = document.querySelector('.whole-run-headline strong');
+      const times = [];
+      for (let move = 0; move < moves; move++) {
+        await new Promise(requestAnimationFrame);
+        const changed = new Promise((resolve) => {
+          const observer = new MutationObserver(() => resolve(observer.disconnect()));
+          observer.observe(headline, { subtree: true, characterData: true, childList: true });
+        });
+        const begun = performance.now();
+        const at = { clientX: xs[move % 2], clientY: y, buttons: 1, bubbles: true };
+        handle.dispatchEvent(new PointerEvent('pointermove', at));
+        await changed;
+        // The canvas is painted in the next animation frame.
+        await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+        times.push(performance.now() - begun);
+      }
+      return times;
+    },
+    { xs: places, y: middle.y, moves: MOVES },
+  );
+  await page.locator('.fault-handle').dispatchEvent('pointercancel');
+  await page.mouse.up();
+  const bare = await page.evaluate(async (moves) => {
+    const { engine } = quorumscope;
+    const { picture } = await engine.wholeRun();
+    const times = [];
+    for (let move = 0; move < moves; move++) {
+      const begun = performance.now();
+      await engine.replay('inline', picture.frame.cursor);
+      times.push(performance.now() - begun);
+    }
+    return times;
+  }, MOVES);
+  // The runs before and after the proposal differ in length, and the longer one counts.
+  const medians = [0, 1].map((side) => median(drag.filter((_, move) => move % 2 === side)));
+  return { drag: Math.max(...medians), bare: median(bare) };
+}
+
+function median(times: readonly number[]): number {
+  return Math.round(times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)]);
+}
+
+function editOften(page: Page): Promise<void> {
+  return page.evaluate(async (edits) => {
+    const { actions } = quorumscope.store.getState();
+    for (let edit = 0; edit < edits; edit++) {
+      await actions.applyGesture({ kind: 'move', id: '1', index: 0, at: 10_000 + 20_000 * (edit % 3) });
+      if (edit % 10 > 0) continue;
+      await actions.move({ kind: 'round' });
+      await actions.move({ kind: 'start' });
+    }
+  }, EDITS);
+}

@@ -1,0 +1,80 @@
+/** The diagram of the whole run: a crash is drawn and dragged, a message dropped, and the run shared. */
+import { expect, type Page } from '@playwright/test';
+import { expectNoAxeViolations } from '../support/axe.ts';
+import { save } from '../support/figures.ts';
+import { stillBox, surplusWidth } from '../support/geometry.ts';
+import { journey, test } from '../support/journey.ts';
+import { openPage } from '../support/open.ts';
+import { button, replica, textOf, useTool } from '../support/page.ts';
+
+const headline = (page: Page) => page.locator('.whole-run-headline[aria-busy="false"] strong');
+const handle = (page: Page) => page.getByRole('slider', { name: 'Crash of R0' });
+const diagram = (page: Page) => page.locator('.whole-run [role=application]');
+
+async function middleOfHandle(page: Page) {
+  const { x, y, width, height } = await stillBox(handle(page));
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+test(
+  'faults on the diagram',
+  journey({
+    'the keyboard crashes the leader, and moves the crash before its proposal': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      await button(page, 'Enlarge the diagram').click();
+      await page.getByRole('button', { name: /^Show it to the end/ }).click();
+      await expect(headline(page)).toContainText('100 ms');
+      await useTool(page, 'Crash');
+      await diagram(page).press('Home');
+      await diagram(page).press('Enter');
+      await expect(handle(page)).toHaveAttribute('aria-valuenow', '30');
+      await expect(headline(page)).toContainText('100 ms');
+      await handle(page).press('ArrowLeft');
+      await expect(headline(page)).toContainText('820 ms');
+      await expect(page.locator('.fault-sentence')).toContainText('at 10 ms');
+      await expect(page.locator('.fault-effect')).toContainText('100 ms');
+      await expect(handle(page)).toBeFocused();
+      await expectNoAxeViolations(page.locator('.whole-run'));
+    },
+    'the run follows a drag, and one undo takes the drag back': async (page) => {
+      const { x, y } = await middleOfHandle(page);
+      await page.mouse.move(x, y);
+      await page.mouse.down();
+      await page.mouse.move(x + 190, y, { steps: 6 });
+      await expect(handle(page)).toHaveAttribute('aria-valuenow', '50');
+      await page.mouse.move(x + 90, y, { steps: 3 });
+      await expect(handle(page)).toHaveAttribute('aria-valuenow', '30');
+      await expect(headline(page)).toContainText('100 ms');
+      expect(Math.abs((await middleOfHandle(page)).x - x - 90)).toBeLessThan(30);
+      await page.mouse.up();
+      await expect(page.locator('.fault-sentence')).toContainText('PRE-PREPARE');
+      await page.getByRole('button', { name: /^Undo/ }).click();
+      await expect(headline(page)).toContainText('820 ms');
+      await page.keyboard.press('Shift+Z');
+      await expect(headline(page)).toContainText('100 ms');
+    },
+    'a dropped proposal shows in the link and in the figure': async (page) => {
+      await useTool(page, 'Drop');
+      for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'Enter'])
+        await diagram(page).press(key);
+      await expect(headline(page)).toContainText('560 ms');
+      await expect(page.locator('.fault-sentence')).toHaveCount(2);
+      const svg = await textOf(await save(page, 'Timeline', 'SVG'));
+      for (const words of ['560 ms', '2 of 3 COMMITs']) expect(svg).toContain(words);
+      await page.reload();
+      await expect(headline(page)).toContainText('560 ms');
+    },
+    'it fits a phone, and goes on on the ring': async (page) => {
+      await page.setViewportSize({ width: 390, height: 664 });
+      await expect(handle(page)).toHaveAttribute('aria-orientation', 'vertical');
+      expect(await surplusWidth(page)).toBeLessThanOrEqual(0);
+      await page.setViewportSize({ width: 1280, height: 800 });
+      await expect(handle(page)).toHaveAttribute('aria-orientation', 'horizontal');
+      const { x, y } = await middleOfHandle(page);
+      await page.mouse.click(x + 120, y + 20);
+      await button(page, 'Watch it on the ring').click();
+      await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
+      expect(await page.evaluate(() => quorumscope.store.getState().info.host)).toBe('workers');
+    },
+  }),
+);
