@@ -2,7 +2,7 @@
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { applyNames, splitWords } from '../../../core/text/display-names.ts';
 import type { LaneLabel } from '../../../session/preview/run-picture.ts';
-import { fitsInLanes, laneMiddle } from '../scene/lanes.ts';
+import { laneMiddle } from '../scene/lanes.ts';
 import type { Scene } from '../scene/scene.ts';
 import { chipWidth, drawChip } from './arrow-values.ts';
 import { BOLD_FONT, type Ink, LINE } from './ink.ts';
@@ -47,11 +47,12 @@ function drawLabel(ink: Ink, scene: Scene, lane: LaneLabel['lane'], along: numbe
   const lines = isTooWide ? [words.slice(0, -1).join(' '), ...words.slice(-1)] : [named];
   const width = BOLD_WIDTH * Math.max(...lines.map(ink.measure));
   const height = LINE * lines.length;
-  const across =
-    laneMiddle(geometry, lanes.of(lane)) - (geometry.turned ? 0 : Math.min(LABEL_GAP, geometry.pitch / 3));
+  const onLane = laneMiddle(geometry, lanes.of(lane));
+  const across = geometry.turned
+    ? Math.min(onLane, geometry.across - width / 2)
+    : onLane - Math.min(LABEL_GAP, geometry.pitch / 3);
   const middle = geometry.turned ? along : Math.min(along, geometry.along - width / 2);
-  if (along > geometry.along || !fitsInLanes(geometry, middle, across, 0, 0)) return;
-  if (!ink.reserve(middle, across, width, height)) return;
+  if (along > geometry.along || !ink.reserve(middle, across, width, height)) return;
   ink.pen.font = BOLD_FONT;
   ink.pen.fillStyle = palette.ink;
   ink.pen.strokeStyle = palette.surface;

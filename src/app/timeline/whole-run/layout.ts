@@ -20,7 +20,8 @@ export function layOutRun(picture: RunPicture, info: RunInfo): RunLayout {
   const delay = axisDelay(info);
   const lastActive = data.active.to.at(-1) ?? 0;
   // A run that ends in a wait shows it, and any other ends with its last message.
-  const endsInWait = picture.waits.some(({ at }) => at > lastActive);
+  const isCutShort = picture.outcome.ending === 'violated' || picture.outcome.ending === 'limit';
+  const endsInWait = !isCutShort && picture.waits.some(({ at }) => at > lastActive);
   const last = endsInWait ? Math.max(picture.frame.at, lastActive + 3 * delay) : lastActive;
   const map = timeMap(data.active, delay, last);
   return { picture, data, axis: timeAxis(map, delay, last), map, delay };

@@ -6,7 +6,10 @@ import { formatLeaderChanges, nameReplicas } from '../../../session/outcome/text
 import { listAssumptions } from '../../../session/outcome/text/report.ts';
 import type { RunLayout } from './layout.ts';
 
-export function explainRun({ picture: { outcome, waits } }: RunLayout, usual: Outcome): string {
+export function explainRun({ picture, data }: RunLayout, usual: Outcome): string {
+  const { outcome } = picture;
+  // A wait before the first fault happens without it too.
+  const waits = picture.waits.filter(({ at }) => at >= (data.marks.faults[0]?.at ?? 0));
   const kind = classifyOutcome(outcome, usual);
   const ofReplicas = waits.flatMap(({ lane, at, text }) =>
     typeof lane === 'number' ? { lane, at, text } : [],

@@ -1,7 +1,6 @@
 /** "R0 crashes after sending PRE-PREPARE to R1 and R2, and restarts at 900 ms without its disk". */
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import { inMs } from '../../../core/kernel/time-text.ts';
 import { parseEnvelopeId } from '../../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { plural } from '../../../core/text/names.ts';
@@ -19,6 +18,7 @@ import {
   hasBegun,
   listToggles,
   nameSet,
+  nameTime,
   type Option,
   type Replacement,
   type Sentence,
@@ -144,7 +144,7 @@ function replicasChoice(crash: Crash, { frame }: FaultContext): Choice {
 
 function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultContext): Choice {
   const { place, replicas } = crash;
-  const time = place.atMs === 0 ? 'at the start' : `at ${inMs(toMicroseconds(place.atMs))}`;
+  const time = place.atMs === 0 ? 'at the start' : `at ${nameTime(place)}`;
   const text = sent[0] === undefined ? time : `after sending ${sent[0].summary.type}`;
   const offer = (label: string, moved: Place): Option =>
     createOption(label, false, replaceWith({ ...crash, place: moved, missed: [] }, true));
@@ -153,7 +153,10 @@ function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultConte
     const others = sendings
       .filter(({ at }) => sent.length === 0 || at !== sent[0]?.sentAt)
       .map(({ at, type }) => {
-        const moment = replicas.length > 1 ? `at ${inMs(at)}` : `after sending ${type}, at ${inMs(at)}`;
+        const moment =
+          replicas.length > 1
+            ? `at ${nameTime({ atMs: at / 1000 })}`
+            : `after sending ${type}, at ${nameTime({ atMs: at / 1000 })}`;
         return { at, option: offer(moment, endOfInstant(at / 1000)) };
       });
     const own = { at: toMicroseconds(place.atMs), option: createOption(text, true, replaceWith(crash)) };
@@ -213,7 +216,7 @@ function restartChoice(crash: Crash, context: FaultContext): Choice {
       const isSelected = place === common && isLost === losesDisk;
       return createOption(`${restart} ${when} ${disk(isLost)}`, isSelected, replaceWith(changed));
     });
-  const commonTime = common && `at ${inMs(toMicroseconds(common.atMs))}`;
+  const commonTime = common && (common.atMs === crash.place.atMs ? 'at once' : `at ${nameTime(common)}`);
   const describe = (): string => {
     if (commonTime !== null) return `${restart} ${commonTime} ${disk(losesDisk)}`;
     if (restarts.length === 0) return losesDisk ? `${staysDown} ${disk(true)}` : staysDown;

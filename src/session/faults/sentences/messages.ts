@@ -27,6 +27,7 @@ import {
   hasBegun,
   listToggles,
   nameSet,
+  nameTime,
   type Option,
   type Replacement,
   type Sentence,
@@ -158,10 +159,10 @@ function describeSpan(
   viewWord: string,
   context: FaultContext,
 ): string {
-  const start = inMs(toMicroseconds(place.atMs));
+  const start = nameTime(place);
   if (isOnce) return context.isPrepared ? `once, at ${start}` : 'once';
   const inView = view === null ? '' : `in ${viewWord || 'view'} ${view} `;
-  if (end !== null) return `${inView}from ${start} to ${inMs(toMicroseconds(end.place.atMs))}`;
+  if (end !== null) return `${inView}from ${start} to ${nameTime(end.place)}`;
   if (context.isPrepared) return `${inView}from ${start} on`;
   return inView.trim() || 'from now on';
 }

@@ -1,7 +1,6 @@
 /** "Cut off R3 until I heal it, and hold its messages". */
 import { rulesAfter, type StandingRule } from '../../../core/kernel/commands/standing-rules.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { inMs } from '../../../core/kernel/time-text.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { plural } from '../../../core/text/names.ts';
 import type { Place } from '../../branches/intervention.ts';
@@ -17,6 +16,7 @@ import {
   hasBegun,
   listToggles,
   nameSet,
+  nameTime,
   type Replacement,
   type Sentence,
   toPlace,
@@ -46,7 +46,7 @@ export function readPartition(context: FaultContext): Sentence | null {
     place: toPlace(first),
     end,
   };
-  const start = context.isPrepared ? ` at ${inMs(toMicroseconds(first.atMs))} ` : ' ';
+  const start = context.isPrepared ? ` at ${nameTime(first)} ` : ' ';
   return {
     tool: 'partition',
     affected: planPartition(partition).affected,
@@ -115,7 +115,7 @@ function sideChoice(partition: Partition): Choice {
 function endChoice(partition: Partition, context: FaultContext): Choice | string {
   const { end } = partition;
   const endless = context.isPrepared ? 'for good' : 'until I heal it';
-  const text = end === null ? endless : `until ${inMs(toMicroseconds(end.place.atMs))}`;
+  const text = end === null ? endless : `until ${nameTime(end.place)}`;
   if (end?.isShared) return text;
   const healed = { ...partition, end: { place: context.now, isShared: false } };
   return {

@@ -1,9 +1,7 @@
 /** "R0 lies, and you choose what it says", and "A balance in R1’s ledger is corrupted". */
 import { affects } from '../../../core/kernel/commands/traits.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { inMs } from '../../../core/kernel/time-text.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
-import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { titleClause } from '../../../core/text/lies.ts';
 import { endpointName } from '../../../core/text/names.ts';
 import type { NewAction } from '../../branches/without/replay.ts';
@@ -15,6 +13,7 @@ import {
   endOfInstant,
   type FaultContext,
   NOTHING_AFFECTED,
+  nameTime,
   type Sentence,
   toPlace,
 } from './sentence.ts';
@@ -29,7 +28,7 @@ export function readLie(context: FaultContext): Sentence | null {
   const latest = own.findLast((command) => command.do === 'behave' && command.as !== 'honest') ?? lie;
   const title = run.assembly.manifest.behaviours[String('as' in latest && latest.as)]?.title;
   const [cure] = fault.cures;
-  const end = cure === undefined ? '' : ` until ${inMs(toMicroseconds(cure.atMs))}`;
+  const end = cure === undefined ? '' : ` until ${nameTime(cure)}`;
   const describe = (): string => {
     if (isPlayed) return ', and you choose what it says';
     if (isScripted(run.assembly, replica)) return ': it sends only the messages that suit its plan';
@@ -69,7 +68,7 @@ export function readCorruption(context: FaultContext): Sentence | null {
     swapReplicas([...causes, ...dependents], replica, other),
   );
   const repair = dependents.find((command) => command.do === 'corrupt' && Number(command.delta) < 0);
-  const end = repair === undefined ? '' : `, and repaired at ${inMs(toMicroseconds(repair.atMs))}`;
+  const end = repair === undefined ? '' : `, and repaired at ${nameTime(repair)}`;
   const where = disk ? 'on the disk of ' : 'in the ledger of ';
   return {
     tool: 'corrupt',
@@ -80,7 +79,7 @@ export function readCorruption(context: FaultContext): Sentence | null {
 /** The user knows when their own fault began. */
 function describeStart({ fault, isPrepared }: FaultContext): string {
   const [{ atMs }] = fault.causes;
-  return isPrepared && atMs > 0 ? ` after ${inMs(toMicroseconds(atMs))}` : '';
+  return isPrepared && atMs > 0 ? ` after ${nameTime({ atMs })}` : '';
 }
 
 function replicaChoice(

@@ -3,6 +3,8 @@
  * has a file that reads such a sentence from the commands, so a sentence is stored nowhere.
  */
 import type { Endpoint } from '../../../core/kernel/ids.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { endpointName, endpointNames, formatCount } from '../../../core/text/names.ts';
 import { type Intervention, isBefore, type Place } from '../../branches/intervention.ts';
 import type { NewAction } from '../../branches/without/replay.ts';
@@ -88,6 +90,11 @@ export function nameSet(members: readonly Endpoint[]): string {
   const clients = members.length - replicas;
   const counts = [replicas && formatCount(replicas, 'replica'), clients && formatCount(clients, 'client')];
   return counts.filter(Boolean).join(' and ');
+}
+
+/** Random timeouts give times with decimals, which say nothing in a sentence. */
+export function nameTime({ atMs }: Place): string {
+  return inMs(toMicroseconds(atMs < 10 ? atMs : Math.round(atMs)));
 }
 
 export function toPlace({ atMs, after }: Place): Place {
