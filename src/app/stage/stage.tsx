@@ -372,6 +372,8 @@ function useWalk(box: RefObject<HTMLElement | null>, frame: Frame) {
   // When Drop has taken the message, the focus goes on to the next one.
   const at =
     found < 0 && message !== null && isToolUsed ? Math.min(message.index, flights.length - 1) : found;
+  // Otherwise the message would take the focus again when an edit brings it back.
+  if (message !== null && at < 0) setMessage(null);
 
   const walk = (by: number, { target }: { readonly target: EventTarget }) => {
     if (!(target instanceof Element)) return false;
