@@ -5,18 +5,20 @@ import { coversLink } from '../../core/kernel/commands/standing-rules.ts';
 import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
-import type { Note, ScenarioCommand } from '../../core/scenario/types.ts';
+import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { nextPayment, requestTo } from '../faults/payments.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { planRivalPayments } from '../faults/rival-payments.ts';
 import { movedTo } from '../local-view/shown.ts';
+import type { Visit } from '../open/branches.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { forkedAt, withInterventions } from '../run/page-session.ts';
+import { forkedAt, type PageSession, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
 import { isSameRun } from '../run/session-data.ts';
+import { firstDifference } from './carried.ts';
 import { commandsInFlight } from './drops-in-flight.ts';
 import { forkRun } from './fork.ts';
 import { cursorAfterAct, hasActsAfter, type Intervention, isBefore, placeCommand } from './intervention.ts';
@@ -97,9 +99,7 @@ async function undo(session: OpenSession): Promise<Moved | Problem> {
   const last = branches.current.past.at(-1);
   if (last === undefined) return { problem: 'nothing is left to undo' };
   if (!branches.undoFork(last)) branches.undo(await forkRun(session, last.session, last.cursor), last);
-  // An edit has removed the notes about the events that it changed, and undo brings them back.
-  if (isSameRun(left, last.session) && last.act.kind !== 'edit')
-    carryNotes(session.run, left.notes, last.cursor);
+  if (isSameRun(left, last.session)) await carryNotes(session.run, left, last);
   return movedTo(session, last.cursor === 0 ? await openingCursor(session.run) : session.within(last.cursor));
 }
 
@@ -112,7 +112,7 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   const isKept = branches.redoFork(next);
   if (!isKept) branches.redo(await forkRun(session, next.session, next.cursor), next);
   const isSame = isSameRun(left, next.session);
-  if (isSame && next.act.kind !== 'edit') carryNotes(session.run, left.notes, next.cursor);
+  if (isSame) await carryNotes(session.run, left, next);
   if (next.act.kind === 'choice' || next.act.kind === 'edit') {
     // Both change the past, so the playhead's instant may now have more or fewer events before its end.
     const { cursor } = await moveFrom(session.run, 0, { kind: 'time', target: at });
@@ -128,9 +128,11 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   );
 }
 
-/** Copies the notes about the common part, up to `cursor`, to the run that is open now. */
-function carryNotes(run: PageRun, notes: readonly Note[], cursor: number): void {
-  run.session = { ...run.session, notes: joinedNotes(notes, cursor, run.session.notes) };
+/** Copies the notes about the common part to the run that is open now. An edit lies before its playhead. */
+async function carryNotes(run: PageRun, left: PageSession, { cursor, act }: Visit): Promise<void> {
+  const common =
+    act.kind === 'edit' ? Math.min(cursor, await firstDifference(run, left.interventions)) : cursor;
+  run.session = { ...run.session, notes: joinedNotes(left.notes, common, run.session.notes) };
 }
 
 /**

@@ -8,6 +8,9 @@ import { openPage } from '../support/open.ts';
 import { button, replica, textOf, useTool } from '../support/page.ts';
 
 const headline = (page: Page) => page.locator('.whole-run-headline[aria-busy="false"] strong');
+/** A gesture counts only once the picture is that of the open run. */
+const expectReady = (page: Page) =>
+  expect(page.locator('.whole-run-figure')).toHaveAttribute('data-ready', 'true');
 const handle = (page: Page) => page.getByRole('slider', { name: 'Crash of R0' });
 const diagram = (page: Page) => page.locator('.whole-run [role=application]');
 
@@ -37,6 +40,7 @@ test(
       await expectNoAxeViolations(page.locator('.whole-run'));
     },
     'the run follows a drag, and one undo takes the drag back': async (page) => {
+      await expectReady(page);
       const { x, y } = await middleOfHandle(page);
       await page.mouse.move(x, y);
       await page.mouse.down();

@@ -6,7 +6,7 @@ import * as registry from '../../../src/protocols/registry.ts';
 import { sentenceText } from '../../../src/session/frames/fault-sentence.ts';
 import { drawFault } from '../../support/app/mixed-faults.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
-import { choose, listOptions, listSentences, remove } from '../../support/app/sentences.ts';
+import { listOptions, listSentences, remove } from '../../support/app/sentences.ts';
 import { isSoak } from '../../support/suite.ts';
 
 const SEEDS = Number(process.env.RUNS ?? (isSoak ? 12 : 1));
@@ -22,7 +22,7 @@ async function addFault(page: Sandbox, rng: Rng): Promise<void> {
   if (!('problem' in answer)) await page.press(Promise.resolve(answer));
 }
 
-/** False if there was nothing to change. */
+/** False if there was nothing to change, or if the change would have interfered with another fault. */
 async function changeFault(page: Sandbox, rng: Rng): Promise<boolean> {
   const sentences = await listSentences(page);
   if (sentences.length === 0) return false;
@@ -31,7 +31,12 @@ async function changeFault(page: Sandbox, rng: Rng): Promise<boolean> {
   const { name } = choices.length > 0 ? rng.pick('choice', choices) : {};
   const options = name ? (await listOptions(page, index, name)).filter(({ isSelected }) => !isSelected) : [];
   if (options.length === 0 || rng.chance('removes', 0.25)) await remove(page, index);
-  else await choose(page, index, name, rng.pick('option', options).label);
+  else {
+    const edit = { id: sentences[index].id, choice: name, label: rng.pick('option', options).label };
+    const answer = await page.engine.editFault(page.now().frame.cursor, edit);
+    if (/nothing has changed/.test(answer.problem)) return false;
+    await page.press(Promise.resolve(answer));
+  }
   return true;
 }
 

@@ -4,7 +4,7 @@ import { layOutRun, snapToTime, stepFrom } from '../../../src/app/timeline/whole
 import * as registry from '../../../src/protocols/registry.ts';
 import { answerTime } from '../../../src/session/frames/outcome.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
-import { readSentences } from '../../support/app/sentences.ts';
+import { choose, listSentences, readSentences, remove } from '../../support/app/sentences.ts';
 import { good } from '../../support/pages.ts';
 import { everyNth } from '../../support/suite.ts';
 
@@ -105,6 +105,78 @@ describe('in the first run of PBFT', () => {
     const late = layOutRun(await preview(page, onLane('crash', 0, 10)), page.now().info);
     const [wait] = late.map.folds;
     expect(snapToTime(late, wait.at + 0.5)).toBe((wait.from + wait.to) / 2 + 10_000);
+  });
+});
+
+describe('a gesture leaves the other faults alone', () => {
+  const partition = (side, from, to) => ({ kind: 'partition', side, at: from * 1000, until: to * 1000 });
+
+  it('a partition keeps its messages beside a crash at the same moment', async () => {
+    const page = await sandbox('first-light');
+    for (const gesture of [partition([3], 30, 90), onLane('crash', 1, 30), onLane('corrupt', 2, 10)])
+      await apply(page, gesture);
+    expect(commandsOf(page).map((command) => command.do)).toEqual([
+      'corrupt',
+      'partition',
+      'drop',
+      'crash',
+      'heal',
+    ]);
+  });
+
+  it.each([10, 70])('a click at %i ms is refused on a replica that is down from 50 to 90 ms', async (ms) => {
+    const page = await sandbox('first-light');
+    for (const at of [50, 90]) await apply(page, onLane('crash', 1, at));
+    expect(await page.engine.applyGesture(0, onLane('crash', 1, ms))).toHaveProperty('problem');
+  });
+
+  it('healing is refused if it would end a later partition, or the scenario’s cuts', async () => {
+    const page = await sandbox('first-light');
+    for (const gesture of [partition([3], 10, 30), partition([0], 50, 900)]) await apply(page, gesture);
+    await page.press(page.engine.move(page.now().frame.cursor, { kind: 'time', target: 80_000 }));
+    const edit = { id: '1', choice: 'How long', label: 'until now' };
+    expect(await page.engine.editFault(page.now().frame.cursor, edit)).toHaveProperty('problem');
+    const network = { links: [{ from: 0, to: 1, cut: true }] };
+    const value = { version: 1, id: 'cut', protocol: { id: 'pbft', replicas: 4 }, network };
+    await page.press(page.engine.open({ kind: 'json', value }, 'inline'));
+    expect(await page.engine.applyGesture(0, partition([3], 10, 30))).toHaveProperty('problem');
+  });
+
+  it('a crash keeps its receivers within one sending, and counts those that it has reached', async () => {
+    const page = await sandbox('first-light');
+    await apply(page, onLane('crash', 0, 30));
+    await choose(page, 0, 'Receivers', 'R1');
+    await apply(page, move('1', 0, 35));
+    expect(commandsOf(page).map((command) => command.do)).toEqual(['crash', 'drop', 'drop']);
+    const late = await sandbox('first-light');
+    await late.play(1);
+    await late.press(late.engine.move(late.now().frame.cursor, { kind: 'step' }));
+    await late.use('crash', 0);
+    await choose(late, 0, 'Receivers', /^Nobody/);
+    expect((await listSentences(late))[0].parts).toContainEqual({ name: 'Receivers', text: 'R1' });
+  });
+
+  it('only the notes about changed events go, with a notice', async () => {
+    const page = await sandbox('first-light');
+    const commands = [
+      { atMs: 10, do: 'crash', replica: 3 },
+      { atMs: 70, do: 'recover', replica: 3 },
+    ];
+    const notes = [7, 30].map((cursor) => ({ cursor, text: 'A note' }));
+    const value = { version: 1, session: { scenario: 'first-light', commands, notes } };
+    await page.press(page.engine.open({ kind: 'json', value }, 'inline', 30));
+    await apply(page, move('1', 1, 90));
+    expect([page.now().info.notes, page.now().sideEffects !== undefined]).toEqual([[notes[0]], true]);
+    await page.press(page.engine.undo());
+    expect(page.now().info.notes).toEqual(notes);
+  });
+
+  it('of two equal crashes, the chosen one is removed', async () => {
+    const page = await sandbox('first-light');
+    await page.play(1);
+    for (const name of ['crash', 'recover', 'crash']) await page.act([{ do: name, replica: 1 }]);
+    await remove(page, 1);
+    expect(commandsOf(page).map((command) => command.do)).toEqual(['crash', 'recover']);
   });
 });
 

@@ -285,7 +285,10 @@ async function seenBy(
 }
 
 /** Clears all that refers to replicas, slots, messages or a ledger that the new run may not have. */
-function withoutLastRun({ side, cover, goal, activeTool }: UiState, info: Moved['info']): Partial<UiState> {
+function withoutLastRun(
+  { side, cover, goal, activeTool, info: before }: UiState,
+  info: Moved['info'],
+): Partial<UiState> {
   return {
     selection: null,
     pinnedSlot: null,
@@ -295,6 +298,8 @@ function withoutLastRun({ side, cover, goal, activeTool }: UiState, info: Moved[
     minimising: null,
     faultMenu: null,
     highlight: null,
+    // A class may want to predict the end of the new run.
+    ...(info.scenario.id !== before?.scenario.id && { showsEnd: false }),
     // A tool that was picked in the sandbox while the run was loading is meant for the new run.
     activeTool: activeTool && !activeTool.task ? { tool: activeTool.tool, side: [] } : null,
     lieTarget: null,

@@ -56,7 +56,7 @@ export function WholeFigure({ info, preview, children }: FigureProps): ReactNode
   };
   // A gesture is aimed at what is drawn, so it must wait while that is out of date.
   const act = (gesture: Gesture | null): void => {
-    if (gesture === null || preview.isStale) return;
+    if (gesture === null || !preview.isReady) return;
     if (layer.current !== null) showTip(tip.current, layer.current, null);
     void applyGesture(gesture);
   };
@@ -91,7 +91,12 @@ export function WholeFigure({ info, preview, children }: FigureProps): ReactNode
   };
   return (
     <>
-      <div className="timeline whole-run-figure" data-tool={tool} aria-busy={preview.isStale}>
+      <div
+        className="timeline whole-run-figure"
+        data-tool={tool}
+        data-ready={preview.isReady}
+        aria-busy={preview.isStale}
+      >
         <Walker layer={layer} words={named(`${phaseWords(drawn.phases)} ${KEYS}`)} onEnter={onEnter}>
           <div
             className="timeline-strip"

@@ -30,7 +30,7 @@ export function Handle({ edge, shown, scene, zoom, preview, positionOf }: Handle
   const gesture = useRef<{ axis: Promise<RunLayout>; at: number; x: number; y: number } | null>(null);
   const begin = (x: number, y: number): void => {
     const at = edge.at ?? preview.rest.map.timeAt(preview.rest.axis.length);
-    if (!preview.isStale) gesture.current = { axis: preview.grab(edge), at, x, y };
+    if (preview.isReady) gesture.current = { axis: preview.grab(edge), at, x, y };
   };
   const end = (finish: () => void): void => {
     void gesture.current?.axis.then(finish);

@@ -27,6 +27,8 @@ export interface Preview {
   readonly shown: RunLayout;
   /** True while a newer picture is on its way. */
   readonly isStale: boolean;
+  /** False from the start of a drag until the picture of its result has come. A gesture must wait so long. */
+  readonly isReady: boolean;
   readonly drag: Drag | null;
   /** Takes hold of an edge. Resolves to the run without it, on whose axis the hand is read. */
   grab(edge: FaultEdge): Promise<RunLayout>;
@@ -81,6 +83,7 @@ export function usePreview(info: RunInfo): Preview | null {
     rest,
     shown: dragged?.layout ?? rest,
     isStale: isMoved ? dragged?.drag.at !== drag.at : loading,
+    isReady: drag === null && !loading,
     drag,
     async grab(edge) {
       setResult(null);

@@ -33,14 +33,17 @@ export function listFaults(
     source: setting.sentence,
     remove: () => ({ scenario: setting.removeFrom(scenario), script }),
   }));
+  const keys: string[] = [];
   const scripted = findFaults(script).map((fault, index) => {
     // A later action at the start can move this one before the first event, which takes away its `after`.
     const { after: _after, ...first } = fault.causes[0];
+    const key = JSON.stringify(first);
+    keys.push(key);
     return {
       id: String(index + 1),
       name: faultName(fault.causes, typeOfMessage(run, fault.causes[0])),
       at: toMicroseconds(first.atMs),
-      key: JSON.stringify(first),
+      key: `${key} ${keys.filter((other) => other === key).length}`,
       source: fault,
       remove: () => ({ scenario, script: removeFault(script, fault) }),
     };

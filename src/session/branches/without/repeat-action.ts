@@ -49,7 +49,10 @@ export function repeatAction(action: Action, original: PageRun, other: PageRun):
       else parts.push({ ...command, message });
     }
   }
-  if (catchesFlights) parts.push(...commandsInFlight(action, now).map((part) => ({ ...part, joins: true })));
+  if (catchesFlights) {
+    const caught = commandsInFlight(action, now).map((part) => ({ ...part, joins: true }));
+    parts.splice(parts.findLastIndex((part) => affects(part, 'links')) + 1, 0, ...caught);
+  }
   return { commands: parts.map((part) => placeCommand(other.recording, cursor, part, at)), missing };
 }
 

@@ -1,7 +1,7 @@
 /** "R0 crashes after sending PRE-PREPARE to R1 and R2, and restarts at 900 ms without its disk". */
-import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import { parseEnvelopeId } from '../../../core/kernel/trace.ts';
+import { envelopeId, parseEnvelopeId } from '../../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { plural } from '../../../core/text/names.ts';
 import { isBefore, type Place } from '../../branches/intervention.ts';
@@ -31,6 +31,8 @@ interface Crash {
   readonly place: Place;
   /** Who does not get the last messages that the replica has sent. */
   readonly missed: readonly Endpoint[];
+  /** When it has sent them. If the crash moves to another sending, nobody misses that. */
+  readonly sentAt: TimeUs | undefined;
   readonly restarts: readonly { readonly replica: ReplicaId; readonly place: Place }[];
 }
 
@@ -39,8 +41,11 @@ export function readCrash(context: FaultContext): Sentence | null {
   const [first] = causes;
   if (cures.some((cure) => !dependents.includes(cure))) return null;
   const drops = dependents.flatMap((command) => ('message' in command ? String(command.message) : []));
+  const replicas = causes.flatMap((cause) => ('replica' in cause ? cause.replica : [])).sort((a, b) => a - b);
+  const sent = findLastSent(replicas, context.frame);
   const crash: Crash = {
-    replicas: causes.flatMap((cause) => ('replica' in cause ? cause.replica : [])).sort((a, b) => a - b),
+    replicas,
+    sentAt: sent[0]?.sentAt,
     losesDisk: first.do === 'lose-disk',
     place: toPlace(first),
     missed: drops.map((id) => parseEnvelopeId(id).to),
@@ -48,9 +53,8 @@ export function readCrash(context: FaultContext): Sentence | null {
       'replica' in cure ? { replica: cure.replica, place: toPlace(cure) } : [],
     ),
   };
-  const sent = findLastSent(crash, context.frame);
   if (drops.some((id) => !sent.some((flight) => flight.id === id))) return null;
-  const receivers = sent.length > 0 ? [' to ', receiversChoice(crash, sent)] : [];
+  const receivers = sent.length > 0 ? [' to ', receiversChoice(crash, sent, context)] : [];
   return {
     tool: 'crash',
     affected: replaceWith(crash).affected,
@@ -66,8 +70,8 @@ export function readCrash(context: FaultContext): Sentence | null {
   };
 }
 
-/** The last messages of a single replica, as long as they are all in flight. */
-function findLastSent({ replicas }: Crash, { inFlight }: Frame): readonly Flight[] {
+/** Those of a single replica's last messages that are still in flight. */
+function findLastSent(replicas: Crash['replicas'], { inFlight }: Frame): readonly Flight[] {
   if (replicas.length > 1) return [];
   const own = inFlight.filter(({ from, idle, held }) => from === replicas[0] && !idle && !held);
   const step = own.reduce((latest, { sentStep }) => Math.max(latest, sentStep), 0);
@@ -78,7 +82,8 @@ function replaceWith(crash: Crash, isShown = false): Replacement {
   const { replicas, missed, place } = crash;
   const crashes = replicas.map((replica) => ({ do: crash.losesDisk ? 'lose-disk' : 'crash', replica }));
   const plan: NewAction['plan'] = (run, cursor) => {
-    const lost = findLastSent(crash, run.frame(cursor)).filter(({ to }) => missed.includes(to));
+    const sent = findLastSent(replicas, run.frame(cursor));
+    const lost = sent.filter(({ to, sentAt }) => sentAt === crash.sentAt && missed.includes(to));
     return [...crashes, ...lost.map(({ id }) => ({ do: 'drop', message: id }))];
   };
   const later = crash.restarts.filter((restart) => !isBefore(restart.place, place));
@@ -100,7 +105,7 @@ function listEdges(crash: Crash): readonly Edge[] {
     at,
     min: 0,
     max: restarts.length === 0 ? null : Math.min(...byTime.keys()) - 1,
-    moveTo: (place) => (place === null ? [] : replaceWith({ ...crash, place, missed: [] }).actions),
+    moveTo: (place) => (place === null ? [] : replaceWith({ ...crash, place }).actions),
   };
   const ends = [...byTime].map(([time, same]): Edge => {
     const others = restarts.filter((restart) => !same.includes(restart));
@@ -172,7 +177,18 @@ function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultConte
   return { name: 'When', text, listOptions };
 }
 
-function receiversChoice(crash: Crash, sent: readonly Flight[]): Choice {
+/** Who has received the same message already, so that the crash comes too late for them. */
+function listArrived([flight]: readonly Flight[], { run, frame }: FaultContext): readonly Endpoint[] {
+  const { flights } = run.recording.pictureAt(frame.cursor);
+  const cause = flights.get(flight?.id ?? '')?.cause ?? -1;
+  const copies = run.recording.event(cause)?.sent ?? [];
+  return copies
+    .filter((copy) => copy.lost === null && copy.dueAt <= frame.at && !flights.has(envelopeId(copy)))
+    .map(({ to }) => to);
+}
+
+function receiversChoice(crash: Crash, sent: readonly Flight[], context: FaultContext): Choice {
+  const arrived = listArrived(sent, context);
   const all = sortEnds(sent.map(({ to }) => to));
   const reached = all.filter((to) => !crash.missed.includes(to));
   const isAll = crash.missed.length === 0;
@@ -180,12 +196,12 @@ function receiversChoice(crash: Crash, sent: readonly Flight[]): Choice {
     replaceWith({ ...crash, missed: all.filter((to) => !ends.includes(to)) });
   return {
     name: 'Receivers',
-    text: isAll && all.length > 1 ? 'all' : nameSet(reached),
+    text: isAll && all.length + arrived.length > 1 ? 'all' : nameSet(sortEnds([...arrived, ...reached])),
     listOptions: () => [
       // After "All", a click on one replica means that replica alone.
       ...listToggles(all, isAll ? [] : reached, withReached),
       createOption('All', isAll, withReached(all)),
-      createOption('Nobody', reached.length === 0, withReached([])),
+      createOption(arrived.length > 0 ? 'Nobody else' : 'Nobody', reached.length === 0, withReached([])),
     ],
   };
 }

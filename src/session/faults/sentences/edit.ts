@@ -7,10 +7,11 @@ import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import { type Scenario, type ScenarioCommand, toMicroseconds } from '../../../core/scenario/types.ts';
 import { formatCount } from '../../../core/text/names.ts';
+import { commandCursor } from '../../branches/carried.ts';
 import { forkRun } from '../../branches/fork.ts';
 import { isBefore, type Place, placeCommand } from '../../branches/intervention.ts';
 import { type RunFault, withoutFellow } from '../../branches/without/faults.ts';
-import { findSamePlace } from '../../branches/without/repeat-action.ts';
+import { type Action, findSamePlace } from '../../branches/without/repeat-action.ts';
 import {
   type NewAction,
   placeOf,
@@ -19,13 +20,14 @@ import {
   replay,
   type Step,
 } from '../../branches/without/replay.ts';
-import { findFaults, type ScriptFault } from '../../branches/without/script-faults.ts';
+import { findFaults, readScript, type ScriptFault } from '../../branches/without/script-faults.ts';
 import { movedTo } from '../../local-view/shown.ts';
 import type { Moved, Problem } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
 import { cursorAt, moveFrom } from '../../playback/moves.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { forkedAt, type PageSession, withInterventions, withScenario } from '../../run/page-session.ts';
+import { findConflict } from './conflicts.ts';
 import { createOwnTest } from './read.ts';
 
 export interface Change {
@@ -89,13 +91,31 @@ export async function planChange(
   const replayed = await replay(original, scenario, bareSteps, changedAt);
   const changed = toSession(original.run, scenario, change, steps, replayed);
   if ('problem' in changed) return changed;
+  const edited = typeof fault?.source === 'object' ? fault.source.causes[0] : undefined;
+  const conflict = actions.length === 0 ? null : findConflict(change.script, edited, changed);
+  if (conflict !== null) return { problem: conflict };
   const now = placeCommand(session.run.recording, cursor, { do: '' });
+  const common =
+    fault?.at === null ? 0 : findLastCommonCursor(original.run, change.script, readScript(changed));
+  const withNotes = forkedAt({ ...changed, notes: session.run.session.notes }, common);
   return {
-    changed: forkedAt(changed, cursorAt(original.run, changedAt - 1)),
+    changed: withNotes,
     run: replayed.run,
     cursor: await findPlayhead(original.run, replayed, now, steps, actions),
-    sideEffects: describeSideEffects(replayed),
+    sideEffects: describeSideEffects(replayed, session.run.session.notes.length - withNotes.notes.length),
   };
+}
+
+/** The notes up to this cursor are about events that both scripts share. */
+function findLastCommonCursor(
+  run: PageRun,
+  one: readonly SingleCommand[],
+  other: readonly SingleCommand[],
+): number {
+  let same = 0;
+  while (same < Math.min(one.length, other.length) && isSameData(one[same], other[same])) same++;
+  const differing = [...one.slice(same, same + 1), ...other.slice(same, same + 1)];
+  return Math.min(...differing.map((command) => commandCursor(run, command)));
 }
 
 /** The last copy, because a drag plans many changes of the same session. */
@@ -125,12 +145,19 @@ function listSteps(open: PageRun, { script, fault, actions }: Change): readonly 
     const command = first?.do === 'behave' ? withoutFellow(original, first.replica) : original;
     const last = steps.at(-1);
     const action = last?.isOwn === isOwn(original) && !('place' in last.step) ? last.step : null;
-    if (action === null || isBefore(action[0], command))
+    if (action === null || !continuesAction(action, command))
       steps.push({ step: [command], isOwn: isOwn(original) });
     else steps.splice(-1, 1, { step: [...action, command], isOwn: isOwn(original) });
   }
   if (fault === null) steps.push(...actions.map((step) => ({ step, isOwn: true })));
   return steps.sort((a, b) => comparePlaces(placeOf(a.step), placeOf(b.step)));
+}
+
+/** Two faults at the same place are repeated one after the other, so that each keeps its own messages. */
+function continuesAction(action: Action, command: SingleCommand): boolean {
+  const [first] = action;
+  const maySend = action.some((part) => part.do === 'say' || part.do === 'duplicate');
+  return !isBefore(first, command) && (command.joins === true || command.do === first.do || maySend);
 }
 
 function comparePlaces(a: Place, b: Place): number {
@@ -195,7 +222,7 @@ async function findPlayhead(
 }
 
 /** Empty if all other actions are still possible. */
-function describeSideEffects({ unmatched, refused }: Replay): string {
+function describeSideEffects({ unmatched, refused }: Replay, lostNotes: number): string {
   const describe = (words: readonly string[], one: string, many: string): string[] => {
     if (words.length === 0) return [];
     if (words.length === 1) return [`One later action ${one}: ${words[0]}.`];
@@ -208,5 +235,8 @@ function describeSideEffects({ unmatched, refused }: Replay): string {
       'no longer find their messages, so they are removed',
     ),
     ...describe(refused, 'now has no effect', 'now have no effect'),
+    ...(lostNotes === 0
+      ? []
+      : [`${formatCount(lostNotes, 'later note is', 'later notes are')} removed too.`]),
   ].join(' ');
 }

@@ -42,6 +42,10 @@ export function readLie(context: FaultContext): Sentence | null {
 function liarChoice(liar: ReplicaId, isPlayed: boolean, context: FaultContext): Choice | string {
   const { causes, dependents, cures } = context.fault;
   const [lie] = causes;
+  // Liars that the user plays have planned their lies together.
+  const { commands } = context.run.assembly.plan;
+  if (isPlayed && commands.some((command) => command.do === 'behave' && command.replica !== liar))
+    return endpointName(liar);
   if (isPlayed)
     return replicaChoice(liar, context, (replica) => [
       {
