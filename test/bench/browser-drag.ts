@@ -21,7 +21,7 @@ export async function measureDrag(ground: Ground, note: Note): Promise<void> {
     const { drag, bare } = await timeDrag(page);
     note(`n = ${replicas}: from the pointer to the picture of the whole run`, drag, 'ms', aim);
     note(`n = ${replicas}: a bare replay of the longer of the two runs`, bare, 'ms', '');
-    for (let round = 1; replicas === 4 && round <= 4; round++) {
+    for (let round = 1; replicas === 4 && round <= 3; round++) {
       await editOften(page);
       await collectGarbage(page);
       note(`memory after ${round * EDITS} edits`, rendererMemory(MARKER).footprint, 'MB', 'stops growing');

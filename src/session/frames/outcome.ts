@@ -28,6 +28,10 @@ export interface Outcome {
   readonly leaderChanges: number;
   /** The liars that the user plays. They were taken to send what the page offers. */
   readonly playedLiars: readonly ReplicaId[];
+  /** True if a message is still held at the end. It was taken never to be released. */
+  readonly isHolding: boolean;
+  /** True if more replicas are faulty at the end than the protocol's liveness tolerates. */
+  readonly hasLostLiveness: boolean;
   /** Null unless all requests come from one client. */
   readonly client: { readonly id: ClientId; readonly name: string | undefined } | null;
   /** Null if the protocol takes requests. */

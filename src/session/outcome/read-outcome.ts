@@ -3,6 +3,7 @@ import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { listControlled } from '../choices/control.ts';
 import { withRepairs } from '../faults/repairs.ts';
 import type { Frame } from '../frames/frame.ts';
+import { isHeldBack } from '../frames/holding.ts';
 import type { Outcome, OutcomeValue } from '../frames/outcome.ts';
 import { listUndecided } from '../frames/undecided.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
@@ -27,6 +28,8 @@ export function readOutcome({ run, ending }: PlayedCopy): Outcome {
     corrupted: frame.replicas.filter(({ corrupted }) => corrupted).map(({ id }) => id),
     leaderChanges: countLeaderChanges(run, executions),
     playedLiars: [...listControlled(run, run.length)].sort((a, b) => a - b),
+    isHolding: frame.inFlight.some((flight) => isHeldBack(flight, frame.at)),
+    hasLostLiveness: frame.faulty.liveness.broken.some(({ kind }) => kind === 'count'),
     client: isOnlyClient ? { id: client.id, name: frame.names?.clients?.[client.id] } : null,
     did: frame.task?.did ?? null,
   };

@@ -1,6 +1,7 @@
 /** "How does it end?" for the faults of a lecture. */
 import { expect, it } from 'vitest';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { HOLD_MS } from '../../../src/session/frames/holding.ts';
 import { answerTime, isSameOutcome } from '../../../src/session/frames/outcome.ts';
 import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
 import { withoutMarks } from '../../../src/session/narration/text/values.ts';
@@ -98,6 +99,25 @@ it('foresees the fork that only the preselected choices of two liars bring about
   const { kind, outcome } = await ask(page.engine);
   await page.play();
   expect([kind, outcome.at, outcome.playedLiars]).toEqual(['violated', page.now().frame.at, [0, 1]]);
+});
+
+it.each([
+  { crashed: [3], hasLostLiveness: false },
+  { crashed: [2, 3], hasLostLiveness: true },
+])('warns of the next request only if the late crashes of $crashed are too many', async (wanted) => {
+  const commands = wanted.crashed.map((replica) => ({ atMs: 500, do: 'crash', replica }));
+  const { outcome } = await reportOn({ commands });
+  expect(outcome).toMatchObject({ ending: 'finished', hasLostLiveness: wanted.hasLostLiveness });
+});
+
+it.each([
+  { byMs: HOLD_MS, isHolding: true },
+  { byMs: 50, isHolding: false },
+])('assumes that messages are never released only if a delay of $byMs ms holds them', async (wanted) => {
+  const { outcome } = await reportOn({
+    commands: [{ atMs: 0, do: 'delay-all', to: [3], byMs: wanted.byMs }],
+  });
+  expect(outcome.isHolding).toBe(wanted.isHolding);
 });
 
 it('claims no end, and no lack of difference, for a run that is too long', async () => {

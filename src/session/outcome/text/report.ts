@@ -36,15 +36,23 @@ export function listCaveats({ outcome, effects, untried }: OutcomeReport): reado
       ? 'The run is too long to try its faults one by one.'
       : `Only ${effects.length} of the faults were tried one by one.`;
   const isCapped = untried > 0 && outcome.ending !== 'limit';
-  return [...listAssumptions([outcome]), ...(isCapped ? [capped] : [])];
+  const isAtRisk = outcome.ending === 'finished' && outcome.did === null && outcome.hasLostLiveness;
+  return [
+    ...(isAtRisk ? ['With these faults, a further request might get no answer.'] : []),
+    ...listAssumptions([outcome]),
+    ...(isCapped ? [capped] : []),
+  ];
 }
 
-/** Empty unless the user plays a liar in one of these runs. */
+/** Empty unless the user plays a liar or holds a message in one of these runs. */
 export function listAssumptions(outcomes: readonly Outcome[]): readonly string[] {
   const liars = [...new Set(outcomes.flatMap(({ playedLiars }) => playedLiars))];
-  if (liars.length === 0) return [];
   const keeps = plural(liars.length, 'keeps its story', 'keep their story');
-  return [`This assumes that ${endpointNames(liars)} ${keeps}.`];
+  const clauses = [
+    ...(liars.length > 0 ? [`${endpointNames(liars)} ${keeps}`] : []),
+    ...(outcomes.some(({ isHolding }) => isHolding) ? ['the held messages are never released'] : []),
+  ];
+  return clauses.length === 0 ? [] : [`This assumes that ${clauses.join(', and that ')}.`];
 }
 
 /** "Without it: 100 ms" */
@@ -67,7 +75,8 @@ function summariseDifference(own: Outcome, other: Outcome): string {
   const time = formatTime(answerTime(own));
   if (other.ending === 'violated') return 'no violation';
   const values = nameValues(own.values);
-  if (own.did !== null && values !== nameValues(other.values)) return values ?? 'no decision';
+  if (own.did !== null && values !== nameValues(other.values))
+    return values === null ? 'no decision' : `${values} is ${own.did}`;
   if (other.ending !== 'finished' || time !== formatTime(answerTime(other))) return time;
   if (own.behind.join() !== other.behind.join())
     return `${own.behind.length === 0 ? 'nobody' : nameReplicas(own.behind)} behind`;
