@@ -78,7 +78,7 @@ export function sentenceCase(text: string): string {
   return /^c\d/.test(text) ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }
 
-/** "Paid: 2 equal replies." for a text that may lack its capital and its full stop. */
+/** Gives a text the capital and the full stop that it may lack. */
 export function wholeSentence(text: string): string {
   return withFullStop(sentenceCase(text.trim()));
 }

@@ -29,7 +29,7 @@ import { withHoldingPartition } from './holding.ts';
 import type { ClientPicture, LinkPicture, Picture, ReplicaPicture } from './picture.ts';
 import { findMissing, type ReplySource, tallyReplies } from './reply-tally.ts';
 import { isMouthpiece, taskOf, viewWordFor } from './task.ts';
-import { describeOutcome, explainEvent, shortResult, type Wording } from './text/explain.ts';
+import { describeOutcome, explainEvent, resultWords, shortResult, type Wording } from './text/explain.ts';
 
 /** Everything that a frame needs besides the picture. */
 export interface FrameSource extends ReplySource {
@@ -309,6 +309,7 @@ function buildClientFrame(id: ClientFrame['id'], client: ClientPicture, source: 
     operation: reading,
     state: result === null ? ('waiting' as const) : refused ? ('rejected' as const) : ('accepted' as const),
     ...held,
+    ...(result !== null && { result: resultWords(result, source.wording) }),
     outcome: result === null ? null : describeOutcome(result, held.equal.length, source.wording),
   };
   const owner = onlyAccount !== undefined && { onlyAccount };

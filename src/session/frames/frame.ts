@@ -290,6 +290,8 @@ export interface ClientFrame {
     readonly weights?: readonly number[];
     /** "paid: 2 equal replies" once answered. */
     readonly outcome: string | null;
+    /** "paid" once answered. */
+    readonly result?: string;
     /** What the client was told, if it asked for a balance: "75 USD". */
     readonly balance?: string;
   } | null;

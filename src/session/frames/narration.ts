@@ -105,7 +105,7 @@ export interface Narration {
   readonly alarm?: readonly string[];
   /** The sentence of the frame's `line`, with the names of values in place of their hashes. */
   readonly lastEvent?: string;
-  /** What the user's act means for a payment that is committed. */
+  /** What the user's act means for a payment that is committed, or for a leader that recovers. */
   readonly consequence?: string;
   /** The request whose replies are the news of this delivery. */
   readonly request?: { readonly client: ClientId; readonly timestamp: number } | undefined;

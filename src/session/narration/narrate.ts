@@ -41,6 +41,7 @@ import { lastEventWords } from './sentences/last-event.ts';
 import { lieCause, tellFailedLie } from './sentences/lies.ts';
 import { returnedPaymentWords } from './sentences/lost-payments.ts';
 import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
+import { formerLeaderWords } from './sentences/recovery.ts';
 import { chooseRequest, replyWords } from './sentences/replies.ts';
 import {
   cutOffCandidateWords,
@@ -68,7 +69,7 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
   const reason = violationReason(told.facts, telling) ?? mainReason(told.facts, telling);
   const lastEvent = lastEventWords(telling);
-  const consequence = top && survivingCommitWords(top, telling);
+  const consequence = formerLeaderWords(telling) || (top && survivingCommitWords(top, telling));
   const request = chooseRequest(told.facts, frame, telling.start);
   const repairs = repairsInFlight(telling.earlier, frame);
   return {

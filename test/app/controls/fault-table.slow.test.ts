@@ -44,7 +44,8 @@ async function expectAnswer(page: Sandbox): Promise<string> {
   if (replicas.every(({ behaviour }) => !['collude', 'twin'].includes(behaviour)))
     expect(moving, words).toEqual([]);
   if (frame.task === undefined) expect(answers(frame)).toBeGreaterThanOrEqual(info.load?.count ?? 1);
-  else if (said.rest.kind !== 'no-sender') expect(said.rest.kind, words).toBe('decided');
+  else if (!['no-sender', 'few-votes'].includes(said.rest.kind))
+    expect(said.rest.kind, words).toBe('decided');
   return `rests ${said.rest.kind}`;
 }
 

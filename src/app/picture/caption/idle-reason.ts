@@ -9,6 +9,8 @@ import type { RunInfo } from '../../../session/open/run-info.ts';
 export type IdleReason =
   /** Where replicas decide once: all have, or the sender is not heard, or the others cannot go on. */
   | { readonly kind: 'decided' | 'no-sender' | 'stuck' }
+  /** The sender is out, and this replica has voted for its value, but lacks a quorum of such votes. */
+  | { readonly kind: 'few-votes'; readonly replica: ReplicaId; readonly vote: string }
   /** Liars that act together have not forked the log. The honest replicas are connected, or already apart. */
   | { readonly kind: 'needs-split' | 'needs-payments' }
   | { readonly kind: 'no-quorum' | 'leader-not-missed' | 'no-request' }
@@ -32,7 +34,7 @@ export function whyAtRest(frame: Frame): IdleReason | null {
   const { task, replicas, clients, cuts, faulty, line } = frame;
   const isSound = !replicas.some(isOut) && faulty.restarted === undefined;
   if (isSound && cuts.length === 0 && line?.where !== 'session') return null;
-  if (task !== undefined) return { kind: taskRest(frame, task.sender) };
+  if (task !== undefined) return taskRest(frame, task.sender);
   if (clients.some(({ request }) => request?.state === 'waiting')) return null;
   if (replicas.some(({ behaviour, status }) => behaviour === 'collude' && status === 'up'))
     return { kind: areHonestApart(frame) ? 'needs-payments' : 'needs-split' };
@@ -46,12 +48,16 @@ export function whyAtRest(frame: Frame): IdleReason | null {
   return { kind: leaders.every(isOut) ? 'leader-not-missed' : 'no-request' };
 }
 
-function taskRest(frame: Frame, sender: ReplicaId | null): 'decided' | 'no-sender' | 'stuck' {
-  if (listUndecided(frame).length === 0) return 'decided';
-  const isUnheard = frame.replicas.every(({ decided }) => decided === undefined);
-  return isUnheard && frame.replicas.some((replica) => replica.id === sender && isOut(replica))
-    ? 'no-sender'
-    : 'stuck';
+function taskRest(frame: Frame, sender: ReplicaId | null): IdleReason {
+  const { replicas } = frame;
+  if (listUndecided(frame).length === 0) return { kind: 'decided' };
+  const hasAnyDecided = replicas.some(({ decided }) => decided !== undefined);
+  const isSenderOut = replicas.some((replica) => replica.id === sender && isOut(replica));
+  if (hasAnyDecided || !isSenderOut) return { kind: 'stuck' };
+  for (const { id, waiting } of replicas.filter((replica) => !isOut(replica)))
+    if (waiting && 'needs' in waiting && waiting.from.includes(id))
+      return { kind: 'few-votes', replica: id, vote: waiting.type };
+  return { kind: 'no-sender' };
 }
 
 /** True if its election timer runs although no request waits. */

@@ -10,6 +10,7 @@ import {
   joinWithAnd,
   numberWord,
   plural,
+  pluralOf,
   wholeSentence,
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
@@ -169,8 +170,8 @@ function doneWords(frame: Frame): readonly string[] {
   if (answers > 1)
     return [`${answers === 2 ? 'Both' : `All ${groupDigits(answers)}`} requests are answered.`];
   if (frame.narration?.facts[0]?.kind === 'answer') return frame.narration.sentences;
-  const outcome = clients.find(({ accepted }) => accepted > 0)?.request?.outcome ?? '';
-  return ['The client has its answer.', wholeSentence(outcome)];
+  const result = clients.find(({ accepted }) => accepted > 0)?.request?.result;
+  return ['The client has its answer.', result === undefined ? '' : `The result is “${result}”.`];
 }
 
 /** True if the caption begins with a key event in which every honest replica decides. */
@@ -203,6 +204,10 @@ function reasonWords(rest: IdleReason, { task }: Frame): string {
       return 'Nothing more happens: a decision is final.';
     case 'no-sender':
       return `The others wait for the value of R${task?.sender}, and no timer ends that wait.`;
+    case 'few-votes': {
+      const sent = `R${rest.replica} has the value and has sent its ${rest.vote}`;
+      return `${sent}, but it lacks a quorum of ${pluralOf(rest.vote)}, and no timer ends that wait.`;
+    }
     case 'stuck':
       return 'Nothing more happens: the messages that they wait for do not come.';
     case 'needs-split':

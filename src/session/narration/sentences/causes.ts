@@ -198,8 +198,10 @@ function successionWords({ others = [] }: Fact, { run, frame, ranked }: Telling)
   const previous = frame.replicas[Number(others[0])];
   const timeout = ranked.find(({ kind }) => kind === 'timeout');
   if (previous === undefined) return '';
-  if (timeout && (leadersAtTimeout(timeout, run)?.includes(previous.id) ?? true))
-    return about(timeout.who, `{who} timed out under the previous leader, R${previous.id}.`);
+  // The leader's own timer may run out too, but it has not waited for itself.
+  const followers = timeout?.who.filter((id) => id !== previous.id) ?? [];
+  if (timeout && followers.length > 0 && (leadersAtTimeout(timeout, run)?.includes(previous.id) ?? true))
+    return about(followers, `{who} timed out under the previous leader, R${previous.id}.`);
   return isAbsent(previous) ? `The previous leader, R${previous.id}, is ${faultOf(previous)}.` : '';
 }
 

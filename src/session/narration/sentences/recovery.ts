@@ -1,0 +1,34 @@
+/** Tells what a restart means for a leader that has lost its office by it. */
+
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Fact } from '../../frames/narration.ts';
+import { viewName } from '../../frames/text/glyphs.ts';
+import type { Telling } from './facts.ts';
+
+/** Empty unless the last event is the recovery of a leader that is now a follower. */
+export function formerLeaderWords(telling: Telling): string {
+  const { run, frame } = telling;
+  if (frame.line === null || frame.viewer !== undefined) return '';
+  const event = run.recording.glance(frame.line.event);
+  if (event?.kind !== 'command' || event.command.do !== 'recover' || event.refused !== null) return '';
+  const id = event.command.replica;
+  const glyph = frame.replicas[id]?.glyph;
+  if (glyph?.role !== 'follower' || !wasLeaderAtCrash(id, telling)) return '';
+  const returns = 'It was the leader when it crashed, but it comes back as a follower.';
+  const successor = frame.replicas
+    .filter((other) => other.glyph?.leaders.includes(other.id) && other.glyph.view > glyph.view)
+    .toSorted((a, b) => (b.glyph?.view ?? 0) - (a.glyph?.view ?? 0))[0];
+  if (!successor?.glyph) return returns;
+  return `${returns} It does not know yet that R${successor.id} leads ${viewName(successor.glyph)}.`;
+}
+
+function wasLeaderAtCrash(id: ReplicaId, { run, earlier }: Telling): boolean {
+  const isCrash = ({ kind, event: index }: Fact): boolean => {
+    const event = kind === 'command' ? run.recording.glance(index) : undefined;
+    if (event?.kind !== 'command' || event.refused !== null) return false;
+    return event.command.do === 'crash' && event.command.replica === id;
+  };
+  const crash = earlier.findLast(isCrash);
+  const state = crash && run.recording.stateAt(id, crash.event);
+  return !!state && run.assembly.manifest.glyph(state.protocol, run.contextOf(id)).leaders.includes(id);
+}
