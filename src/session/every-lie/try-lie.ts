@@ -31,7 +31,7 @@ export async function tryLie(
   const alarm = played.run.recording.log.marks.find(({ broken }) => broken !== undefined);
   const isUnsafe = alarm?.broken?.kind === 'always';
   if (outcome.did === null) return { outcome, isUnsafe, ...readFirstPayment(played.run, start) };
-  const decided = outcome.values.flatMap(({ name }) => name ?? []).sort();
+  const decided = outcome.values.flatMap(({ name }) => name ?? []);
   return { outcome, isUnsafe, decided, wait: null, leavesBehind: false };
 }
 
@@ -45,12 +45,12 @@ function readFirstPayment(run: PageRun, start: number): Pick<LieResult, 'decided
     .filter(({ replica, commands }) => honest.includes(replica) && commands.length > 0);
   const earlier = new Set(executions.filter(({ cursor }) => cursor <= start).map(({ slot }) => slot));
   const first = executions.find(({ slot }) => !earlier.has(slot));
-  const ofSlot = executions.filter(({ slot }) => slot === first?.slot);
+  const ofSlot = executions.filter(({ slot }) => slot === first?.slot).sort((a, b) => a.replica - b.replica);
   const letters = ofSlot.flatMap(
     ({ commands: [request], cursor }) =>
       (request && values.letterOfRequest(request.client, request.timestamp, cursor)) ?? [],
   );
-  const decided = [...new Set(letters)].sort();
+  const decided = [...new Set(letters)];
 
   const answer = work.acceptances.slice().find(({ cursor }) => cursor > (first?.cursor ?? start));
   if (answer === undefined) return { decided, wait: null, leavesBehind: false };

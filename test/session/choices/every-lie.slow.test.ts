@@ -1,7 +1,11 @@
 /** "Try every lie": the groups of the table, and that each tile opens a run with its outcome. */
 import { expect, it } from 'vitest';
 import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
-import { countFewestHearers, groupLies } from '../../../src/session/every-lie/model/groups.ts';
+import {
+  countFewestHearers,
+  groupLies,
+  isLateForFewHearers,
+} from '../../../src/session/every-lie/model/groups.ts';
 import { listLies } from '../../../src/session/every-lie/model/lies.ts';
 import { listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
@@ -53,13 +57,14 @@ it('finds no fork with one liar among four PBFT replicas, and two with a second 
   const one = await tryAll(page);
   expect(one.sizes).toEqual({ 'on-time': 2, behind: 12, late: 13, violated: 0 });
   expect(countFewestHearers(one.groups, LETTERS)).toBe(2);
+  expect([1, 2].map((needed) => isLateForFewHearers(one.groups, needed))).toEqual([false, true]);
   await expectSameRuns(page, one.tried);
 
   await page.press(page.engine.addLiar(cursorOf(page), 0, 1));
   const two = await tryAll(page);
   expect(two.groups[0].lies.map(({ answer, decided }) => [answer.hears, decided])).toEqual([
     [{ 2: 'a', 3: 'b' }, ['A', 'B']],
-    [{ 2: 'b', 3: 'a' }, ['A', 'B']],
+    [{ 2: 'b', 3: 'a' }, ['B', 'A']],
   ]);
   expect(countFewestHearers(two.groups, LETTERS)).toBe(1);
   await expectSameRuns(page, two.tried);

@@ -1,7 +1,12 @@
 /** The table of every proposal that a liar could send, grouped by outcome, in the place of the ring. */
 import { VenetianMask } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
-import { countFewestHearers, groupLies, type LieGroup } from '../../../session/every-lie/model/groups.ts';
+import {
+  countFewestHearers,
+  groupLies,
+  isLateForFewHearers,
+  type LieGroup,
+} from '../../../session/every-lie/model/groups.ts';
 import { listLies } from '../../../session/every-lie/model/lies.ts';
 import {
   describeGroup,
@@ -57,7 +62,9 @@ function Table({ choice, frame }: TableProps): ReactNode {
   const groups = groupLies(tried, delayMs * 1000).filter(({ lies }) => isDone || lies.length > 0);
   const needed = isDone ? countFewestHearers(groups, letters) : null;
   const hasFork = tried.some(({ decided }) => decided.length > 1);
-  const reason = needed === null ? null : explainCount(needed, choice.receivers.length, hasFork);
+  const count = needed === null ? null : explainCount(needed, choice.receivers.length, hasFork);
+  const explainsLate = count !== null && isLateForFewHearers(groups, needed ?? 0);
+  const reason = explainsLate ? `${count} ${tableNotes.late}` : count;
   const pending = problem === null ? `Trying ${answers.length} proposals of R${choice.liar}…` : `${problem}.`;
   return (
     <section className="lie-table flex-column flex-fill" aria-label="Every lie">

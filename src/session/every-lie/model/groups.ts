@@ -62,3 +62,14 @@ export function countFewestHearers(
     );
   return counts.length === 0 ? null : Math.min(...counts);
 }
+
+/** True if in every late run each value has fewer hearers than `needed`, and the leader is replaced. */
+export function isLateForFewHearers(groups: readonly LieGroup[], needed: number): boolean {
+  const late = groups.find(({ kind }) => kind === 'late');
+  if (late === undefined) return false;
+  return late.lies.every(({ answer, outcome }) => {
+    const heard = Object.values(answer.hears).filter((id) => id !== 'silence');
+    const counts = [...groupBy(heard, (id) => id).values()].map(({ length }) => length);
+    return outcome.leaderChanges > 0 && counts.every((count) => count < needed);
+  });
+}

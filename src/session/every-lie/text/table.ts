@@ -48,13 +48,14 @@ export function explainCount(needed: number, receivers: number, hasFork: boolean
   const isRoomForTwo = 2 * needed <= receivers;
   if (needed === 0 || isRoomForTwo !== hasFork) return null;
   const hearers = `${needed} of the ${receivers} honest replicas ${plural(needed, 'hears', 'hear')} it`;
-  return hasFork
-    ? `A value can win if only ${hearers}, so two values can both win.`
-    : `A value wins on time only if at least ${hearers}. Two values would need ${2 * needed}.`;
+  if (hasFork) return `A value can get a quorum if only ${hearers}, so two values can both win.`;
+  const two = `Two values would need ${2 * needed} honest replicas.`;
+  return `Even with the liar’s vote, a value gets a quorum only if at least ${hearers}. ${two}`;
 }
 
 export const tableNotes = {
   sample: 'There are too many to try, so this is a random sample, which says nothing about the rest.',
+  late: 'If no value gets a quorum, a new leader chooses.',
   tiles: 'Each tile is a real run. Choose one to watch it.',
   noProof: 'Only this message is varied, and liars keep to their story. The table is no proof.',
 } as const;
