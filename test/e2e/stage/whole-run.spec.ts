@@ -32,6 +32,7 @@ test(
       await diagram(page).press('Enter');
       await expect(handle(page)).toHaveAttribute('aria-valuenow', '30');
       await expect(headline(page)).toContainText('100 ms');
+      await expectReady(page);
       await handle(page).press('ArrowLeft');
       await expect(headline(page)).toContainText('820 ms');
       await expect(page.locator('.fault-sentence')).toContainText('at 10 ms');
@@ -79,6 +80,10 @@ test(
       await button(page, 'Watch it on the ring').click();
       await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
       expect(await page.evaluate(() => quorumscope.store.getState().info.host)).toBe('workers');
+    },
+    'the list of faults leads back to the diagram': async (page) => {
+      await button(page, 'Edit them on the diagram').click();
+      await expect(headline(page)).toContainText('560 ms');
     },
   }),
 );

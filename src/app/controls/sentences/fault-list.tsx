@@ -1,5 +1,5 @@
 /** The faults of the open run as sentences. The newest stay in sight, and the others fold. */
-import { ChevronDown, ChevronRight } from 'lucide-react';
+import { ChevronDown, ChevronRight, MoveHorizontal } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import {
   type FaultGroup,
@@ -7,7 +7,7 @@ import {
   NO_SENTENCES,
 } from '../../../session/frames/fault-sentence.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
-import { useUi } from '../../store/hooks/use-store.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectShowsEnd } from '../../store/state/state.ts';
 import { Button } from '../../widgets/button.tsx';
 import { FaultsOutcome } from '../outcome/outcome.tsx';
@@ -56,6 +56,7 @@ export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
               Prepared faults
             </Fold>
           )}
+          {hasOwn && !showsEnd && <DiagramButton onLeave={onLeave} />}
         </div>
         <ul>
           {showsPrepared && <Rows group={prepared} onLeave={onLeave} />}
@@ -78,6 +79,23 @@ function useFaultSentences(isWanted: boolean, withPrepared: boolean): FaultSente
   return useAsk(isWanted ? `${runKey} ${version} ${withPrepared}` : null, (engine) =>
     engine.faultSentences(withPrepared),
   ).value;
+}
+
+/** Nothing in a local view, which must not reveal the future. */
+function DiagramButton({ onLeave }: Pick<FaultListProps, 'onLeave'>): ReactNode {
+  const isLocal = useUi(({ info }) => info?.viewer !== undefined);
+  const { setShowsEnd, setSwapped } = useActions();
+  if (isLocal) return null;
+  const open = (): void => {
+    onLeave?.();
+    setShowsEnd(true);
+    setSwapped(true);
+  };
+  return (
+    <Button look="quiet fault-list-diagram" onClick={open}>
+      <MoveHorizontal size={14} /> Edit them on the diagram
+    </Button>
+  );
 }
 
 interface FoldProps {
