@@ -26,6 +26,8 @@ export interface Outcome {
   readonly corrupted: readonly ReplicaId[];
   /** Those that have led to a decision. It is 0 on a chain of blocks, where leaders take turns anyway. */
   readonly leaderChanges: number;
+  /** A crashed replica that all others still take for their leader. Null on a chain of blocks. */
+  readonly crashedLeader: ReplicaId | null;
   /** The liars that the user plays. They were taken to send what the page offers. */
   readonly playedLiars: readonly ReplicaId[];
   /** True if a message is still held at the end. It was taken never to be released. */

@@ -20,13 +20,16 @@ export function readOutcome({ run, ending }: PlayedCopy): Outcome {
   const executions = work.executions.slice().filter(({ replica }) => isHonest(replica));
   const [client, ...others] = frame.clients.filter(({ submitted }) => submitted > 0);
   const isOnlyClient = client !== undefined && others.length === 0;
+  const { kind: board } = run.assembly.manifest.board ?? {};
+  const isChain = board === 'tree' || board === 'graph';
   return {
     ending,
     at: alarm?.at ?? frame.at,
     violation: alarm?.broken ?? null,
     ...(frame.task ? readDecisions(run, frame, executions) : readPayments(run, frame, executions)),
     corrupted: frame.replicas.filter(({ corrupted }) => corrupted).map(({ id }) => id),
-    leaderChanges: countLeaderChanges(run, executions),
+    leaderChanges: isChain ? 0 : countLeaderChanges(run, executions),
+    crashedLeader: isChain ? null : findCrashedLeader(frame),
     playedLiars: [...listControlled(run, run.length)].sort((a, b) => a - b),
     isHolding: frame.inFlight.some((flight) => isHeldBack(flight, frame.at)),
     hasLostLiveness: frame.faulty.liveness.broken.some(({ kind }) => kind === 'count'),
@@ -80,8 +83,6 @@ function listPayments(
 
 /** One replica's timeout already marks a new view, so a mark counts only if a decision has followed it. */
 function countLeaderChanges(run: PageRun, executions: readonly LoggedExecution[]): number {
-  const { kind: board } = run.assembly.manifest.board ?? {};
-  if (board === 'tree' || board === 'graph') return 0;
   const decisions = executions.filter(({ commands }) => commands.length > 0);
   let { leaders: current } = run.firstView;
   let changes = 0;
@@ -95,4 +96,12 @@ function countLeaderChanges(run: PageRun, executions: readonly LoggedExecution[]
     if (decisions.some((decision) => isOfSlot(decision) && (decision.view ?? -1) >= view)) changes++;
   }
   return changes;
+}
+
+function findCrashedLeader({ replicas }: Frame): ReplicaId | null {
+  const running = replicas.filter(({ status, behaviour }) => status !== 'crashed' && behaviour === 'honest');
+  const [leader, ...others] = new Set(running.flatMap(({ glyph }) => glyph?.leaders ?? []));
+  return leader !== undefined && others.length === 0 && replicas[leader]?.status === 'crashed'
+    ? leader
+    : null;
 }

@@ -111,6 +111,14 @@ it.each([
 });
 
 it.each([
+  { atMs: 0, crashedLeader: null },
+  { atMs: 500, crashedLeader: 0 },
+])('names a leader that crashes at $atMs ms only if nobody has replaced it', async (wanted) => {
+  const { outcome } = await reportOn({ commands: [{ atMs: wanted.atMs, do: 'crash', replica: 0 }] });
+  expect(outcome.crashedLeader).toBe(wanted.crashedLeader);
+});
+
+it.each([
   { byMs: HOLD_MS, isHolding: true },
   { byMs: 50, isHolding: false },
 ])('assumes that messages are never released only if a delay of $byMs ms holds them', async (wanted) => {

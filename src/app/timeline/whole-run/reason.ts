@@ -3,7 +3,7 @@ import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { plural } from '../../../core/text/names.ts';
 import { classifyOutcome, type Outcome } from '../../../session/frames/outcome.ts';
 import { formatLeaderChanges, nameReplicas } from '../../../session/outcome/text/outcome.ts';
-import { listAssumptions } from '../../../session/outcome/text/report.ts';
+import { listAssumptions, listWarnings } from '../../../session/outcome/text/report.ts';
 import type { RunLayout } from './layout.ts';
 
 export function explainRun({ picture, data }: RunLayout, usual: Outcome): string {
@@ -25,5 +25,5 @@ export function explainRun({ picture, data }: RunLayout, usual: Outcome): string
   if (outcome.leaderChanges > usual.leaderChanges)
     sentences.push(`It takes ${formatLeaderChanges(outcome.leaderChanges)} to go on.`);
   else if (kind === 'on-time') sentences.push('That is as fast as without a fault.');
-  return [...sentences, ...listAssumptions([outcome])].join(' ');
+  return [...sentences, ...listWarnings(outcome), ...listAssumptions([outcome])].join(' ');
 }

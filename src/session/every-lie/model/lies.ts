@@ -12,7 +12,7 @@ export interface LieList {
 
 export interface LieResult {
   readonly outcome: Outcome;
-  /** The different values that honest replicas have decided first after the lie, in the order of the replicas. */
+  /** The different values that honest replicas decide first after the lie, in the order of the replicas. */
   readonly decided: readonly string[];
   /** How long the first request that is answered after the lie has waited. Null if there is none. */
   readonly wait: TimeUs | null;

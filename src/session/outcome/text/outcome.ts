@@ -66,8 +66,8 @@ function describeAnswers(outcome: Outcome, usual: Outcome | null): string {
   const { waits, client } = outcome;
   const time = contrastTime(outcome, usual);
   if (waits.length === 0) return 'no request is made';
-  if (waits.length > 1 || client === null)
-    return `${waits.length === 2 ? 'both' : `all ${waits.length}`} requests are answered within ${time}`;
+  const all = waits.length === 2 ? 'both' : `all ${waits.length}`;
+  if (waits.length > 1 || client === null) return `${all} requests are answered, each within ${time}`;
   // A name does not tell its pronoun, except for that of the usual client.
   return `client ${client.id} gets ${client.name === 'Alice' ? 'her' : 'an'} answer after ${time}`;
 }

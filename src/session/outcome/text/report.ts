@@ -36,12 +36,14 @@ export function listCaveats({ outcome, effects, untried }: OutcomeReport): reado
       ? 'The run is too long to try its faults one by one.'
       : `Only ${effects.length} of the faults were tried one by one.`;
   const isCapped = untried > 0 && outcome.ending !== 'limit';
-  const isAtRisk = outcome.ending === 'finished' && outcome.did === null && outcome.hasLostLiveness;
-  return [
-    ...(isAtRisk ? ['With these faults, a further request might get no answer.'] : []),
-    ...listAssumptions([outcome]),
-    ...(isCapped ? [capped] : []),
-  ];
+  return [...listWarnings(outcome), ...listAssumptions([outcome]), ...(isCapped ? [capped] : [])];
+}
+
+/** What the faults would cost a further request, after a run that has answered all of its own. */
+export function listWarnings({ ending, did, hasLostLiveness, crashedLeader }: Outcome): readonly string[] {
+  if (ending !== 'finished' || did !== null) return [];
+  if (hasLostLiveness) return ['With these faults, a further request might get no answer.'];
+  return crashedLeader === null ? [] : [`R${crashedLeader} is down, so the next request needs a new leader.`];
 }
 
 /** Empty unless the user plays a liar or holds a message in one of these runs. */
