@@ -26,7 +26,10 @@ export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
     <div className="timeline-tools flex-row" role="toolbar" aria-label="Diagram">
       {info.viewer === undefined && (
         <Button look="timeline-end" onClick={() => setShowsEnd(true)}>
-          <FastForward size={14} /> Show it to the end, and draw faults
+          <FastForward size={14} />
+          <span>
+            Show it to the end<span className="timeline-end-detail">, and draw faults</span>
+          </span>
         </Button>
       )}
       <select
