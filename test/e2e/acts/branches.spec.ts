@@ -184,6 +184,8 @@ test(
         await expect.poll(() => surplusWidth(page)).toBeLessThanOrEqual(0);
         if (width !== 390 && width !== 1024) continue;
         await page.emulateMedia({ colorScheme: width === 1024 ? 'dark' : 'light' });
+        // A phone scrolls, and axe takes a button that is half under the playback bar for a small one.
+        await button(page, 'Switch to it').evaluate((element) => element.scrollIntoView({ block: 'center' }));
         await expectNoAxeViolations(areas(page, 'stage'));
       }
     },
