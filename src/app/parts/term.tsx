@@ -22,7 +22,7 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain }: ToldProps
   const parts = cutAtTerms(text, useCluster());
   const names = useNames();
   const opened = parts.filter((part) => typeof part !== 'string').slice(0, most);
-  // A line may break after a button, so a term keeps the punctuation that follows it.
+  // A line may break after a term's box, so the term keeps the punctuation that follows it.
   const stopAfter = (at: number): string => {
     const next = parts[at + 1];
     const isOpened = opened.some((part) => part === parts[at]);
@@ -34,7 +34,7 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain }: ToldProps
     end += (typeof part === 'string' ? part : part.word).length;
     const { length } = stopAfter(at - 1);
     if (typeof part === 'string') {
-      // A button separates a term such as "view" from its number.
+      // The box separates a term such as "view" from its number.
       const noun = opened.find((term) => term === parts[at - 1])?.word ?? '';
       return draw(renumberAfter(noun, part, names).slice(length), start + length);
     }
@@ -50,7 +50,7 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain }: ToldProps
   return <>{pieces}</>;
 }
 
-/** One word with its explanation. */
+/** One word with its explanation. It is not a button, because Orca leaves buttons out of announcements. */
 export function Term({ word, meaning }: Used) {
   const [open, setOpen] = useState(false);
   const id = useId();
@@ -60,18 +60,20 @@ export function Term({ word, meaning }: Used) {
     <span
       ref={whole}
       onPointerEnter={() => setOpen(true)}
+      onPointerUp={() => setOpen(true)}
       // Lifting a finger also fires this event.
       onPointerLeave={({ pointerType }) => pointerType !== 'touch' && setOpen(false)}
     >
-      <button
-        type="button"
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the focus only shows the tooltip. */}
+      <span
         className="term"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to open the tooltip.
+        tabIndex={0}
         aria-describedby={open ? id : undefined}
         onFocus={() => setOpen(true)}
-        onClick={() => setOpen(true)}
       >
         {word}
-      </button>
+      </span>
       {open && meaning && (
         <span
           ref={placeBelow}

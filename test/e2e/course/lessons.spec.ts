@@ -155,6 +155,8 @@ test(
       await expect(page.locator('.step-beat .value-chip')).toHaveText('A');
       await page.locator('.step-beat b .term').hover();
       await expect(page.getByRole('tooltip')).toBeVisible();
+      // Orca would leave a button out when it announces the paragraph.
+      await expect(page.locator('.step-beat').getByRole('button')).toHaveCount(0);
       await expect(page).toHaveURL(/beat=2/);
     },
     'Back and a reload return to the answer': async (page) => {

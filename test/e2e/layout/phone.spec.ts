@@ -93,7 +93,7 @@ test(
 function tooSmall(page: Page): Promise<string[]> {
   return page.evaluate((finger) => {
     const controls = document.querySelectorAll<HTMLElement>(
-      'main :is(button:not(.term, .work-words .link, .picture *), a.button, select, summary, input)',
+      'main :is(button:not(.work-words .link, .picture *), a.button, select, summary, input)',
     );
     return [...controls].flatMap((control) => {
       const pressed =

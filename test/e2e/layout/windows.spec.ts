@@ -9,7 +9,7 @@ import { layoutFaults } from '../support/layout-faults.ts';
 import { openPage } from '../support/open.ts';
 import { allFaults, button, restartWith, round, side, VIEW_TITLES } from '../support/page.ts';
 
-const CONTROLS = 'main :is(button, select, summary, input):not(.picture *, .term, .visually-hidden):visible';
+const CONTROLS = 'main :is(button, select, summary, input):not(.picture *, .visually-hidden):visible';
 
 test(
   'the sandbox in a window',

@@ -37,7 +37,7 @@ export function Prose({ text, terms = [], language, isCurrent = false }: ProsePr
     for (const found of words) {
       const { word, at } = found;
       if (at < end || at >= start + length) continue;
-      // A line may break after a chip or a button, so each keeps the punctuation that follows it.
+      // A line may break after a chip or a term, so each keeps the punctuation that follows it.
       const [stop = ''] = /^(?:[’']s)?[.,:;?!”)]*/.exec(whole.slice(at + word.length)) ?? [];
       parts.push(
         drawPart(whole.slice(end, at), end),
@@ -72,7 +72,7 @@ function BoldTerm({ word, title, language, isCurrent }: BoldTermProps): ReactNod
   };
   const load = (): void => void lookUp().then(setMeaning);
   const content = isCurrent ? <Term word={word} meaning={meaning} /> : word;
-  // Earlier text has no buttons, so that the keyboard reaches the question at once. F2 opens its terms.
+  // Earlier text has no Tab stops, so that the keyboard reaches the question at once. F2 opens its terms.
   return (
     <b
       ref={(element) => registerTips(element, () => (isCurrent ? [] : [{ read: lookUp }]))}
