@@ -42,6 +42,11 @@ test(
       await expectBalances(page, 1, [100, 0, 0]);
       await expectNoAxeViolations(page);
     },
+    'a screen reader gets the result once, after the controls': async (page) => {
+      const result = await page.locator('.delivery-status > p').innerText();
+      const order = await page.getByRole('main').ariaSnapshot();
+      expect(order.indexOf(result)).toBeGreaterThan(order.lastIndexOf('Give A to'));
+    },
     'the keyboard hands it the other payment, which it refuses': async (page) => {
       await payment(page, 'Susan').press('Enter');
       await expect(payment(page, 'Susan')).toHaveAttribute('aria-pressed', 'true');

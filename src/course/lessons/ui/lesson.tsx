@@ -6,6 +6,8 @@ import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import type { PicturePart } from '../../../app/store/hooks/use-description.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
+import { LIVE_TEXT } from '../../../app/widgets/live-text.ts';
+import { useNamed } from '../../../app/widgets/names.ts';
 import { NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { LessonFrame } from '../../frame/ui/lesson-frame.tsx';
 import { type LessonPlace, lastButton, replacePlace } from '../../frame/ui/lesson-place.ts';
@@ -41,6 +43,7 @@ const TaskSlider = lazyPart(() => import('./tools/task-slider.tsx'), 'TaskSlider
 
 export function Lesson({ place, tool }: LessonProps) {
   const page = usePage();
+  const named = useNamed();
   const { state, problem, busy, isMarked, isOpening } = useStep(place);
   const numberForm = useRef<HTMLFormElement>(null);
   const reading = useReading(state, isMarked);
@@ -108,6 +111,11 @@ export function Lesson({ place, tool }: LessonProps) {
           }
           marked={chosen?.mark || step.attempt ? [] : [chosen?.replica ?? []].flat()}
         />
+      )}
+      {isDelivering && (
+        <p className="visually-hidden" {...LIVE_TEXT}>
+          {named(step.attempt?.text)}
+        </p>
       )}
     </LessonFrame>
   );

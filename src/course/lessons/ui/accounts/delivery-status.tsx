@@ -13,7 +13,8 @@ export function DeliveryStatus({ open }: { readonly open: OpenStep }): ReactNode
   const { attempt } = open.step;
   return (
     <div className="delivery-status" aria-live="off">
-      <p {...LIVE_TEXT} className={attempt ? undefined : 'muted'}>
+      {/* A listener gets the result after the picture, which holds the controls. */}
+      <p {...LIVE_TEXT} className={attempt ? undefined : 'muted'} aria-hidden={Boolean(attempt)}>
         {named(attempt?.text ?? 'Pick a payment, and then press a computer, or drag the payment there.')}
       </p>
       {attempt && (
