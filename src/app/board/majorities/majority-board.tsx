@@ -1,17 +1,18 @@
-/** The tree of majorities of one replica, with a choice of the replica and a switch to the usual board. */
+/** The tree of majorities of one replica, with a choice of another replica or of the usual board. */
 import { type ReactNode, useContext, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { selectSubjectReplica } from '../../store/state/subject.ts';
-import { Button } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
 import { useNamed } from '../../widgets/names.ts';
 import { BoardSideContext } from '../parts/side.ts';
 import { listReports } from './layout.ts';
 import { TreeDrawing } from './tree-drawing.tsx';
 import './majorities.css';
+
+const TABLE = 'table';
 
 export function MajorityBoard({ table }: { readonly table: ReactNode }): ReactNode {
   const named = useNamed();
@@ -32,28 +33,34 @@ export function MajorityBoard({ table }: { readonly table: ReactNode }): ReactNo
   const shown = answer?.shown;
   if (problem !== null || shown === null) return table;
   const hasDefaults = shown && listReports(shown.tree.root).some(({ isDefault }) => isDefault);
+  const show = (choice: ReplicaId | typeof TABLE): void => {
+    setShowsTable(choice === TABLE);
+    if (choice !== TABLE) choose(choice);
+  };
   return (
     <div className="majorities flex-column" aria-busy={loading}>
       <div className="majorities-bar">
-        <Button onClick={() => setShowsTable(!showsTable)}>{showsTable ? 'Show tree' : 'Show table'}</Button>
-        {answer && shown && !showsTable && (
-          <>
-            <Select
-              aria-label="Whose decision"
-              value={shown.replica}
-              options={answer.replicas.map((id) => [id, named(`R${id}`)])}
-              onChange={choose}
-            />
-            {values.map((value) => (
-              <span key={value}>
-                <span className="value-chip" data-colour={colourOf(value)}>
-                  {value.charAt(0).toUpperCase()}
-                </span>{' '}
-                {value}
-              </span>
-            ))}
-          </>
+        {answer && shown && (
+          <Select
+            aria-label="What the board shows"
+            value={showsTable ? TABLE : shown.replica}
+            options={[
+              ...answer.replicas.map((id) => [id, named(`R${id}’s decision`)] as const),
+              [TABLE, 'Table of all replicas'],
+            ]}
+            onChange={show}
+          />
         )}
+        {shown &&
+          !showsTable &&
+          values.map((value) => (
+            <span key={value}>
+              <span className="value-chip" data-colour={colourOf(value)}>
+                {value.charAt(0).toUpperCase()}
+              </span>{' '}
+              {value}
+            </span>
+          ))}
       </div>
       {showsTable ? table : shown && <TreeDrawing key={shown.replica} tree={shown.tree} />}
       {hasDefaults && !showsTable && (
