@@ -176,6 +176,12 @@ describe('a long fork of 64 replicas', () => {
     expect(shown).toEqual(expect.arrayContaining(['a20', 'b50', 'b90']));
   });
 
+  it('keeps both of two conflicting blocks on a phone, although they stand in different columns', () => {
+    const blocks = board.blocks.map((block) => ({ ...block, isBroken: ['a5', 'b50'].includes(block.id) }));
+    const shown = drawn(fitTree({ ...board, blocks }, ALONE)).map(({ id }) => id);
+    expect(shown).toEqual(expect.arrayContaining(['a5', 'b50']));
+  });
+
   it('opens a fold at its last block', () => {
     expect(drawn(fitTree({ ...board, opened: 'b50' }, PHONE)).map(({ id }) => id)).toContain('b50');
   });

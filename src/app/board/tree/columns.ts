@@ -61,6 +61,9 @@ function wantedDepths(
   const where = (is: (block: BoardBlock) => unknown): readonly number[] =>
     all.flatMap(({ block, depth }) => (is(block) ? [depth] : [])).slice(0, MAX_COLUMNS);
   const forks = branches.filter(({ from, weight }) => from !== null && weight > 0).map(({ depth }) => depth);
+  const firstBroken = branches
+    .flatMap(({ blocks, depths }) => depths[blocks.findIndex(({ isBroken }) => isBroken)] ?? [])
+    .sort((a, b) => a - b);
   const tips = where(({ tipOf }) => tipOf);
   const told = (subject?.blocks ?? []).flatMap((digest) => where(({ id }) => id === digest));
   const inCaption = (subject?.namedBlocks ?? []).flatMap((digest) => where(({ id }) => id === digest));
@@ -79,7 +82,7 @@ function wantedDepths(
     ...where((block) => named.includes(block)).slice(-2),
     ...told.slice(0, 1),
     ...tips.slice(0, 1),
-    ...where(({ isBroken }) => isBroken).slice(-1),
+    ...firstBroken,
     ...told,
     ...tips.slice(1, 2),
     ...where(({ id }) => id === subject?.value),

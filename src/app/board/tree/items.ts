@@ -73,13 +73,14 @@ export function isWhole({ items }: Pick<PlacedItems, 'items'>): boolean {
   return items.every(({ isFold }) => !isFold);
 }
 
-/** True if no fold hides a block that the caption names. */
+/** True if no fold hides a block that the caption names, or one that breaks agreement. */
 export function showsNamed(
   { subject, named = [] }: ColumnRequest,
   { items }: Pick<PlacedItems, 'items'>,
 ): boolean {
   const isNamed = (block: BoardBlock): boolean =>
     named.includes(block) ||
+    block.isBroken === true ||
     subject?.namedBlocks.includes(block.id) === true ||
     (block.letter !== undefined && subject?.blocks.includes(block.id) === true);
   return !items.some(({ isFold, blocks }) => isFold && blocks.some(isNamed));
