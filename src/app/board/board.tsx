@@ -28,7 +28,7 @@ import {
 import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
 import { fitBoth, withColumnsOf } from './grid/pair.ts';
 import { BalancesContext, withBalances } from './parts/balances.ts';
-import { LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
+import { countLines, LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
 import './board.css';
 
@@ -238,12 +238,10 @@ function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...
   const top = props.isUntitled ? 0 : TITLE * font;
   const bottom = top + height;
   const whole = Math.floor(size.height + Math.max(0, height - room));
-  const placed = layOutLegend(
-    foot,
-    width,
-    small,
-    Math.floor((whole + 2 - bottom) / (LEGEND_LINE_HEIGHT * small)),
-  );
+  const lineHeight = LEGEND_LINE_HEIGHT * small;
+  const placed = layOutLegend(foot, width, small, Math.floor((whole + 2 - bottom) / lineHeight));
+  const belowLegend = whole - bottom - countLines(placed) * lineHeight;
+  const toMiddle = Math.max(0, Math.min((room - height) / 2, belowLegend));
   const afterTitle = textWidth(title, font, true) + 0.6 * font;
   const hasTitle = top > 0 && afterTitle + (aside ? textWidth(aside, small) + CORNER : 0) <= width;
   return (
@@ -255,7 +253,7 @@ function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...
       role="group"
       aria-label={named(title)}
     >
-      <g transform={`translate(${MARGIN} 0)`} style={{ '--spare': `${Math.max(0, room - height)}px` }}>
+      <g transform={`translate(${MARGIN} 0)`} style={{ '--to-middle': `${toMiddle}px` }}>
         {hasTitle && (
           <text y={inset + 0.75 * font} fontSize={font} className="board-strong">
             {named(title)}

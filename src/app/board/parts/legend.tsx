@@ -49,7 +49,7 @@ export function layOutLegend(
   return outlook ? layOutLegend({ key, notes: sentences }, width, font, lines) : [];
 }
 
-function countLines(placed: readonly PlacedPiece[]): number {
+export function countLines(placed: readonly PlacedPiece[]): number {
   return (placed.at(-1)?.line ?? -1) + 1;
 }
 
