@@ -4,7 +4,7 @@ import { labs } from '../../../src/labs/labs.ts';
 import { resize, stillBox, surplusWidth } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { expectReadable } from '../support/layout-faults.ts';
-import { button } from '../support/page.ts';
+import { button, openFile } from '../support/page.ts';
 import { visit } from '../support/screens.ts';
 
 const WINDOWS = [
@@ -88,6 +88,30 @@ test(
       await page.goto(`./${await page.getByRole('link', { name: 'Try it' }).getAttribute('href')}`);
       const handIn = await stillBox(button(page, 'Hand in'));
       expect(handIn.x + handIn.width).toBeLessThan((await stillBox(page.locator('.course-picture'))).x);
+    },
+    'the long title of a scenario pushes no verdict out of the window': async (page) => {
+      await resize(page, 683, 384);
+      await visit(page, '#/sandbox');
+      const scenario = {
+        version: 1,
+        id: 'own',
+        title: 'W'.repeat(200),
+        protocol: { id: 'pbft', replicas: 4 },
+      };
+      await openFile(page, 'own.json', JSON.stringify(scenario));
+      await expect(page.getByRole('button', { name: /^Scenario: WWW/ })).toBeVisible();
+      for (const name of [/^Liveness/, 'Deliver'])
+        await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+    },
+    'a long name hides no fault of its replica': async (page) => {
+      await resize(page, 683, 384);
+      await visit(page, '#/sandbox');
+      await button(page, 'Stage').click();
+      const names = { replicas: { 1: 'Mannheim and Ludwigshafen' } };
+      await page.evaluate((given) => quorumscope.store.getState().actions.restart(given), { names });
+      await page.getByRole('button', { name: /^Mannheim and Ludwigshafen, / }).press('Enter');
+      const faults = page.getByRole('toolbar', { name: 'Faults' }).getByRole('button');
+      await expect(faults.nth(2)).toBeInViewport({ ratio: 1 });
     },
     'Home and the page of a protocol': async (page) => {
       for (const hash of ['#/', '#/raft']) await expectWhole(page, hash, '.picture');

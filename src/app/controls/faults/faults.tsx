@@ -13,7 +13,8 @@ import './faults.css';
 export function FaultMenu({ replica, anchor }: OpenFaultMenu) {
   const named = useNamed();
   const { closeFaultMenu } = useActions();
-  const narrow = useMedia('(max-width: 760px)');
+  // A low window has more room beside the replica than below it.
+  const narrow = useMedia('(max-width: 760px) and (min-height: 501px), (max-width: 559px)');
   return (
     <AnchoredPopover
       anchor={anchor}

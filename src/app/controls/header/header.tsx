@@ -2,6 +2,7 @@
 
 import { ChevronDown, Link, ListChecks, RotateCcw, Send, SlidersHorizontal } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useState } from 'react';
+import { shortenName } from '../../../core/text/display-names.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { Guarantees } from '../../guarantees/guarantees.tsx';
 import { NoticeFor } from '../../parts/notice-for.tsx';
@@ -23,6 +24,8 @@ import './header.css';
 
 /** A title with more characters is set smaller, because it may need two lines. */
 const LONG_TITLE = 32;
+/** A longer title is shortened, so that the header leaves the picture its room. */
+const MAX_SHOWN_TITLE = 60;
 
 const ScenarioPanel = lazyPart(() => import('./header-panels.tsx'), 'ScenarioPanel');
 const PayPanel = lazyPart(() => import('./header-panels.tsx'), 'PayPanel');
@@ -240,7 +243,7 @@ function ScenarioPicker() {
   const face = (
     <>
       <span>
-        <strong>{named(shortTitle(title, info?.protocol.title))}</strong>
+        <strong>{shortenName(named(shortTitle(title, info?.protocol.title)), MAX_SHOWN_TITLE)}</strong>
         {info !== null && changed && <span className="hdr-changed hdr-word hint"> changed</span>}
       </span>
       <ChevronDown size={16} />
