@@ -65,8 +65,9 @@ function watchStall(run: PageRun): () => Ending | null {
     if (!isNewPeriod) return null;
     const isWaiting = isAnyoneWaiting(run);
     if (isWaiting && lacksQuorum(run)) return 'stuck';
-    // Miners may need minutes for a block.
-    const isTimeUp = timeouts >= outcomeLimits.timeoutsToGiveUp && manifest.cluster.work === undefined;
+    // Miners may need minutes for a block, and one that is cut off may still confirm a chain of its own.
+    if (manifest.cluster.work !== undefined) return null;
+    const isTimeUp = timeouts >= outcomeLimits.timeoutsToGiveUp;
     if (isWaiting) return isTimeUp ? 'unanswered' : null;
     return isTimeUp || !isCatchingUp(engine.state) ? 'finished' : null;
   };

@@ -35,6 +35,13 @@ async function reportOn(scenario: object) {
   return ask(engine);
 }
 
+it('waits for the fork of a miner that is cut off, although the client has its answer', async () => {
+  const page = await sandbox('nakamoto-payment');
+  await page.use('partition', 2);
+  const { outcome } = await page.engine.outcome();
+  expect([outcome.waits.length, outcome.violation?.property]).toEqual([1, 'agreement']);
+});
+
 it('tells what the crash of the leader costs, and leaves the open run as it is', async () => {
   const page = await sandbox('first-light');
   await page.use('crash', 0);
