@@ -215,6 +215,16 @@ describe('the other faults', () => {
     await remove(page, 0);
     expect(commandsOf(page)).toEqual([]);
   });
+
+  it('a lie leaves its payments if another fault names one of their clients', async () => {
+    const page = await sandbox('first-light');
+    await page.use('lie', 0);
+    const rival = page.now().frame.clients.at(-1).id;
+    await page.play(1);
+    await page.act([{ do: 'drop-all', type: 'REPLY', to: [rival] }]);
+    await remove(page, 0);
+    expect(commandsOf(page).map((command) => command.do)).toEqual(['submit', 'drop-all']);
+  });
 });
 
 describe('a prepared run', () => {

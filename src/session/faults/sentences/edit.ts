@@ -164,7 +164,7 @@ function comparePlaces(a: Place, b: Place): number {
   return Number(isBefore(b, a)) - Number(isBefore(a, b));
 }
 
-/** The payments that the Lie tool has added go with its lie, unless another liar may need them. */
+/** The payments that the Lie tool has added go with its lie, unless a liar or a command needs them. */
 function listRemoved(
   script: readonly SingleCommand[],
   { causes, dependents }: ScriptFault,
@@ -177,7 +177,18 @@ function listRemoved(
   const following = script.slice(script.indexOf(first) + 1);
   const end = following.findIndex((command) => !command.joins || command.atMs !== first.atMs);
   const payments = following.slice(0, end < 0 ? undefined : end).filter((part) => affects(part, 'client'));
-  return [...causes, ...dependents, ...payments];
+  const removed = [...causes, ...dependents, ...payments];
+  const staying = script.filter((command) => !removed.includes(command));
+  const isNeeded = payments.some((payment) => staying.some((command) => namesClientOf(payment, command)));
+  // A lie that is planned again brings its clients back.
+  return isNeeded && actions.length === 0 ? [...causes, ...dependents] : removed;
+}
+
+/** True if the command names a client that exists only because of this payment. */
+function namesClientOf(payment: SingleCommand, command: SingleCommand): boolean {
+  if (payment.do !== 'submit' || !payment.newClient) return false;
+  if ('client' in command && command.client === payment.client) return !('newClient' in command);
+  return Object.values(command).flat(2).includes(`c${payment.client}`);
 }
 
 /** A scenario whose commands have stayed the same is kept, so that a link can still name it by its id. */
