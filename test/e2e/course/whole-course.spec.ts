@@ -10,7 +10,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { serve } from '../../../scripts/static-server.mjs';
-import { arrangeLessons } from '../../../src/course/path/model/curriculum.ts';
+import { arrangeLessons, SEQUEL } from '../../../src/course/path/model/curriculum.ts';
 import { pathPositions } from '../../../src/course/path/model/step-path.ts';
 import { chosenLessons, lessons, sampleLessons } from '../../support/course.ts';
 import { isSoak } from '../../support/suite.ts';
@@ -52,8 +52,10 @@ for (const [turn, size] of SIZES.entries())
       for (const unit of arrangeLessons(taken)) {
         // Only the core follows from the summary before it.
         if (unit.kind !== 'core') await page.goto(`${address}#/lesson/${unit.lessons[0].id}`);
-        for (const lesson of unit.lessons) {
-          if (!IS_WHOLE) await page.goto(`${address}#/lesson/${lesson.id}`);
+        for (const [at, lesson] of unit.lessons.entries()) {
+          // A lesson of the sequel leads to the next one of the sequel, and not of its unit.
+          const followsSequel = SEQUEL.lessons.includes(unit.lessons[at - 1]?.id);
+          if (!IS_WHOLE || followsSequel) await page.goto(`${address}#/lesson/${lesson.id}`);
           await test.step(lesson.id, () => take(page, lesson));
         }
         if (IS_WHOLE) await leaveSummary(page);

@@ -126,7 +126,9 @@ function wordsOn(canvas: WatchedCanvas): Line[] {
 function seenOf(whole: Box, parent: Element | null): Pick<Line, 'box' | 'isCut'> {
   let [box, isCut] = [whole, false];
   for (let outer = parent; outer !== null && outer !== document.body; outer = outer.parentElement) {
-    const { overflowX, overflowY, position } = getComputedStyle(outer);
+    const { clipPath, overflowX, overflowY, position } = getComputedStyle(outer);
+    // This style keeps a text for screen readers alone.
+    if (clipPath === 'inset(50%)') return { box: { ...box, right: box.left }, isCut: false };
     if (overflowX !== 'visible' || overflowY !== 'visible') {
       const seen = intersect(box, outer.getBoundingClientRect());
       const hides = (overflow: string) => overflow === 'hidden' || overflow === 'clip';

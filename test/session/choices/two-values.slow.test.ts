@@ -60,6 +60,11 @@ async function expectTwoValues(page: Sandbox, choice): Promise<void> {
   }
 }
 
+function lacksRival(page: Sandbox): boolean {
+  const { frame, info } = page.now();
+  return !frame.task && !info.session.session.commands.some((act) => act.do === 'submit');
+}
+
 /** A liar that has got no rival payment votes first, and some replica hears another vote than the true one. */
 async function expectFalseVote(page: Sandbox): Promise<void> {
   const choice = await playToChoice(page);
@@ -81,7 +86,7 @@ describe.each(firstScenarios)('%s', (id) => {
       for (const { id: other } of start.replicas.filter((replica) => !honest.includes(replica.id)))
         await page.act([{ do: 'behave', replica: other, as: 'honest' }]);
       await takeLiar(page, liar);
-      if (!start.task && !page.now().info.session.session.commands.some((act) => act.do === 'submit')) {
+      if (lacksRival(page)) {
         await expectFalseVote(page);
         speakers.push(liar);
         continue;
@@ -132,7 +137,9 @@ describe.each(sampleScenarios)('later choices in %s', (id) => {
       if (behaviour !== 'honest') await page.act([{ do: 'behave', replica, as: 'honest' }]);
     for (const liar of liars) await takeLiar(page, liar);
     const isMined = known.protocols[info.protocol.id].cluster.work !== undefined;
-    expect((await playDefaults(page)) > 0).toBe(!isMined);
+    const offersTwoValues = (await playDefaults(page)) > 0;
+    if (!offersTwoValues && lacksRival(page)) await expectFalseVote(page);
+    else expect(offersTwoValues).toBe(!isMined);
   });
 });
 
