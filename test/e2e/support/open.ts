@@ -51,8 +51,9 @@ async function startOver(hash: string): Promise<void> {
   await new Promise(requestAnimationFrame);
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   scrollTo(0, 0);
-  // The page ignores the address that it wrote last. A closing & makes it another one.
-  history.replaceState(null, '', /[?&](edition|at)=/.test(hash) ? `${hash}&` : hash || '#');
+  // The page ignores the address that it wrote last. A closing & or ? makes it another one.
+  const other = /[?&](edition|at)=/.test(hash) ? `${hash}&` : hash.replace(/^#\/[^/?]+\/[^?]+$/, '$&?');
+  history.replaceState(null, '', other || '#');
   // The journey before may have ended on another screen.
   dispatchEvent(new PopStateEvent('popstate'));
   dispatchEvent(new HashChangeEvent('hashchange'));
