@@ -1,4 +1,4 @@
-/** Styles that Chromium and Firefox accept and WebKit does not. The browser tests run in Chromium only. */
+/** Styles that work in Chromium, but not in WebKit or Firefox. The browser tests run in Chromium only. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
@@ -32,3 +32,6 @@ describe('styles that WebKit ignores', () => {
   it('a legend cannot float beside its controls', () =>
     expect(selectorsWith(/float: left/).filter((selector) => /legend|until/.test(selector))).toEqual([]));
 });
+
+it('no :has() counts children, because Firefox does not always notice a new one', () =>
+  expect(rules.filter(({ selector }) => /:has\([^)]*:(only|first|last)-child/.test(selector))).toEqual([]));
