@@ -16,6 +16,7 @@ import { edition6 } from './editions/edition-6.ts';
 import { edition7 } from './editions/edition-7.ts';
 import { edition8 } from './editions/edition-8.ts';
 import { edition9 } from './editions/edition-9.ts';
+import { edition10 } from './editions/edition-10.ts';
 
 /** The last entry is `EDITION`. */
 const editions: readonly Edition[] = [
@@ -27,6 +28,7 @@ const editions: readonly Edition[] = [
   edition7,
   edition8,
   edition9,
+  edition10,
 ];
 
 /** Turns a scenario of the current catalogue into that of an earlier edition. */
