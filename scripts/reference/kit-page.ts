@@ -1,16 +1,26 @@
 /**
  * The reference of `quorumscope/protocol`. Each comment between the exports of its entry begins a section.
  */
+import { relative, sep } from 'node:path';
 import ts from 'typescript';
+import { fromRoot } from '../run.mjs';
 import { formatMemberName, type Module, readDocComment, symbolAt } from './declarations.ts';
 import { code, definitions, notice, page, paragraph, table } from './markdown.ts';
 
-const introduction = `These are all names of \`quorumscope/protocol\`, the kit with which the built-in
-  protocols are written too. Begin with [Your own protocol](../experiment/your-own-protocol.md). A simple
+const introduction = `\`quorumscope/protocol\` is the kit in which the built-in protocols are written.
+  Begin with [Your own protocol](../experiment/your-own-protocol.md). A simple
   log needs only the five sections from The definition on.
   All data is read-only, times are microseconds, and \`?\` marks
   what may be left out. A type is omitted where the name gives it, as in \`slot: Slot\` or
   \`replica: ReplicaId\`. ${notice}`;
+
+/** From this section on, the page only lists the names. */
+const firstListed = 'Votes';
+
+const declarations = `The sections from ${firstListed} on list each name under the file that declares and
+  explains it, and your editor shows the same text when you point at the name. In a clone, these files are in
+  \`src\`. In [the package](../install.md#the-package), they are in
+  \`node_modules/quorumscope/lib/types\`, and end in \`.d.ts\`.`;
 
 /** A file may have to name these types. Their members are for the simulator. */
 const opaque: readonly string[] = ['Manifest', 'MessageTable'];
@@ -26,22 +36,53 @@ export function kitPage(module: Module): string {
   const sections = readSections(module);
   const shown = new Set(sections.flatMap(({ symbols }) => symbols));
   const link = ({ title }: Section) => `- [${title}](#${title.toLowerCase().replaceAll(' ', '-')})`;
-  const blocks = sections.flatMap(({ title, text, symbols }) => {
-    const values = symbols.filter(({ flags }) => flags & ts.SymbolFlags.Value);
-    const aliases = symbols.filter(
-      ({ flags, name }) => flags & ts.SymbolFlags.TypeAlias || opaque.includes(name),
-    );
-    const interfaces = [...parameterTypes(checker, values, shown), ...symbols.filter(isInterface)];
-    const row = (symbol: ts.Symbol) => [code(formatSignature(symbol)), requireDoc(checker, symbol)];
-    return [
-      `## ${title}`,
-      paragraph(text),
-      table(['name', 'meaning'], values.map(row)),
-      table(['type', 'meaning'], aliases.map(row)),
-      ...interfaces.flatMap((symbol) => formatInterface(checker, symbol, shown)),
-    ];
-  });
-  return page(['# The protocol kit', paragraph(introduction), sections.map(link).join('\n'), ...blocks]);
+  const explainedCount = sections.findIndex(({ title }) => title === firstListed);
+  const blocks = sections.flatMap(({ title, text, symbols }, index) => [
+    `## ${title}`,
+    paragraph(text),
+    ...(index < explainedCount ? explainNames(checker, symbols, shown) : [listNames(checker, symbols)]),
+  ]);
+  return page([
+    '# The protocol kit',
+    paragraph(introduction),
+    paragraph(declarations),
+    sections.map(link).join('\n'),
+    ...blocks,
+  ]);
+}
+
+function explainNames(
+  checker: ts.TypeChecker,
+  symbols: readonly ts.Symbol[],
+  shown: Set<ts.Symbol>,
+): readonly string[] {
+  const values = symbols.filter(({ flags }) => flags & ts.SymbolFlags.Value);
+  const aliases = symbols.filter(
+    ({ flags, name }) => flags & ts.SymbolFlags.TypeAlias || opaque.includes(name),
+  );
+  const interfaces = [...parameterTypes(checker, values, shown), ...symbols.filter(isInterface)];
+  const row = (symbol: ts.Symbol) => [code(formatSignature(symbol)), requireDoc(checker, symbol)];
+  return [
+    table(['name', 'meaning'], values.map(row)),
+    table(['type', 'meaning'], aliases.map(row)),
+    ...interfaces.flatMap((symbol) => formatInterface(checker, symbol, shown)),
+  ];
+}
+
+/** The reader is sent to each name's doc comment, so there must be one. */
+function listNames(checker: ts.TypeChecker, symbols: readonly ts.Symbol[]): string {
+  for (const symbol of symbols) requireDoc(checker, symbol);
+  const namesIn = (file: string) =>
+    symbols.filter((symbol) => fileOf(symbol) === file).map(({ name }) => code(name));
+  const files = [...new Set(symbols.map(fileOf))].sort();
+  return table(
+    ['file', 'names'],
+    files.map((file) => [code(file), namesIn(file).join(', ')]),
+  );
+}
+
+function fileOf({ declarations: [node] = [] }: ts.Symbol): string {
+  return relative(fromRoot('src'), node?.getSourceFile().fileName ?? '').replaceAll(sep, '/');
 }
 
 function readSections({ checker, file }: Module): readonly Section[] {

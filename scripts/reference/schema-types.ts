@@ -8,7 +8,7 @@ import { endpoint } from '../../src/core/scenario/fields.ts';
 import { getSchemas } from '../../src/core/scenario/schema.ts';
 
 /** What this file reads of valibot's schemas and actions. */
-export interface Schema {
+interface Schema {
   readonly type: string;
   readonly pipe?: readonly Schema[];
   readonly entries?: Readonly<Record<string, Schema>>;
@@ -23,9 +23,9 @@ export interface Schema {
 }
 
 /** The schemas that have a name in the package, with its sentence. */
-export type Named = ReadonlyMap<Schema, readonly [name: string, doc: string]>;
+type Named = ReadonlyMap<Schema, readonly [name: string, doc: string]>;
 
-export function namedSchemas(application: Declaration): Named {
+function namedSchemas(application: Declaration): Named {
   const { scenario, command, row } = getSchemas(application);
   const named: readonly [object, [string, string]][] = [
     [scenario, ['Scenario', 'A scenario file as an object.']],
@@ -51,19 +51,19 @@ export type LinkQuality = Pick<NonNullable<Scenario['network']>, 'delayMs' | 'lo
 }
 
 /** The schema that says what kind of value it is, without the checks around it. */
-export function unwrapSchema(schema: Schema): Schema {
+function unwrapSchema(schema: Schema): Schema {
   if (schema.wrapped) return unwrapSchema(schema.wrapped);
   return schema.type === 'unknown' ? (schema.pipe?.find(({ entries }) => entries) ?? schema) : schema;
 }
 
-export interface Member {
+interface Member {
   readonly name: string;
   readonly isOptional: boolean;
   readonly schema: Schema;
   readonly doc: string;
 }
 
-export function listMembers(object: Schema): readonly Member[] {
+function listMembers(object: Schema): readonly Member[] {
   return Object.entries(unwrapSchema(object).entries ?? {}).map(([name, entry]) => {
     const isPlain = entry.default !== undefined && typeof entry.default !== 'object' && entry.default !== '';
     const usual = isPlain ? `Default: ${JSON.stringify(entry.default)}.` : '';
@@ -73,13 +73,13 @@ export function listMembers(object: Schema): readonly Member[] {
 }
 
 /** The last description in a pipe. A list without one has that of its items. */
-export function findDescription({ pipe = [], item, description, metadata }: Schema): string {
+function findDescription({ pipe = [], item, description, metadata }: Schema): string {
   const own = description || metadata?.description || pipe.map(findDescription).findLast(Boolean);
   return own || (item ? findDescription(item) : '');
 }
 
 /** The options of a union. Types leave out a form that the schema only converts, such as 1.5 for "1.5". */
-export function listUnionOptions({ options = [] }: Schema): readonly Schema[] {
+function listUnionOptions({ options = [] }: Schema): readonly Schema[] {
   const isConverted = ({ pipe = [] }: Schema) =>
     pipe.at(-1)?.type === 'transform' && !pipe[0]?.pipe?.some(({ type }) => type === 'integer');
   return options
@@ -87,16 +87,15 @@ export function listUnionOptions({ options = [] }: Schema): readonly Schema[] {
     .filter((schema) => !isConverted(schema));
 }
 
-/** @param ofObject writes the type of an object */
-export function formatType(schema: Schema, named: Named, ofObject = objectType): string {
-  return named.get(schema)?.[0] ?? expandType(schema, named, ofObject);
+function formatType(schema: Schema, named: Named): string {
+  return named.get(schema)?.[0] ?? expandType(schema, named);
 }
 
-export function expandType(schema: Schema, named: Named, ofObject = objectType): string {
+function expandType(schema: Schema, named: Named): string {
   const core = unwrapSchema(schema);
   const { type, entries, item, value, options, literal } = core;
-  const inner = (child: Schema) => formatType(child, named, ofObject);
-  if (entries) return ofObject(core, named);
+  const inner = (child: Schema) => formatType(child, named);
+  if (entries) return objectType(core, named);
   if (item)
     return (item.options || item.item) && !named.has(item)
       ? `readonly (${inner(item)})[]`

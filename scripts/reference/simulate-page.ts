@@ -1,21 +1,8 @@
-/**
- * The reference of `simulate()`: the scenario from its schema, the report and the events from their types.
- */
+/** The reference of `simulate()`: the report and the events, from their types. */
 import ts from 'typescript';
-import { createDeclaration } from '../../src/core/ledger/modules.ts';
 import { formatMemberName, type Module, readDocComment, symbolAt } from './declarations.ts';
 import { formatKeys, type Row } from './key-table.ts';
 import { code, notice, page, paragraph } from './markdown.ts';
-import {
-  expandType,
-  formatType,
-  listMembers,
-  listUnionOptions,
-  type Named,
-  namedSchemas,
-  type Schema,
-  unwrapSchema,
-} from './schema-types.ts';
 
 const example = `\`\`\`ts
 import { simulate } from 'quorumscope';
@@ -47,7 +34,10 @@ export function simulatePage(module: Module): string {
     paragraph(`The package exports each type below. \`?\` marks a key that may be absent, and \`[]\` the
       members of a list. A key that recurs with the same meaning is explained once. Keys
       may be added, but none is renamed or removed. ${notice}`),
-    ...scenarioSections(),
+    '## Scenario',
+    paragraph(`A [scenario file](files.md#scenario) as an object. The package declares \`Scenario\`,
+      \`Command\`, \`Row\` and \`Delay\` in \`lib/index.d.ts\`, with the meaning and default of each key.
+      An \`Endpoint\` is the number of a replica, from 0, or the name of a client, such as \`c0\`.`),
     ...find('Report').flatMap(section),
     ...find('TraceEvent').flatMap((symbol) => [
       `## ${symbol.name}`,
@@ -58,46 +48,8 @@ export function simulatePage(module: Module): string {
   ]);
 }
 
-/** The page must not change with the labs, so it has only the rows of payments. */
-function scenarioSections(): readonly string[] {
-  const named = namedSchemas(createDeclaration([]));
-  return [...named].flatMap(([schema, [name, doc]]) => {
-    const more =
-      name === 'Row' ? ' Labs add further kinds, which your editor and the [schema](files.md) list.' : '';
-    const [first, ...others] = listUnionOptions(schema);
-    const intro = [`## ${name}`, paragraph(doc + more)];
-    if (name === 'Endpoint') return intro;
-    if (first === undefined) return [...intro, formatKeys(rowsOfSchema(schema, named))];
-    if (!first.entries) return [...intro, code(expandType(schema, named, inline))];
-    return [...intro, ...formatVariants([first, ...others].map((option) => rowsOfSchema(option, named)))];
-  });
-}
-
-function inline(object: Schema, named: Named): string {
-  const members = listMembers(object).map(
-    ({ name, isOptional, schema }) => `${name}${isOptional ? '?' : ''}: ${formatType(schema, named, inline)}`,
-  );
-  return `{ ${members.join(', ')} }`;
-}
-
-/** An object inside another one continues the table with longer keys. */
-function rowsOfSchema(object: Schema, named: Named, prefix = ''): readonly Row[] {
-  const rows = listMembers(object).flatMap(({ name, isOptional, schema, doc }): Row[] => {
-    const inner = schema.item ?? schema;
-    const key = `${prefix}${name}${isOptional ? '?' : ''}`;
-    if (!unwrapSchema(inner).entries) return [[key, formatType(schema, named, inline), doc]];
-    const [type, path] = schema.item ? ['list', '[].'] : ['object', '.'];
-    return [[key, type, doc], ...rowsOfSchema(inner, named, prefix + name + path)];
-  });
-  const open: Row = [`${prefix}…`, 'unknown', prefix === '' ? 'The parameters of the [lie](lies.md).' : ''];
-  return object.type === 'object_with_rest' ? [...rows, open] : rows;
-}
-
 /** The keys that all variants have, and then a table for each. Its first key tells it from the others. */
-function formatVariants(
-  variants: readonly (readonly Row[])[],
-  intros: readonly string[] = [],
-): readonly string[] {
+function formatVariants(variants: readonly (readonly Row[])[], intros: readonly string[]): readonly string[] {
   const isShared = (row: Row) =>
     variants.every((rows) => rows.some((other) => String(other) === String(row)));
   const meanings = new Map<string, string>();
@@ -105,16 +57,12 @@ function formatVariants(
     const [[key, values] = [], ...rest] = rows
       .filter((row) => !isShared(row))
       .toSorted((a, b) => rank(a) - rank(b));
-    return [
-      `### ${code(`${key}: ${values}`)}`,
-      paragraph(intros[i] ?? rows.find(([name]) => name === key)?.[2] ?? ''),
-      formatKeys(rest, meanings),
-    ];
+    return [`### ${code(`${key}: ${values}`)}`, paragraph(intros[i] ?? ''), formatKeys(rest, meanings)];
   });
   return [formatKeys(variants[0]?.filter(isShared) ?? []), ...own];
 }
 
-const rank = ([key]: Row) => (key === 'kind' || key === 'do' ? 0 : 1);
+const rank = ([key]: Row) => (key === 'kind' ? 0 : 1);
 
 function eventKinds(checker: ts.TypeChecker, event: ts.Type): readonly string[] {
   const kinds = event.isUnion() ? event.types : [];
