@@ -1,7 +1,7 @@
 /**
- * Every bound of a replica has a test in the simulator, and a row in the docs. The source shows the bounds:
- * its named numbers, and its refusals of what is too many or too far. `test/simulation/bounds.slow.test.ts`
- * runs the tests. A bound of a verdict has a row too, and a test whose title begins with "past" and its name.
+ * Every bound of a replica has a test in the simulator, and a comment. The source shows the bounds: its named
+ * numbers, and its refusals of what is too many or too far. `test/simulation/bounds.slow.test.ts` runs the
+ * tests. A bound of a verdict has a comment too, and a test whose title begins with "past" and its name.
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -60,22 +60,25 @@ function found(folder: string, find: (text: string) => readonly string[]): reado
   return files.flatMap((path) => find(readFileSync(fromRoot(path), 'utf8')));
 }
 
-const manual = readFileSync(fromRoot('docs/internals/bounds.md'), 'utf8');
+function hasComment(text: string, name: string): boolean {
+  return new RegExp(`\\*/\\n *(export )?(const )?${name}\\b`).test(text);
+}
 
-it.each([...Object.keys(boundTests), 'kit'])(
-  'each bound of %s has a test, and a row in the docs',
-  (folder) => {
-    const [tests, prefix] =
-      folder === 'kit' ? [Object.values(boundTests).flat(), 'kit/'] : [boundTests[folder] ?? [], ''];
-    const covered = tests.flatMap(({ covers }) => covers);
-    const numbers = found(folder, findNumbers);
-    expect(tests).not.toEqual([]);
-    expect(
-      [...numbers, ...found(folder, findRefusals)].filter((name) => !covered.includes(prefix + name)),
-    ).toEqual([]);
-    expect(numbers.filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
-  },
-);
+function findUnexplained(text: string): readonly string[] {
+  return findNumbers(text).filter((name) => !hasComment(text, name));
+}
+
+it.each([...Object.keys(boundTests), 'kit'])('each bound of %s has a test and a comment', (folder) => {
+  const [tests, prefix] =
+    folder === 'kit' ? [Object.values(boundTests).flat(), 'kit/'] : [boundTests[folder] ?? [], ''];
+  const covered = tests.flatMap(({ covers }) => covers);
+  const numbers = found(folder, findNumbers);
+  expect(tests).not.toEqual([]);
+  expect(
+    [...numbers, ...found(folder, findRefusals)].filter((name) => !covered.includes(prefix + name)),
+  ).toEqual([]);
+  expect(found(folder, findUnexplained)).toEqual([]);
+});
 
 /** Named numbers with which no verdict forgets or overlooks anything. */
 const notBoundsOfVerdicts: Readonly<Record<string, readonly string[]>> = {
@@ -92,7 +95,7 @@ const notBoundsOfVerdicts: Readonly<Record<string, readonly string[]>> = {
   'what is computed again': ['recentStates', 'stateInterval'],
 };
 
-it('each bound of a verdict has a test, and a row in the docs', () => {
+it('each bound of a verdict has a test and a comment', () => {
   const files = ['src/core', 'src/protocols', 'test/core/sim'].flatMap((folder) =>
     filesBelow(folder, ['.ts']),
   );
@@ -107,13 +110,18 @@ it('each bound of a verdict has a test, and a row in the docs', () => {
   const bounds = names.filter((name) => !Object.values(notBoundsOfVerdicts).flat().includes(name));
   expect(bounds).toContain('slotsWithMessages');
   expect(bounds.filter((name) => !tests.includes(`it('past ${name}`))).toEqual([]);
-  expect(bounds.filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
+  const declarations = source + readAll(/^src\/core\/sim\/limits\.ts$/);
+  expect(bounds.filter((name) => !hasComment(declarations, name))).toEqual([]);
 });
 
 it('finds a new bound in each of its forms', () => {
   const text =
     "const maxNew = 5;\nexport const limits = {\n  each: 1_000,\n};\nrefusals: { 'too-many-new': '' }";
   expect([...findNumbers(text), ...findRefusals(text)]).toEqual(['maxNew', 'each', 'too-many-new']);
+});
+
+it('finds a bound without a comment', () => {
+  expect(findUnexplained('/** Why. */\nexport const maxOne = 5;\nconst maxTwo = 6;')).toEqual(['maxTwo']);
 });
 
 it('a run has fewer clients than a replica has room for', () => {

@@ -14,11 +14,21 @@ export const limits = {
   held: 65_536,
   /** Liars remember at least this many of the messages that they received last, and at most twice as many. */
   heard: 512,
-  /** Votes keep their messages for this many slots behind the first replica, and ahead of each other one. */
+  /**
+   * Votes keep their messages for this many slots behind the first replica, and ahead of each other one.
+   * Other votes still count, and a double vote convicts, but only its second message is shown.
+   */
   slotsWithMessages: 256,
-  /** Statements of an honest signer that new ones are compared with: two windows of slots. */
+  /**
+   * Statements of an honest signer that new ones are compared with: two windows of slots. A liar's are kept
+   * as long as the honest ones of their time. If a fork then convicts too few, `evidence` says that it does
+   * not know.
+   */
   comparedStatements: 512,
-  /** Accusations kept per replica. One is enough, but a few more are instructive. */
+  /**
+   * Accusations kept per replica. One is enough, but a few more are instructive. After that the replica stays
+   * convicted, and its statements are no longer compared.
+   */
   accusationsEach: 16,
   /** Groups of connected replicas that a verdict looks at. Leaving out others only makes it more patient. */
   groups: 256,

@@ -21,9 +21,14 @@ import {
 
 export const genesisDigest: Digest = '0'.repeat(64);
 
-/** The most requests and ATTESTs in a block, and the most blocks in a CHAIN. */
+/** The most requests in a block. Further requests go into the next block. */
 export const maxPayload = 64;
+/** The most ATTESTs in a block, which needs those of two epochs. */
 export const maxVotes = 256;
+/**
+ * The most blocks in a CHAIN. The oldest come first, and a full answer leads to the next FETCH, unless it
+ * ends with the old head.
+ */
 export const maxChain = 32;
 
 const linkWords = 'slot {slot}: link from epoch {source} to {target}';

@@ -21,7 +21,10 @@ import { keepVote, slashIfConflicting } from './slashing.ts';
 import { readSetup, type Turn, votersOf } from './state.ts';
 import { type BlockFault, onBlock, onVote } from './store.ts';
 
-/** Only a liar signs several blocks for one slot. */
+/**
+ * The blocks that are kept for one slot. Only a liar signs several. A validator that is not slashed may hand
+ * over one more for each slot since genesis. Blocks of later slots are not kept.
+ */
 export const maxRivals = 16;
 
 /** Even a block that is refused can hold evidence. Returns why it is refused, or null. */

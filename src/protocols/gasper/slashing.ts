@@ -16,7 +16,7 @@ import { cite, isPlanted } from './rules.ts';
 import type { Turn } from './state.ts';
 import { withSlashed } from './store.ts';
 
-/** Votes are kept for this many epochs. */
+/** Votes are kept for this many epochs, one for each signer and epoch. */
 export const epochsKept = 16;
 
 export type Offence = 'double-vote' | 'surround-vote' | 'double-block';

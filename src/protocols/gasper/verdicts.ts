@@ -64,7 +64,10 @@ function surrounds(outer: Attest, inner: Attest): boolean {
   return outer.source < inner.source && inner.target < outer.target;
 }
 
-/** A vote is compared with the one that came before it, if that one is at most this many epochs old. */
+/**
+ * A vote is compared with the one that came before it, if that one is at most this many epochs old. A
+ * validator need not slash the signer of an older surrounded vote.
+ */
 export const epochsCompared = 8;
 
 function surroundSlashed(epochLength: number): Property {

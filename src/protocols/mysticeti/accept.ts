@@ -65,7 +65,10 @@ function needsOtherSender({ graph, parked }: MysticetiState, block: Block, from:
   );
 }
 
-/** Each sender has room for one full answer, and for a chain through all rounds. */
+/**
+ * The most blocks that wait for a parent. Each sender has room for one full answer, and for a chain through
+ * all rounds. It keeps its lowest rounds, and is asked for what they lack.
+ */
 export function maxParked({ layers }: Graph): number {
   return maxBlocks + layers.length;
 }

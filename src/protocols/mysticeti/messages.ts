@@ -27,8 +27,12 @@ import {
 /** Rounds count from 1. */
 export type Round = number;
 
-/** The most requests in a block, and the most blocks in a FETCH or a HISTORY. */
+/** The most requests in a block. Further requests go into the next block. */
 export const maxPayload = 64;
+/**
+ * The most blocks in a FETCH or a HISTORY. An answer includes the missing ancestors, and the next FETCH
+ * continues below them.
+ */
 export const maxBlocks = 256;
 
 /** A liar can sign two blocks in one round, so a reference needs the digest too. */

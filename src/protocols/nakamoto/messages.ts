@@ -26,6 +26,7 @@ import {
 /** The parent of the first block. It is in every chain by definition. */
 export const genesisDigest: Digest = '0'.repeat(64);
 
+/** The most requests in a block. Further requests go into the next block. */
 export const maxPayload = 64;
 
 /** A block without the number that proves its work. */

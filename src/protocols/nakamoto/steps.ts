@@ -29,7 +29,10 @@ import { mines } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
 import { initialState, type NakamotoState, type Recheck, statusOf, type Turn } from './state.ts';
 
-/** Blocks sent in answer to one STATUS. */
+/**
+ * Blocks sent in answer to one STATUS, oldest first. The number of stored blocks needs no bound, because each
+ * takes work.
+ */
 export const maxAnswers = 16;
 
 export const steps: Steps<NakamotoMessage, NakamotoState, Recheck> = {

@@ -28,7 +28,10 @@ import {
 /** The paper's proposal. Its value is a request, or null for a no-op. */
 export type Proposal = { readonly ballot: View; readonly slot: Slot; readonly request: Request | null };
 
-/** An acceptor holds at most this many slots after its last deleted one, so they fit into one PROMISE. */
+/**
+ * An acceptor holds at most this many slots after its last deleted one, so they fit into one PROMISE. A
+ * laggard fetches a snapshot and the slots after it.
+ */
 export const maxSlots = 512;
 
 export function digestOf({ request }: Pick<Proposal, 'request'>): Digest {

@@ -28,8 +28,13 @@ export type Height = number;
 
 export const genesisDigest: Digest = '0'.repeat(64);
 
-/** The most requests in a block, and the most certificates in a CERT. */
+/** The most requests in a block. Further requests go into the next block. */
 export const maxPayload = 64;
+/**
+ * The most certificates in a CERT. An answer fits the laggard's window, and ends at the first final block
+ * after two windows. Without one, it has five windows, and the next answers take the other heights in turn. A
+ * full answer leads to the next STATUS.
+ */
 export const maxCertificates = 64;
 
 interface BlockContent {

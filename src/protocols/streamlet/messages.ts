@@ -30,7 +30,7 @@ export type Epoch = number;
 /** The digest of genesis, the parent of the first block. Genesis is notarised and final by definition. */
 export const genesisDigest: Digest = '0'.repeat(64);
 
-/** Requests in one block. The option `batch` cannot exceed this. */
+/** Requests in one block. The option `batch` cannot exceed this. Further requests go into the next block. */
 export const maxPayload = 64;
 
 interface BlockContent {

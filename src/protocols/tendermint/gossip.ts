@@ -30,7 +30,10 @@ import { type Laggard, logOf, type TendermintState, type Turn } from './state.ts
 import { idleStatusTime, timeoutsOf } from './timeouts.ts';
 import { validatorsOf } from './validators.ts';
 
-/** The most answers to one STATUS. */
+/**
+ * The most answers to one STATUS. A laggard gets the oldest decisions first, and then two more for each new
+ * one.
+ */
 export const maxAnswers = 32;
 
 export function statusMessage({ h, round }: TendermintState): Status {

@@ -41,7 +41,7 @@ import { quorumOf, validateProposer, validatorsOf } from './validators.ts';
 export const limits = {
   /** Messages of one signer that are kept for later. */
   laterEach: 32,
-  /** Values that one signer may name in a round. More of them count only if others name them too. */
+  /** Values that one signer may name in a round. A value that more than a third name always counts. */
   valuesEach: 4,
 } as const;
 

@@ -14,7 +14,10 @@ import type { Property, World } from './property.ts';
 /** A name that begins with a number is a fact of that slot. It is forgotten when the slot is old. */
 export type Facts = Map<string, string | number>;
 
-/** Facts are kept for this many slots behind the first replica, and as many around one that lags behind. */
+/**
+ * Facts are kept for this many slots behind the first replica, and as many around one that lags behind. If a
+ * replica executes a forgotten slot, the verdict says that it does not know.
+ */
 export const slotsKept = 512;
 
 interface Memory<R> {

@@ -6,6 +6,7 @@ export interface Campaign {
   readonly at: TimeUs;
 }
 
+/** The latest attempts to become the leader. Only these show whether a stall is bad luck. */
 const campaignsKept = 512;
 
 /** The oldest comes first. */

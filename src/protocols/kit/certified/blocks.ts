@@ -31,7 +31,10 @@ import {
   unseenBlock,
 } from './state.ts';
 
-/** Blocks of one view that are kept without a certificate. An honest leader proposes one. */
+/**
+ * Blocks of one view that are kept without a certificate. An honest leader proposes one. A certified block is
+ * always accepted.
+ */
 export const blocksPerView = 4;
 
 export const chainOf = remembered(

@@ -15,7 +15,7 @@ import { attached, count, digest, list, message, request, view } from '../messag
 
 export const genesisDigest: Digest = '0'.repeat(64);
 
-/** Requests in one block. */
+/** Requests in one block. Further requests go into the next block. */
 export const maxPayload = 64;
 
 interface BlockContent {

@@ -44,7 +44,10 @@ import {
 import { validateContent } from './validate.ts';
 import { advance, onVote, tryVote } from './voting.ts';
 
-/** How far a message may be ahead of both the replica's view and the certificates that it shows. */
+/**
+ * How far a message may be ahead of both the replica's view and the certificates that it shows. So a
+ * certificate counts, however far behind the replica is.
+ */
 export const viewsAhead = 100_000;
 
 type ChainSteps = Steps<CertifiedMessage, CertifiedState, Recheck>;

@@ -118,7 +118,10 @@ export function keepOrphan<B extends ChainBlock, S extends ChainState<B>, R>(
   else send(turn, from, message);
 }
 
-/** A replica relies on one source for a gap of this many views, and until this many answers have not come. */
+/**
+ * A replica relies on one source for a gap of this many views, and until this many answers have not come.
+ * After that, it asks every replica for each missing block.
+ */
 export const oneSource = { views: 24, overdue: 4 } as const;
 
 /** Otherwise a liar could be the first to answer each question to all, and ignore the next one to itself. */

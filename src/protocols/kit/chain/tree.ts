@@ -44,7 +44,10 @@ export interface BlockTree<B extends ChainBlock> {
   readonly index?: Chunked<readonly View[]>;
 }
 
-/** Storing a block lengthens `views` by at most this much, whatever view it claims. */
+/**
+ * Storing a block lengthens `views` by at most this much, whatever view it claims. A block of a later view is
+ * kept in `distant`.
+ */
 export const viewsPerBlock = 1_024;
 
 /** A tree gets an index when it has more views than this. */

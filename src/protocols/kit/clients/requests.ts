@@ -41,7 +41,7 @@ export interface LastReply {
 /** The last reply to each client. A state that is sent to others contains it. */
 export type ReplyTable = Readonly<Record<ClientId, LastReply>>;
 
-/** The most clients that a table may name. */
+/** The most clients that a table may name. A run has far fewer. */
 export const maxClients = 4_096;
 
 /** True if a value from another replica has the form of a `ReplyTable`. */
@@ -60,7 +60,10 @@ function isReply(value: unknown): boolean {
   );
 }
 
-/** The most requests that wait. A client has one at a time, so this many clients can wait. */
+/**
+ * The most requests that wait. A client has one at a time, so this many clients can wait. A liar cannot fill
+ * the queue, because only clients sign requests, and a run has far fewer.
+ */
 export const maxWaiting = 1_024;
 
 /** The part of a replica's state that concerns clients. */

@@ -18,6 +18,7 @@ interface Keeper<M extends Signed> {
   readonly evidence: readonly Evidence<M>[];
 }
 
+/** The most contradictions that a replica keeps. No decision needs them. */
 export const maxEvidence = 64;
 
 /** Keeps one contradiction for each place. Returns false if it is known, or one too many. */
