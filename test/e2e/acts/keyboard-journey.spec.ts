@@ -1,6 +1,10 @@
 /**
- * The journey through every screen by keyboard alone, and the end of each step at a zoom of 200 %.
- * `STEPS=PATTERN` takes only some steps. `npm run test:browsers` takes this journey in Firefox and WebKit.
+ * The journey through every screen by keyboard alone, with reduced motion; on simpler screens it tries only
+ * the first few controls. The focus must never be lost, and must be in sight and marked, each action
+ * announces at most one result unless a run is playing, the main actions do announce one, and axe-core finds
+ * no violation in what an action has changed. The end of each step is checked for clipped or overlapping text
+ * at a zoom of 200 %. `STEPS=PATTERN` takes only some steps. `npm run test:browsers` runs this journey in
+ * Firefox and WebKit.
  */
 import { expect, type Page } from '@playwright/test';
 import { isSoak } from '../../support/suite.ts';

@@ -1,6 +1,7 @@
 /**
  * Replays a scenario of Twins (Bano et al. 2020), as relab/hotstuff publishes them, on a certified chain.
- * Each view has a leader and partitions, and "1a" and "1b" are two copies with one key.
+ * Each view has a leader and partitions, and "1a" and "1b" are two copies with one key. Only the committed
+ * chains are compared, and not the messages.
  */
 import type { Message } from '../../../src/core/kernel/message.ts';
 import type { Manifest } from '../../../src/core/kernel/protocol.ts';

@@ -1,11 +1,37 @@
-/**
- * The rows of a pack's tables for practice. `CheckedPractice` checks their names.
- * docs/internals/practice.md lists the values that they can name.
- */
+/** The rows of a pack's tables for practice. `CheckedPractice` checks their names. */
 
 /**
  * The name of a value, as in "state.log[slot - 1].term", or a sum of names and numbers. A list has a `length`
  * and a `last` member. Any other name after a list means that field of each member.
+ *
+ * These values take precedence over a lookup with the same name, and a lookup can use them:
+ * - `message` and its fields, `digest`, `from`, `timer`: the input. A timer has an empty `type` and `digest`.
+ * - `state`, `self`: the replica before the step.
+ * - `replicas`, `quorum`, `weakQuorum`, `options`: n, the votes that decide, f + 1, and the run's options.
+ *   All votes weigh the same, and there is one quorum size.
+ * - `age`: whether the message is of an `earlier`, the `current` or a `later` view.
+ * - `nextView`: the replica's next view.
+ * - `empty`: the digest of nil or of the no-op.
+ *
+ * These take precedence too, but a lookup cannot use them:
+ * - `asked`, `it`: the member of a situation's `each`, and that of any other row.
+ * - `count`, `needed`, `hasEnough`, `counted`: the result of the situation's `count`, and its sentence.
+ * - `slot`, `reports`, `reported`, `highest`, `hasRival`, in a situation with `reports`: the asked slot, all
+ *   reports, the slot's values, its highest report, and whether it has two values.
+ * - `sent`, `cited`, `refused`, `committed`, `after`: the step. Only `does`, `doesNot`, the reasons and the
+ *   situation's own condition can name these.
+ * - `rule`: the rule of the reason, for the condition of a bug.
+ *
+ * These fields are derived from the protocol's manifest and the kit's structures:
+ * - `isYou` of a replica's number: whether it is the learner's seat.
+ * - `leader` of a view: the number of its leader, where leaders take turns.
+ * - `role` of a state: the role that the stage shows, where the protocol has roles.
+ * - `activeState` of a chart's region: the name of its active state.
+ * - `digest` of a record with a request: the digest of that request, or `empty`.
+ * - `members` of a `Chunked` list or of records by key, and `votes` of a `Tally`: their contents as a list.
+ * - `blockName`, `block`, `isPlaced` of a record with a view and a digest: the block's name, the block in the
+ *   replica's tree, and whether all its ancestors are known. They need the kit's tree in `state.tree`.
+ * - `parent` of a block: its parent in that tree.
  */
 type Path = string;
 
@@ -15,6 +41,7 @@ type Template = string;
 /**
  * What some values must be, by path. "{path}" stands for another value, `false` for an empty one and `true`
  * for any other. "> {path}" or "> 1" compares, as do <, <=, >= and !=. A list matches if a member does.
+ * Keys are checked in their order. A missing value, an empty list, `false`, 0 and −1 are empty.
  */
 export interface ValuePattern {
   readonly [path: Path]: string | number | boolean | ValuePattern;

@@ -58,7 +58,7 @@ function nameBlock({ view, digest }: BlockId, seat: SeatContext): string {
   return `b${view}${'′'.repeat(rivals.indexOf(digest))}`;
 }
 
-/** docs/internals/practice.md describes each. */
+/** `Path` in src/core/kernel/practice/tables.ts describes each. */
 const derivedFields: Readonly<Record<string, DerivedField>> = {
   isYou: (replica: ReplicaId, { self }) => replica === self,
   leader: leaderOf,

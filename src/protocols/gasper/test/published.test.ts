@@ -1,4 +1,8 @@
-/** Published runs of Ethereum's specification and of Lighthouse, through the code that the validators run. */
+/**
+ * Published runs of Ethereum's specification and of Lighthouse, through the code that the validators run. The
+ * specification gives the head and the justified and final checkpoints after each step, and the slashable
+ * pairs of votes. Its rewards and penalties are not compared. Of Lighthouse, only the head is.
+ */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import {

@@ -1,4 +1,8 @@
-/** The graphs of Sui's tests for its committer (MystenLabs/sui), with the leaders that each must decide. */
+/**
+ * The graphs of Sui's tests for its committer (MystenLabs/sui), with the leaders that each must decide. The
+ * committed and skipped leaders are compared, and whether a replica accepts all blocks, but not the order of
+ * the other blocks.
+ */
 import { readFileSync } from 'node:fs';
 import {
   describePublished,

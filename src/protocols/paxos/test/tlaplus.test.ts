@@ -1,6 +1,7 @@
 /**
  * Lamport's TLA+ model of Paxos, walked with our replicas. A state is what each acceptor has promised and
- * accepted, and the set of all messages sent. The number of states and their depth are published.
+ * accepted, and the set of all messages sent. The number of states and their depth are published. NACK,
+ * DECIDE and the slots after the first are not compared.
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

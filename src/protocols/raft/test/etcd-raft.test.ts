@@ -1,6 +1,9 @@
 /**
- * Raft against the published test files of etcd (github.com/etcd-io/raft): which entries a majority commits,
- * who wins a vote, and what replicas hold after whole schedules of messages.
+ * Raft against the published test files of etcd (github.com/etcd-io/raft). Its quorums say which entries a
+ * majority commits and who wins a vote, also in joint consensus. Its schedules give each replica's term,
+ * vote, commit, role, leader, members, entries and snapshots, how far its log matches the leader's, its
+ * answers to candidates, and the proposals that it drops. Other messages and log lines, flow control (`next`,
+ * `paused`, `inflight`) and the bar chart are not compared.
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';

@@ -1,7 +1,10 @@
 /**
- * Traces that the tests of malachite's Quint model produced, replayed on our replicas. Whatever the model
- * says of a validator, ours must be in the same step, with the same locked and valid value. It must sign and
- * decide the same.
+ * Traces that the tests of malachite's Quint model produced, replayed on our replicas. In every state after a
+ * validator starts, ours must have the same height, round, step, locked and valid value with their rounds,
+ * votes, proposals, decisions and chain. Ours does in one step what the model does in several, so a state in
+ * between must be one that ours passed through. The vote keeper must cross the same thresholds, with the same
+ * round and value. The setting of timers, the driver's buffers, evidence and the keeper's tables are not
+ * compared.
  */
 import { expect, it } from 'vitest';
 import { type ItfState, itfStates } from '../../../../test/support/published/itf.ts';

@@ -1,4 +1,9 @@
-/** What the commands in etcd's schedules do to our replicas, and which schedules are out of scope. */
+/**
+ * What the commands in etcd's schedules do to our replicas, and which schedules are out of scope. Our Raft
+ * lacks three of the commands, and the replay reaches the same state in another way. To hand over the lead,
+ * it lets the next leader's timer run out, and to forget the leader, it clears `leaderId`. To prolong a joint
+ * consensus, it keeps the request from the leader until the schedule ends it.
+ */
 import type { Block, Command } from './datadriven.ts';
 import { electionTicks, idOf } from './nodes.ts';
 import type { Schedule } from './schedule.ts';
