@@ -9,21 +9,34 @@ import { code, definitions, notice, page, paragraph, table } from './markdown.ts
 
 const introduction = `\`quorumscope/protocol\` is the kit in which the built-in protocols are written.
   Begin with [Your own protocol](../experiment/your-own-protocol.md). A simple
-  log needs only the five sections from The definition on.
+  log needs only the five sections from “The definition” to “Clients and the ledger”.
   All data is read-only, times are microseconds, and \`?\` marks
   what may be left out. A type is omitted where the name gives it, as in \`slot: Slot\` or
   \`replica: ReplicaId\`. ${notice}`;
 
 /** From this section on, the page only lists the names. */
-const firstListed = 'Votes';
+const firstListed = 'Problems and assumptions';
 
-const declarations = `The sections from ${firstListed} on list each name under the file that declares and
+const declarations = `The later sections list each name under the file that declares and
   explains it, and your editor shows the same text when you point at the name. In a clone, these files are in
   \`src\`. In [the package](../install.md#the-package), they are in
   \`node_modules/quorumscope/lib/types\`, and end in \`.d.ts\`.`;
 
 /** A file may have to name these types. Their members are for the simulator. */
 const opaque: readonly string[] = ['Manifest', 'MessageTable'];
+
+/** A simple log writes none of these, so the page sends the reader to their declarations. */
+const advanced: readonly string[] = [
+  'BindingVote',
+  'ClusterRules',
+  'ProofGroups',
+  'ProtocolView',
+  'Threshold',
+  'WaitConfig',
+];
+
+/** The only library whose names the kit passes on. */
+const library = 'xstate';
 
 interface Section {
   readonly title: string;
@@ -71,7 +84,7 @@ function explainNames(
 
 /** The reader is sent to each name's doc comment, so there must be one. */
 function listNames(checker: ts.TypeChecker, symbols: readonly ts.Symbol[]): string {
-  for (const symbol of symbols) requireDoc(checker, symbol);
+  for (const symbol of symbols) if (fileOf(symbol) !== library) requireDoc(checker, symbol);
   const namesIn = (file: string) =>
     symbols.filter((symbol) => fileOf(symbol) === file).map(({ name }) => code(name));
   const files = [...new Set(symbols.map(fileOf))].sort();
@@ -82,7 +95,8 @@ function listNames(checker: ts.TypeChecker, symbols: readonly ts.Symbol[]): stri
 }
 
 function fileOf({ declarations: [node] = [] }: ts.Symbol): string {
-  return relative(fromRoot('src'), node?.getSourceFile().fileName ?? '').replaceAll(sep, '/');
+  if (node === undefined || !isProjectNode(node)) return library;
+  return relative(fromRoot('src'), node.getSourceFile().fileName).replaceAll(sep, '/');
 }
 
 function readSections({ checker, file }: Module): readonly Section[] {
@@ -143,9 +157,8 @@ function isProjectNode(node: ts.Node): boolean {
   return !node.getSourceFile().isDeclarationFile;
 }
 
-/** Throws for a name of ours without a doc comment. */
+/** Throws for a name without a doc comment. */
 function requireDoc(checker: ts.TypeChecker, symbol: ts.Symbol): string {
-  if (!symbol.declarations?.some(isProjectNode)) return 'As in [XState](https://stately.ai/docs).';
   const doc = readDocComment(checker, symbol);
   if (doc === '') throw new Error(`expected a doc comment for ${symbol.name}, found none`);
   return doc;
@@ -156,6 +169,9 @@ function formatInterface(
   symbol: ts.Symbol,
   shown: ReadonlySet<ts.Symbol>,
 ): readonly string[] {
+  const heading = `### ${symbol.name}`;
+  if (advanced.includes(symbol.name))
+    return [heading, paragraph(`${requireDoc(checker, symbol)} Its members are in ${code(fileOf(symbol))}.`)];
   const type = checker.getDeclaredTypeOfSymbol(symbol);
   const bases = type.getBaseTypes()?.filter((base) => shown.has(base.symbol)) ?? [];
   const isInherited = ({ name, valueDeclaration }: ts.Symbol): boolean =>
@@ -168,7 +184,7 @@ function formatInterface(
   const explained = rows.filter(([, doc]) => doc);
   const links = bases.map(({ symbol: { name } }) => `It extends [${name}](#${name.toLowerCase()}).`);
   return [
-    `### ${symbol.name}`,
+    heading,
     paragraph([requireDoc(checker, symbol), ...links].join(' ')),
     definitions(['member', 'meaning'], explained),
     plain && paragraph(`${explained.length > 0 ? 'Further members' : 'Members'}: ${plain}.`),
