@@ -28,8 +28,6 @@ export interface Flag {
   readonly isId?: true;
   /** Its name may be left out, as in `check pbft`. The command must have no other positional argument. */
   readonly isPositional?: true;
-  /** The name that another command has for it. */
-  readonly alias?: string;
   /** It may be given several times. */
   readonly isRepeatable?: true;
   readonly help: string;
@@ -51,8 +49,7 @@ export interface Arguments {
 /** Reads `--flag value` and `--flag=value`. A flag that is given twice is refused, unless it may be. */
 export function readArguments(args: readonly string[], { positional, flags }: Syntax): Checked<Arguments> {
   const valued = Object.entries(flags).filter(([, { value, choices }]) => value && !choices);
-  const valuedNames = valued.flatMap(([name, { alias }]) => (alias === undefined ? name : [name, alias]));
-  const options = Object.fromEntries(valuedNames.map((name) => [name.slice(2), { type: 'string' } as const]));
+  const options = Object.fromEntries(valued.map(([name]) => [name.slice(2), { type: 'string' } as const]));
   const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
   const positionals: string[] = [];
   const given = new Map<string, readonly string[]>();
@@ -64,8 +61,7 @@ export function readArguments(args: readonly string[], { positional, flags }: Sy
     if (token.kind === 'positional' && token.index !== choiceAt) positionals.push(token.value);
     if (token.kind !== 'option') continue;
     // `-seed` is one mistake, not four short flags.
-    const [typed = ''] = (args[token.index] ?? '').split('=');
-    const name = Object.keys(flags).find((flag) => flags[flag]?.alias === typed) ?? typed;
+    const [name = ''] = (args[token.index] ?? '').split('=');
     const problem =
       given.has(name) && !flags[name]?.isRepeatable
         ? `expected ${name} once, found it again`

@@ -95,7 +95,6 @@ export const check: Command = {
     },
     '--bug': {
       value: 'LIST',
-      alias: '--bugs',
       help: 'Plant these bugs, separated by commas. Each removes a rule of the protocol.',
     },
     '--option': optionFlag,

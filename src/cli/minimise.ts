@@ -2,7 +2,6 @@
 
 import { matchId, offerIds } from '../core/scenario/ids.ts';
 import { encodeLink } from '../core/scenario/links/encoding.ts';
-import { verdictName } from '../core/scenario/renamed-verdicts.ts';
 import { printFile } from '../core/scenario/validate.ts';
 import type { Minimised } from '../explore/minimise/types.ts';
 import type { Arguments } from './arguments.ts';
@@ -43,7 +42,7 @@ async function minimiseFile(cli: Cli, given: Arguments): Promise<number> {
   if (!loaded.ok) return badInput(cli, loaded.problem);
   const typed = given.value('--verdict');
   const verdicts = typed === null ? [] : await listVerdicts(cli, loaded.value);
-  const verdict = typed === null ? null : verdictName(matchId(typed, verdicts));
+  const verdict = typed === null ? null : matchId(typed, verdicts);
   const started = cli.now();
   const progress = createProgress(cli);
   const result = await cli.minimise(

@@ -73,7 +73,7 @@ async function fetchWithRetries([path, integrity]: BuiltFile): Promise<Response>
   return fetch(path, { integrity, cache });
 }
 
-/** Files under assets have their digest in their name. Only the old guide's names now hold another page. */
+/** Files under assets have their digest in their name. */
 function isImmutable(path: string): boolean {
-  return path.startsWith('./assets/') && !path.startsWith('./assets/guide-');
+  return path.startsWith('./assets/');
 }

@@ -17,9 +17,7 @@ const name = cacheNameOf(copy);
 let skipsCopyOnce = false;
 
 self.addEventListener('install', (event) => {
-  event.waitUntil(
-    Promise.all([installCopy(copy), noteLinks().catch(() => undefined)]).then(() => self.skipWaiting()),
-  );
+  event.waitUntil(installCopy(copy).then(() => self.skipWaiting()));
 });
 
 self.addEventListener('activate', (event) => {
@@ -62,21 +60,6 @@ async function openPage(request: Request): Promise<Response> {
   skipsCopyOnce = false;
   const ofHost = prefersHost ? await fetch(request).catch(() => null) : null;
   return ofHost ?? (await kept(home.href, [name])) ?? fetch(request);
-}
-
-/**
- * Notes the links with which older versions of the page were opened, for src/app/shell/offline. A client's
- * `url` is its creation URL (Service Workers, section 4.2), so it has a link that the page has since
- * replaced.
- */
-async function noteLinks(): Promise<void> {
-  if (self.registration.active === null) return;
-  const links = (await self.clients.matchAll({ includeUncontrolled: true }))
-    .map(({ url }) => new URL(url))
-    .filter((url) => isPage(url) && url.hash.length > '#/'.length)
-    .map(({ hash }) => hash);
-  const cache = await caches.open(`quorumscope links ${home.pathname}`);
-  await cache.put(home, new Response(JSON.stringify(links)));
 }
 
 function isPage({ pathname }: URL): boolean {

@@ -54,12 +54,10 @@ it('a report names what the protocol does not promise, and has no such key if it
   expect(line).toMatch(/^none +no-equivocation +pbft does not promise this/);
 });
 
-it('the JSON report has its verdicts under the names of the first release, too', async () => {
+it('the JSON report lists each verdict once', async () => {
   const { report } = await runSource(source);
   const { verdicts } = JSON.parse(reportAsJson(report, 1)) as Pick<typeof report, 'verdicts'>;
-  const under = (name: string) => verdicts.find(({ property }) => property === name);
-  expect(under('pbft/client-sound')).toEqual({ ...under('client-sound'), property: 'pbft/client-sound' });
-  expect(verdicts).toHaveLength(report.verdicts.length + 1);
+  expect(verdicts.map(({ property }) => property)).toEqual(report.verdicts.map(({ property }) => property));
 });
 
 describe('a run with more liars than f', () => {

@@ -74,6 +74,7 @@ it.each([
   ['--verison', '--version'],
   ['serve --prot 1', '--port'],
   ['check --bugz x', '--bug'],
+  ['check --bugs x', '--bug'],
   ['run x --until 5', '--until-ms'],
   ['run x -json', '--json'],
   ['run x --wiht y.ts', '--with'],
@@ -88,4 +89,9 @@ it.each([
     served: [],
     text: expect.stringContaining(meant ? `${meant}?` : 'expected'),
   });
+});
+
+it.each(['help swram', 'swram --help'])('"%s" prints the help, and suggests a command', async (line) => {
+  const { out } = await sim(['--help']);
+  expect(await sim(line.split(' '))).toMatchObject({ code: 0, out, err: expect.stringContaining('swarm') });
 });

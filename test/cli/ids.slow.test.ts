@@ -116,7 +116,7 @@ it.each(packs.map(({ definition }) => definition.id))('run and list take the pro
 });
 
 it('check takes its protocol without the flag, and its bugs as run does', async () => {
-  const loose = 'PBFT --bugs Votes-Twice --goal Fork --option COMMITQUORUM=2';
+  const loose = 'PBFT --bug Votes-Twice --goal Fork --option COMMITQUORUM=2';
   const { out } = await startCommand(`check ${loose} --budget 1 --cores 1 --json`, {}).ended;
   const question = { protocol: 'pbft', bugs: ['votes-twice'], goal: 'fork', own: { commitQuorum: 2 } };
   expect(JSON.parse(out).question).toMatchObject(question);
@@ -124,7 +124,7 @@ it('check takes its protocol without the flag, and its bugs as run does', async 
 
 it.each([
   ['run primary-crsh', 'primary-crash'],
-  ['run first-light --bug votes-twise', 'votes-twice'],
+  ['run first-light --bugs votes-twise', 'votes-twice'],
   ['play twenty-minuts', 'twenty-minutes'],
   ['check pbtf', 'pbft'],
   ['list pbtf', 'pbft'],

@@ -18,3 +18,13 @@ it.each([
   expect([code, out]).toEqual([2, '']);
   expect(err).toContain(named);
 });
+
+it.each([
+  'name,stake,delegators\nA,1.2M,300\nB,2.5M,500',
+  'name,stake,tokens\nA,1.5,900\nB,2.5,100',
+  '{"data":{"A":1,"B":2},"validators":{"C":3}}',
+  '{"validators":{"A":1,"B":2},"active_validators":{"A":1}}',
+])('does not guess the powers in %j', async (powers) => {
+  const { code, err } = await sim(['run', 'x.json', '--powers', 'powers'], { ...files, powers });
+  expect([code, err]).toEqual([2, expect.stringContaining('choose one with --powers-')]);
+});

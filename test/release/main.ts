@@ -1,5 +1,5 @@
 /**
- * `npm run test:release`: builds the command line of an earlier release from the git history, and lets it
+ * `npm run test:release`: builds the command line of the last release from the git history, and lets it
  * grade the model solution of every current challenge. A teacher's cached page or autograder may be that old,
  * so each solution must get its points or need a look.
  */
@@ -25,8 +25,8 @@ import { runRehearsal } from '../../src/course/challenges/service/play-solution.
 import { trySeed } from '../../src/course/challenges/service/seeds.ts';
 import { challenges, handInOf, nameWithLiarOf } from '../support/challenges.ts';
 
-/** The commit of 0.7.0. */
-const OLDEST_GRADER = 'c20388d36';
+/** The commit of 0.8.0. */
+const LAST_RELEASE = '92b2692f9';
 const POINTS = 10;
 const WORKSHEET_HEADER =
   'Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,' +
@@ -34,10 +34,10 @@ const WORKSHEET_HEADER =
 
 const { values } = readFlags(
   `npm run test:release -- [--commit COMMIT]
-    Grades the current model solutions with the grader of this commit. The default is 0.7.0.`,
+    Grades the current model solutions with the grader of this commit. The default is the last release.`,
   { options: { commit: { type: 'string' } } },
 );
-const commit = values.commit ?? OLDEST_GRADER;
+const commit = values.commit ?? LAST_RELEASE;
 const folder = mkdtempSync(join(tmpdir(), 'quorumscope-release-'));
 
 try {

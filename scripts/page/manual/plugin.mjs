@@ -4,7 +4,6 @@
  */
 import { extname } from 'node:path';
 import { CONTENT_TYPES } from '../../static-server.mjs';
-import { oldGuideFiles } from '../guide.mjs';
 import { buildManual } from './site.mjs';
 
 /** @returns {import('vite').Plugin} */
@@ -15,8 +14,7 @@ export function manualPlugin() {
       const { files, problems } = buildManual();
       // A dead link fails a test. It must not stop somebody who has removed a lab from building the page.
       for (const problem of problems) this.warn(problem);
-      for (const [fileName, source] of [...files, ...oldGuideFiles()])
-        this.emitFile({ type: 'asset', fileName, source });
+      for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
     },
     configureServer({ middlewares, watcher }) {
       /** @type {ReturnType<typeof buildManual> | undefined} */

@@ -9,23 +9,17 @@ import type { Selection } from '../store/state/selection.ts';
 import { isTool, SIDE_VIEWS, type SideView, TOOL_VIEWS, type Tool } from '../store/state/side.ts';
 import { matching } from './route.ts';
 
-/** Released addresses name these views, which no longer exist. view-state.ts knows what opens instead. */
-const FORMER_TABS = ['more', 'quorum', 'protocol'] as const;
-const FORMER_TOOL = 'why';
-
-export type FormerView = (typeof FORMER_TABS)[number] | typeof FORMER_TOOL;
-
 export interface LinkedView {
   /** Playhead in events; null for the session's own opening. */
   readonly at: number | null;
   readonly selection: Selection | null;
-  readonly tab: SideView | FormerView | null;
+  readonly tab: SideView | null;
   /** Names of the open panels; null leaves the panels unchanged. */
   readonly panels: readonly string[] | null;
   /** The pinned slot. */
   readonly slot: number | null;
   /** The open tool in the side panel. */
-  readonly drawer: Tool | typeof FORMER_TOOL | null;
+  readonly drawer: Tool | null;
   /** The replica whose knowledge is shown. */
   readonly seat: number | null;
   /** The second stage: a folded branch or a replica's seat (beside-link.ts). */
@@ -46,7 +40,7 @@ export const NOWHERE: LinkedView = {
   question: null,
 };
 
-const TABS = [...SIDE_VIEWS.filter((view) => !isTool(view)), ...FORMER_TABS];
+const TABS = SIDE_VIEWS.filter((view) => !isTool(view));
 
 /** `at=184&select=R2`; empty for {@link NOWHERE}. */
 export function placeText(place: LinkedView): string {
@@ -78,7 +72,7 @@ const WORDS: Readonly<Record<string, v.GenericSchema<string, Partial<LinkedView>
     (text) => ({ selection: readSelection(text) }),
   ),
   tab: word(oneOf(TABS), (tab) => ({ tab })),
-  tool: word(oneOf([FORMER_TOOL, ...TOOL_VIEWS]), (drawer) => ({ drawer })),
+  tool: word(oneOf(TOOL_VIEWS), (drawer) => ({ drawer })),
   seat: word(matching(/^R\d{1,3}$/, 'a replica R2'), (text) => ({ seat: Number(text.slice(1)) })),
   beside: word(
     matching(

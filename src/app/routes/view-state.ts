@@ -11,7 +11,7 @@ import { selectCursor, type UiState, type UiStore } from '../store/state/state.t
 import { isLabOverlay } from '../store/state/tools.ts';
 import { formatBesideParam } from './beside-link.ts';
 import { availableOverlays } from './labs.ts';
-import { type FormerView, type LinkedView, NOWHERE } from './place.ts';
+import { type LinkedView, NOWHERE } from './place.ts';
 import { encodeSessionHash, toSessionFile } from './session-link.ts';
 
 type Seen = Pick<UiState, 'frame' | 'info' | 'selection' | 'panels' | 'side' | 'pinnedSlot'> &
@@ -25,26 +25,13 @@ const END = 'end';
 /** The names in `open=` that open the side panel, each with its first view. Of several, the first counts. */
 const SIDE_NAMES = { table: 'table', inspector: 'replica', feed: 'events' } as const;
 
-/** For each view that has been removed, the view that answers its question. */
-const SUCCESSORS: Readonly<Record<FormerView, SideView | null>> = {
-  more: 'inside',
-  quorum: 'replica',
-  why: 'inside',
-  // The listing opens in its place.
-  protocol: null,
-};
-
-function isFormerView(view: SideView | FormerView): view is FormerView {
-  return Object.hasOwn(SUCCESSORS, view);
-}
-
-function sideViewName(view: SideView | FormerView): keyof typeof SIDE_NAMES {
+function sideViewName(view: SideView): keyof typeof SIDE_NAMES {
   if (view === 'table') return view;
-  return ['events', 'protocol', 'notes'].includes(view) ? 'feed' : 'inspector';
+  return ['events', 'notes'].includes(view) ? 'feed' : 'inspector';
 }
 
 /** The view that a place names; null for none. */
-function parseSideView({ drawer, panels, tab }: LinkedView): SideView | FormerView | null {
+function parseSideView({ drawer, panels, tab }: LinkedView): SideView | null {
   if (drawer !== null) return drawer;
   const [name, first] = Object.entries(SIDE_NAMES).find(([panel]) => panels?.includes(panel)) ?? [];
   return first === undefined || (tab !== null && sideViewName(tab) === name) ? tab : first;
@@ -155,15 +142,13 @@ function lookAt(store: UiStore, place: LinkedView): void {
   const keepsView = panels === null && question === null && !isTool(state.side);
   const view = parseSideView(place) ?? (keepsView ? state.side : null);
   state.actions.restoreView({
-    side: view !== null && isFormerView(view) ? SUCCESSORS[view] : view,
+    side: view,
     selection: selected,
     pinnedSlot: slot,
   });
   if (question !== null) state.actions.showQuestion({ index: question - 1, hasAnswer: true });
-  if (view === 'why') state.actions.showWait(selected?.kind === 'replica' ? selected.replica : undefined);
-  if (view === 'protocol') state.actions.setPanel('algorithm', true);
-  else if (panels !== null) state.actions.setPanel('algorithm', panels.includes('algorithm'));
   if (panels === null) return;
+  state.actions.setPanel('algorithm', panels.includes('algorithm'));
   state.actions.coverStage(availableOverlays(state.info).find(({ id }) => panels.includes(id))?.id ?? null);
   state.actions.setPanel('timeline', panels.includes('timeline'));
   state.actions.setSwapped(panels.includes(DIAGRAM));

@@ -43,7 +43,8 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         const reasonChoice = selection === null ? get().reasonChoice : { frame: get().frame, replica };
         set({ selection, reasonChoice, side: sideFor(selection, get().side), notices });
       },
-      showWait: (replica = selectWaitingReplica(get())) => {
+      showWait: () => {
+        const replica = selectWaitingReplica(get());
         get().actions.select({ kind: 'replica', replica });
         set({ side: 'inside', reasonChoice: { frame: get().frame, replica, prefersWait: true } });
       },

@@ -35,7 +35,6 @@ export const prove: Command = {
     '--bug': {
       value: 'LIST',
       isId: true,
-      alias: '--bugs',
       help: 'Plant these bugs, separated by commas. Each removes a rule from the model.',
     },
     '--option': optionFlag,

@@ -7,7 +7,6 @@ import { guaranteeNames } from '../../core/kernel/verdicts/assumptions.ts';
 import { hasTwoTolerances } from '../../core/kernel/verdicts/tolerance.ts';
 import { nameOfValue } from '../../core/kernel/verdicts/values.ts';
 import type { RunReport } from '../../core/scenario/expect.ts';
-import { firstName } from '../../core/scenario/renamed-verdicts.ts';
 import type { ReplicaEntry } from '../../core/sim/report-types.ts';
 import { describeLoop } from '../../core/text/loop.ts';
 import { percentWords } from '../../core/text/member-changes.ts';
@@ -27,8 +26,7 @@ export function reportAsJson(report: RunReport, wallMs: number): string {
 export function publicReport(report: RunReport, wallMs: number): Report {
   const { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs } = report;
   const { messages, commits, replicas, clients, notPromised, accused, bugs, refusals = [], faulty } = report;
-  const { members, gst, operators, warnings, tolerance, viewWord } = report;
-  const verdicts = underBothNames(report);
+  const { members, gst, operators, warnings, tolerance, viewWord, verdicts } = report;
   const head = { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs, wallMs };
   const judged = { verdicts, ...(notPromised && { notPromised }), accused };
   const body = { messages, commits, replicas, clients, ...judged, bugs, refusals, faulty, tolerance };
@@ -47,14 +45,6 @@ export function publicReport(report: RunReport, wallMs: number): Report {
   };
   // The public type of a message has any fields. Inside, each type of message has its own.
   return { ...head, ...body, viewWord, guarantees: report.guarantees, ...optional } as Report;
-}
-
-/** Repeats renamed verdicts under their first names, which other programs may look for. */
-function underBothNames({ verdicts, protocol }: RunReport): RunReport['verdicts'] {
-  return verdicts.flatMap((verdict) => {
-    const property = firstName(verdict.property, protocol);
-    return property === null ? [verdict] : [verdict, { ...verdict, property }];
-  });
 }
 
 /** The text lists this many commits and counts the others. */

@@ -73,7 +73,6 @@ export const run: Command = {
     },
     '--bugs': {
       value: 'LIST',
-      alias: '--bug',
       help:
         'Plant these bugs, separated by commas, or "none". The run is then only expected to violate no ' +
         'verdict. A bug in the ledger can name its replicas, as in nonce-unchecked@1+2.',

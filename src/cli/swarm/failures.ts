@@ -25,7 +25,7 @@ export async function reportFailure(
     cli.err(`${what}; to keep it: ${cli.program} swarm ${flags} --save .\n`);
     return;
   }
-  const run = whole.deep && (await runDeep(whole.protocol, seed));
+  const run = whole.deep ? await runDeep(whole.protocol, seed) : undefined;
   const scenario = run ? toScenario(run) : scenarioForSeed(whole, seed, cli.known);
   const file = pathOf(save, scenario);
   // The complete run is written first, so that it survives if the user interrupts the shrinking.

@@ -68,14 +68,9 @@ export function readPlan(cli: Cli, args: Arguments): Checked<Plan> {
   const budget = wholeNumber(args, '--budget');
   if (!budget.ok) return budget;
   if (budget.value === 0) return refuse('expected at least 1 event, found 0, at --budget');
-  // A queue knows a swarm by its batches. Without the new keys, it goes on with one that a release began.
-  const added = {
-    ...(deep && { deep }),
-    ...(budget.value !== null && { budget: budget.value }),
-    ...(everyFault && { everyFault }),
-    ...Object.fromEntries(shapes.map((name) => [name, true])),
-  };
-  const whole = { protocol, liars, colluders, members, ...added, first, last };
+  const faults = { liars, colluders, members, everyFault, deep };
+  const shape = Object.fromEntries(shapes.map((name) => [name, true]));
+  const whole = { protocol, ...faults, ...shape, budget: budget.value ?? undefined, first, last };
   return accept({
     whole,
     seeds,

@@ -1,7 +1,6 @@
 /**
- * Verdicts that were renamed. Scenario files and `--verdict` may use the old names for ever, so a name from
- * outside is translated here before it is compared. The scenario itself keeps the old name, because the trace
- * hash covers it. That is why the catalogue has old names too.
+ * Verdicts that were renamed. A scenario keeps the old name, because the trace hash covers it. So a name from
+ * a scenario is translated here before it is compared.
  */
 const renamed: ReadonlyMap<string, string> = new Map([
   ['pbft/client-sound', 'client-sound'],
@@ -11,10 +10,4 @@ const renamed: ReadonlyMap<string, string> = new Map([
 /** The current name of a verdict. */
 export function verdictName(name: string): string {
   return renamed.get(name.toLowerCase()) ?? name;
-}
-
-/** The name that a verdict of this protocol had in the first release. Null if it was not renamed. */
-export function firstName(name: string, protocol: string): string | null {
-  const old = [...renamed].filter(([, now]) => now === name).map(([before]) => before);
-  return old.find((before) => before.startsWith(`${protocol}/`)) ?? null;
 }

@@ -26,9 +26,9 @@ import { brokeAssumption } from './draw/keep.ts';
 export interface SwarmBatch extends DrawOptions {
   readonly members: boolean;
   /** An adversary plays each run. It replaces all other options. */
-  readonly deep?: true;
+  readonly deep?: boolean;
   /** No further run begins after this many events. */
-  readonly budget?: number;
+  readonly budget?: number | undefined;
   readonly first: number;
   readonly last: number;
 }

@@ -2,7 +2,7 @@
 import { chainRules, commonRules, defineRules } from '../kit/index.ts';
 
 const source = (section: number) => `Nakamoto 2008, §${section}`;
-const shared = chainRules('height', undefined, { counted: 'chained blocks' });
+const shared = chainRules('height', { counted: 'chained blocks' });
 const score = 'Its chain has {length:block}, and the public chain has {others:block}.';
 
 export const rules = defineRules('nakamoto', {

@@ -1,9 +1,7 @@
-/** The built manual: its links, each screen's help, the search and the guide's old address. */
-import { runInNewContext } from 'node:vm';
+/** The built manual: its links, each screen's help and the search. */
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { isKept } from '../../../scripts/offline.mjs';
-import { MOVED_SECTIONS, oldGuideFiles } from '../../../scripts/page/guide.mjs';
 import { buildManual } from '../../../scripts/page/manual/site.mjs';
 import { parseManualHash } from '../../../src/app/manual/address.ts';
 import { findHelpPage, HELP_PAGES } from '../../../src/app/manual/help.ts';
@@ -83,32 +81,12 @@ describe('the real manual', () => {
     expect(new Set(linked)).toEqual(new Set(runs.map(({ bug }) => bug)));
   });
 
-  it('has every page of the released guide', () => {
-    const files = oldGuideFiles();
-    const forward = (hash: string) => {
-      const location = { hash, replace: (address: string) => address.slice(address.indexOf('#')) };
-      return parseManualHash(runInNewContext(files.get('manual/old-guide.js'), { location }));
-    };
-    const names =
-      `accessibility classroom course-sites embeds gradebooks grading-code grading lectures quizzes
-      writing lessons challenges courses stages`.split(/\s+/);
-    expect(files.has('assets/guide-3afd8631.html')).toBe(true);
-    expect(names.filter((name) => !ids.includes(forward(`#${name}`).id))).toEqual([]);
-    expect(forward('')).toEqual({ id: 'teach/classroom' });
-    expect(forward('#lessons--a--b')).toEqual({ id: 'reference/lessons', part: 'a--b' });
-    expect(forward('#lectures--handouts')).toEqual({ id: 'teach/lectures', part: 'print-a-handout' });
-    for (const name of Object.keys(MOVED_SECTIONS)) {
-      const { id, part } = forward(`#${name}`);
-      expect(read(manual, `pages/${id}`).html, name).toContain(part ? `data-part="${part}"` : '<h1');
-    }
-  });
-
   it('is whole in the offline copy', () => {
     expect([...manual.files.keys()].filter((path) => !isKept(path))).toEqual([]);
   });
 
   it('stays out of SCORM packages', () => {
-    expect([...manual.files.keys(), ...oldGuideFiles().keys()].filter(isInScorm)).toEqual([]);
+    expect([...manual.files.keys()].filter(isInScorm)).toEqual([]);
   });
 });
 

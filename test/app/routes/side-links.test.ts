@@ -26,12 +26,9 @@ it.each([
 });
 
 it.each([
-  ['open=inspector&tab=more', 'inside'],
   ['open=inspector', 'replica'],
   ['tab=replica', 'replica'],
-  ['open=inspector&tab=quorum', 'replica'],
   ['open=inspector&tab=evidence', 'evidence'],
-  ['tool=why', 'inside'],
   ['tool=search', 'search'],
   ['open=inspector&tab=metrics', 'metrics'],
   ['tool=branches', 'branches'],
@@ -44,14 +41,21 @@ it.each([
   expect(state).toMatchObject({ side, selection: { kind: 'replica', replica: 2 }, pinnedSlot: 1 });
 });
 
-it.each(['open=algorithm', 'open=feed&tab=protocol', 'tab=protocol'])(
-  '%s opens the listing',
-  async (query) => {
-    const state = await openQuery(query);
-    expect(state).toMatchObject({ side: null, panels: { algorithm: true } });
-    expect(placeNow(state).panels).toEqual(['algorithm']);
+it.each(['tab=more', 'tab=quorum', 'tab=protocol', 'tool=why'])(
+  'a link with the former view %s keeps the rest of its place, and gets a notice',
+  (view) => {
+    expect(readPlace(`at=12&${view}&select=R2`)).toEqual({
+      place: readPlace('at=12&select=R2').place,
+      remark: expect.stringContaining(view),
+    });
   },
 );
+
+it('open=algorithm opens the listing', async () => {
+  const state = await openQuery('open=algorithm');
+  expect(state).toMatchObject({ side: null, panels: { algorithm: true } });
+  expect(placeNow(state).panels).toEqual(['algorithm']);
+});
 
 it('the timeline and the diagram open beside any view', async () => {
   expect(await openQuery('open=feed,timeline')).toMatchObject({ panels: { timeline: true }, swapped: false });

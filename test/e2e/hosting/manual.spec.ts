@@ -18,8 +18,8 @@ async function holdBack(page: Page, files: RegExp): Promise<() => void> {
 test(
   'the manual answers a reader who has only the page',
   journeyOnNewPage({
-    'an address of the released guide opens its page, even if the heading is gone': async (page) => {
-      await page.goto('./assets/guide-3afd8631.html#grading--no-such-heading');
+    'an address opens its page, even if the heading is gone': async (page) => {
+      await page.goto('./#/manual/teach/grading?part=no-such-heading');
       await expect(page.locator('[data-page="teach/grading"] h1')).toBeFocused();
       await expect(page.getByRole('alert')).toContainText('no-such-heading');
     },

@@ -157,23 +157,6 @@ test('the workshop runs on a host that redirects .html, and a move is told', asy
   }
 });
 
-test('a link that a released copy has replaced opens with the next reload', async ({ page, site }) => {
-  await publishSmall(site, 'Released', "history.replaceState(null, '', '#/pbft/first-light?edition=3');");
-  await visit(page, site.address);
-  // The browser keeps the released guide for a year, and the new version has another file of that name.
-  const guide = 'assets/guide-3afd8631.html';
-  cpSync(join(site.folder, 'index.html'), join(site.folder, guide));
-  await page.evaluate(async (path) => (await fetch(path)).text(), guide);
-  await page.goto('about:blank');
-  cpSync(fromRoot('dist'), site.folder, { recursive: true });
-  await page.goto(`${site.address}#/lesson/why-four/1`);
-  await expect(page).toHaveURL(/first-light/);
-  await afterUpdate(page, () => expect(page.locator('html')).toHaveClass('outdated', { timeout: 5_000 }));
-  await page.reload();
-  await waitUntilIdle(page);
-  await expect(page).toHaveURL(/#\/lesson\/why-four\/1$/);
-});
-
 test('the copy waits while a run plays', async ({ page, site }) => {
   await publishSmall(site, 'First edition');
   await page.addInitScript(() => {

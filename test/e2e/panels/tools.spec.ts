@@ -19,16 +19,13 @@ import {
 test(
   'questions about the run',
   journey({
-    'a key shows who waits and why, and so does the released address': async (page) => {
+    'a key shows who waits and why': async (page) => {
       await openPage(page);
       for (const id of [2, 3]) await crash(page, id);
       for (let rounds = 0; rounds < 3; rounds += 1) await moveByKey(page, 'Shift+ArrowRight');
       await page.keyboard.press('w');
       await expect(page.getByRole('tabpanel', { name: 'Inside R0' })).toBeVisible();
       await expect(bubble(page)).toHaveAccessibleName(/^R0’s reason.*R2.*crashed/);
-      await openPage(page, '#/pbft/primary-crash?at=150&select=R2&tool=why');
-      await expect(page.getByRole('tabpanel', { name: 'Inside R2' })).toBeVisible();
-      await expect(bubble(page)).toHaveAccessibleName(/^R2’s reason.*waits/);
     },
     'a search finds events, marks them and is walked': async (page) => {
       await openPage(page, '#/fault-free');

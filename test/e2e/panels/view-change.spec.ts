@@ -6,7 +6,7 @@ import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { button, cursor, expectCursor, replica, side } from '../support/page.ts';
 
-const EQUIVOCATION = '#/pbft/equivocating-primary?at=240&open=inspector&tab=quorum&select=R1';
+const EQUIVOCATION = '#/pbft/equivocating-primary?at=240&open=inspector&select=R1';
 
 test(
   'a view change and its votes',

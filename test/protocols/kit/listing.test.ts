@@ -94,7 +94,7 @@ describe('a user’s protocol', () => {
   });
 
   it('can replace a row of the kit whose line another row shares', () => {
-    const { problems, sections } = build({ ...chainRules('view', 'A'), status: { sentence } });
+    const { problems, sections } = build({ ...chainRules('view'), status: { sentence } });
     expect(problems).toEqual([]);
     expect(sections[0].lines).toMatchObject([{ rules: ['p/status', 'p/send-block'] }]);
   });

@@ -6,7 +6,6 @@ import { useMistakes } from '../../routes/mistake.ts';
 import { useOffline } from '../../store/state/offline.ts';
 import { waitForWorker } from './ask-worker.ts';
 import { startCopy } from './copy.ts';
-import { recoverLink } from './recover-link.ts';
 
 /** The page is idle when no file has arrived for this long. */
 const IDLE_MS = 2000;
@@ -27,7 +26,6 @@ export function keepOffline(loaded: Promise<void>): void {
   useMistakes.subscribe(() => {
     if (wasKept && isUnread()) void waitForNewVersion(location.hash);
   });
-  if (wasKept) recoverLink(location.hash).catch(() => undefined);
   void loaded.then(startCopy);
 }
 

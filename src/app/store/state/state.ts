@@ -135,8 +135,8 @@ export interface UiActions extends MoveActions, RunActions, ToolActions, ViewAct
    * Selects something and pauses the run. Anything but a replica also opens its details in the side panel.
    */
   select(selection: Selection | null): void;
-  /** Shows what a replica waits for, in its bubble and in the tab Inside. The default is one that waits. */
-  showWait(replica?: ReplicaId): void;
+  /** Selects a replica that waits, and shows what it waits for in its bubble and in the tab Inside. */
+  showWait(): void;
   pinSlot(slot: Slot | null): void;
   showSide(view: SideView | null): void;
   setPanel(panel: PanelName, open: boolean): void;

@@ -34,7 +34,7 @@ export function pageZip(page: PageFiles): Uint8Array<ArrayBuffer> {
  * lessons and challenges do not need the manual.
  */
 export function isInScorm(path: string): boolean {
-  if (['manual/', 'offline/', 'assets/guide-'].some((start) => path.startsWith(start))) return false;
+  if (['manual/', 'offline/'].some((start) => path.startsWith(start))) return false;
   return path !== 'sw.js' && path !== LIST && !path.includes('/workshop.');
 }
 

@@ -1,7 +1,6 @@
 /** Finds the blocks that are left behind at a fork, so that a caption can name them. */
 import type { Because } from '../../../core/kernel/effect.ts';
 import type { View } from '../../../core/kernel/ids.ts';
-import type { Request } from '../../../core/kernel/message.ts';
 import { type BlockTree, blocksOf, type ChainBlock, chainAbove, type Place, parentOf } from './tree.ts';
 
 /** True if the block at this place is `top` or one of its ancestors. */
@@ -49,11 +48,7 @@ export function findPassedOver<B extends ChainBlock>(
 
 /**
  * The blanks of a rule's case `abandons`: the block `left`, of `leftView`. Without a block there are none.
- * @param _payload has no effect
  */
-export function aboutLeftBehind(
-  left: ChainBlock | undefined,
-  _payload?: readonly Request[],
-): Because | undefined {
+export function aboutLeftBehind(left: ChainBlock | undefined): Because | undefined {
   return left && { case: 'abandons', left: left.digest, leftView: left.view };
 }

@@ -29,11 +29,8 @@ export function showChain<B extends ChainBlock>(label: string, tree: BlockTree<B
   return { label, log: showBlocks(blocks), note: `length ${top.length}` };
 }
 
-/**
- * A block inside a sentence. The page shows its name, such as "block 3".
- * @param _word has no effect
- */
-export function nameBlock({ view, digest }: ChainBlock, _word?: string): string {
+/** A block inside a sentence. The page shows its name, such as "block 3". */
+export function nameBlock({ view, digest }: ChainBlock): string {
   return view === 0 ? 'genesis' : digest;
 }
 

@@ -6,8 +6,6 @@ const source = 'state transfer';
 interface ChainWords {
   /** What the blocks of a chain are. */
   readonly counted: string;
-  /** Has no effect. */
-  readonly noPlace?: string;
 }
 
 const voted: ChainWords = { counted: 'notarised blocks' };
@@ -15,10 +13,9 @@ const voted: ChainWords = { counted: 'notarised blocks' };
 /**
  * The rules that the functions of this section cite, as rows for `defineRules`.
  * @param view the protocol's word for a view; the blanks have the same name
- * @param _listing has no effect
  * @param words what the blocks of a chain are
  */
-export function chainRules<const V extends string>(view: V, _listing?: string, { counted } = voted) {
+export function chainRules<const V extends string>(view: V, { counted } = voted) {
   const block = `lock {digest} of ${view} {${view}}`;
   return {
     orphan: {

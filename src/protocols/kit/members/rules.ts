@@ -5,8 +5,8 @@ import type { RuleTable } from '../rules/define.ts';
 import type { Done, HasEffects } from '../steps/turn.ts';
 import { membersText } from './view.ts';
 
-/** The rows that `citeChange` cites. Only `source` has an effect. */
-export function changeRules(source: string, _listing?: string, _line?: string) {
+/** The rows that `citeChange` cites. */
+export function changeRules(source: string) {
   return {
     members: {
       title: 'members change',
