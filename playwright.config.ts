@@ -24,7 +24,7 @@ const THRIFTY_V8 =
  */
 const FEW_PIXELS = '--force-gpu-mem-available-mb=1';
 /** These need browsers of their own. Playwright would take them last, and the course is the longest test. */
-const OFFLINE = ['test/e2e/course/whole-course.spec.ts', 'test/e2e/hosting/offline.spec.ts'];
+const OFFLINE = ['src/features/course/test/e2e/whole-course.spec.ts', 'test/e2e/hosting/offline.spec.ts'];
 /** The journey of `npm test`. All others are slow. */
 const QUICK = ['test/e2e/main-path.spec.ts'];
 

@@ -5,7 +5,8 @@
 
 /**
  * @typedef {object} Row
- * @property {string} files a path below src/: a folder, or one file; `*` stands for one folder name
+ * @property {string} files a path below src/: a folder, or one file; `*` stands for one folder name, and
+ *   `**` for any number of them
  * @property {readonly string[]} imports the folders or files that it may import, besides its own folder:
  *   `name (types)` allows only `import type`, and `*` repeats the folder name that `files` matched
  * @property {readonly string[]} packages packages it may import, `node:*` for Node's own modules
@@ -21,7 +22,6 @@ export const PURE_FOLDERS = [
   'core/run/stall',
   'core/scenario',
   'core/sim',
-  'core/situation',
   'core/text',
   'protocols',
   'assembly/catalogue',
@@ -33,11 +33,10 @@ export const PURE_FOLDERS = [
   'explore/minimise/shrink',
   'explore/swarm/draw',
   'explore/*/text',
-  'labs/*/model',
-  'labs/*/scenarios',
-  'labs/*/text',
-  'course/*/model',
-  'course/*/text',
+  'features/**/model',
+  'features/*/protocols',
+  'features/*/scenarios',
+  'features/**/text',
 ];
 
 const VERDICT_IMPORTS = ['protocols/kit/index.ts', 'protocols/*/messages.ts (types)'];
@@ -47,7 +46,6 @@ const PAGE_IMPORTS = [
   'core/text',
   'core/proof',
   'core/scenario',
-  'core/situation',
   'session/frames',
   'session (types)',
   'engine (types)',
@@ -62,15 +60,15 @@ const APP_IMPORTS = [
   'explore/*/text',
   'explore/page-search/client.ts',
   'explore (types)',
-  'course/*/model (types)',
   'protocols/about.ts',
   'protocols/*/about.ts',
   'protocols/*/subjects.ts',
-  'labs/labs.ts',
-  'labs/*/ui/subjects.ts',
-  'labs/*/ui/index.ts',
-  'labs/*/ui/entry.tsx',
+  'registry',
+  'features/*/ui/subjects.ts',
+  'features/*/ui/index.ts',
+  'features/*/ui/entry.tsx',
 ];
+const ENGINE_IMPORTS = ['core', 'registry', 'assembly', 'session', 'explore'];
 const PAGE_PACKAGES = ['react', 'd3', 'radix-ui', 'lucide-react', 'valibot'];
 const EDITOR_PACKAGES = [
   ...['state', 'view', 'commands', 'language', 'lang-javascript', 'autocomplete'].map(
@@ -93,46 +91,16 @@ export const IMPORT_TABLE = [
     imports: ['core/kernel', 'core/sim (types)'],
     packages: ['valibot', '@valibot/to-json-schema', 'papaparse', 'jsonc-parser', 'fflate'],
   },
-  { files: 'core/situation', imports: ['core/kernel', 'core/scenario', 'core/text'], packages: [] },
   { files: 'core/run', imports: ['core'], packages: [] },
   { files: 'protocols/registry.ts', imports: ['protocols/*/pack.ts'], packages: [], alone: true },
-  { files: 'protocols/pack.ts', imports: ['core (types)'], packages: [], alone: true },
+  { files: 'protocols/pack.ts', imports: ['core (types)', 'features (types)'], packages: [], alone: true },
   { files: 'protocols/about.ts', imports: [], packages: [], alone: true },
   { files: 'protocols/*/about.ts', imports: ['protocols/about.ts'], packages: [], alone: true },
   { files: 'protocols/*/subjects.ts', imports: ['protocols/about.ts'], packages: [], alone: true },
   { files: 'protocols/kit', imports: ['core/kernel', 'core/replica'], packages: ['xstate'] },
-  { files: 'protocols/*/pack.ts', imports: ['protocols/pack.ts'], packages: [] },
+  { files: 'protocols/*/pack.ts', imports: ['protocols/pack.ts', 'features'], packages: [] },
   { files: 'protocols/*/scenarios', imports: ['core/scenario'], packages: [] },
-  {
-    files: 'protocols/*/practice',
-    imports: [
-      'protocols/*',
-      'protocols/kit/index.ts',
-      'protocols/kit (types)',
-      'core/kernel/practice',
-      'core/situation',
-      'core/text',
-    ],
-    packages: [],
-  },
-  {
-    files: 'protocols/*/situation',
-    imports: [
-      'protocols/*',
-      'protocols/kit/index.ts',
-      'core/kernel/form.ts',
-      'core/situation',
-      'core/scenario',
-      'core/text',
-      'core (types)',
-    ],
-    packages: [],
-  },
-  {
-    files: 'protocols/*/proof',
-    imports: ['protocols/*', 'protocols/kit/index.ts', 'core/proof'],
-    packages: [],
-  },
+  { files: 'protocols/*/conditions.ts', imports: ['protocols/kit/index.ts', 'core/proof'], packages: [] },
   // Verdicts share no code with the protocol that they judge, only the shapes of its messages.
   {
     files: 'protocols/*/verdicts.ts',
@@ -156,13 +124,13 @@ export const IMPORT_TABLE = [
       'protocols/*/index.ts',
       'protocols/*/pack.ts',
       'protocols/kit',
-      'labs/labs.ts',
+      'registry',
     ],
     packages: [],
   },
   {
     files: 'session',
-    imports: ['core', 'assembly'],
+    imports: ['core', 'assembly', 'features'],
     packages: ['birpc'],
   },
   {
@@ -171,96 +139,41 @@ export const IMPORT_TABLE = [
     packages: [],
   },
   { files: 'explore', imports: ['core', 'assembly', 'session'], packages: ['birpc'] },
-  {
-    files: 'course/workshop/ui',
-    imports: [
-      'course/workshop',
-      'course/files',
-      'course/path',
-      'course/grading/ui/drop.ts',
-      'explore/page-search/worker-count.ts',
-      'session/*/text',
-      'app',
-      ...PAGE_IMPORTS,
-    ],
-    packages: [...PAGE_PACKAGES, ...EDITOR_PACKAGES, 'zustand'],
-  },
-  {
-    files: 'course/workshop/service',
-    imports: ['course/workshop', 'core', 'assembly', 'session', 'explore', 'protocols/kit'],
-    packages: ['valibot'],
-  },
-  {
-    files: 'course/*/ui',
-    imports: [
-      'course/*',
-      'course/path',
-      'course/frame',
-      'course/figures',
-      'course/script/model',
-      'course/challenges',
-      'course/lessons',
-      'course/grading',
-      'course/practice/model',
-      'course/practice/ui',
-      'course/workshop/model',
-      'course/workshop/ui',
-      'app',
-      ...PAGE_IMPORTS,
-    ],
-    packages: PAGE_PACKAGES,
-  },
-  {
-    files: 'course/practice/service/seat.ts',
-    imports: ['course/practice/model', 'core/kernel', 'protocols/kit'],
-    packages: [],
-  },
-  {
-    files: 'course/workshop/model',
-    imports: ['course', 'core', 'protocols/kit/small/checks.ts'],
-    packages: ['valibot'],
-  },
-  {
-    files: 'course',
-    imports: [
-      'core',
-      'assembly',
-      'session',
-      'explore/swarm/draw/rng.ts',
-      'labs/labs.ts',
-      'labs/*/phrases.ts',
-    ],
-    packages: ['valibot', 'read-excel-file'],
-  },
-  { files: 'labs/registry.ts', imports: ['labs/*/index.ts'], packages: [], alone: true },
-  { files: 'labs/labs.ts', imports: ['labs/registry.ts', 'labs/lab.ts'], packages: [], alone: true },
-  { files: 'labs/lab.ts', imports: ['core (types)'], packages: [], alone: true },
+  { files: 'registry/registry.ts', imports: ['features/*/index.ts'], packages: [], alone: true },
+  { files: 'registry', imports: ['core (types)'], packages: [] },
   {
     // Verdicts on the ledger read its bytes and share none of its rules.
-    files: 'labs/*/model/invariants',
+    files: 'features/*/model/invariants',
     imports: ['core/kernel', 'core/ledger/audit', 'core (types)'],
     packages: [],
   },
   {
-    files: 'labs/*/ui',
+    files: 'features/*/protocols',
     imports: [
-      'labs/*',
-      'app',
-      'core',
-      'session/frames',
-      'session (types)',
-      'explore',
-      'protocols/about.ts (types)',
-      'engine/lab-calls.ts',
-      'engine (types)',
+      'features',
+      'protocols',
+      'core/kernel',
+      'core/proof',
+      'core/scenario',
+      'core/text',
+      'core (types)',
     ],
-    packages: [...PAGE_PACKAGES, 'topojson-client', 'world-atlas'],
+    packages: [],
   },
-  { files: 'labs/*/cli', imports: ['labs/*', 'core', 'cli'], packages: [] },
   {
-    files: 'labs/*',
-    imports: ['core', 'assembly', 'session', 'explore', 'labs/lab.ts', 'protocols/pack.ts (types)'],
-    packages: ['valibot', 'birpc'],
+    files: 'features/**/ui',
+    imports: ['features', 'app', 'core', 'explore', 'engine/lab-calls.ts', ...APP_IMPORTS],
+    packages: [...PAGE_PACKAGES, ...EDITOR_PACKAGES, 'zustand', 'topojson-client', 'world-atlas'],
+  },
+  {
+    files: 'features/**/cli',
+    imports: ['features', 'cli', ...ENGINE_IMPORTS],
+    packages: ['node:*', 'z3-solver'],
+  },
+  {
+    files: 'features',
+    imports: [...ENGINE_IMPORTS, 'protocols/kit', 'protocols/pack.ts (types)'],
+    packages: ['valibot', 'birpc', 'read-excel-file'],
   },
   {
     files: 'engine',
@@ -268,11 +181,11 @@ export const IMPORT_TABLE = [
       'core',
       'assembly',
       'session',
-      'course/*/service',
-      'labs/labs.ts',
-      'labs/*/service.ts',
-      'labs/*/narrator.ts',
-      'labs/*/scenarios/captions.ts',
+      'features',
+      'registry',
+      'features/*/service.ts',
+      'features/*/narrator.ts',
+      'features/*/scenarios/captions.ts',
       'protocols/*/scenarios/captions.ts',
       'protocols/*/scenarios/more-captions.ts',
     ],
@@ -280,12 +193,12 @@ export const IMPORT_TABLE = [
   },
   {
     files: 'app/screens',
-    imports: [...APP_IMPORTS, 'app', 'course/*/ui', 'course/path/model', 'explore/situation/client.ts'],
+    imports: [...APP_IMPORTS, 'app', 'features'],
     packages: [...PAGE_PACKAGES, 'zustand'],
   },
   {
     files: 'app/shell',
-    imports: [...APP_IMPORTS, 'app', 'course/*/ui', 'course/path/model'],
+    imports: [...APP_IMPORTS, 'app', 'features'],
     packages: PAGE_PACKAGES,
   },
   { files: 'app/theme', imports: ['core/kernel (types)'], packages: ['react'] },
@@ -305,17 +218,8 @@ export const IMPORT_TABLE = [
   },
   {
     files: 'cli',
-    imports: [
-      'core',
-      'assembly',
-      'session',
-      'explore',
-      'course/*/model',
-      'course/*/service',
-      'labs/labs.ts',
-      'labs/*/cli/command.ts',
-    ],
-    packages: ['node:*', 'workerpool', 'bullmq', 'ioredis', 'z3-solver'],
+    imports: ['core', 'assembly', 'session', 'explore', 'features', 'registry', 'features/*/cli/command.ts'],
+    packages: ['node:*', 'workerpool', 'bullmq', 'ioredis'],
   },
   // The service worker is a separate program and shares no code with the page.
   { files: 'sw', imports: [], packages: [] },
@@ -339,7 +243,10 @@ export function findImportRow(path) {
  */
 function toPatternSource(entry, star = '([^/]+)') {
   if (entry === '*') return '';
-  const path = entry.replace(' (types)', '').replaceAll('.', '\\.').replace('*', star);
+  const path = entry
+    .replace(' (types)', '')
+    .replaceAll('.', '\\.')
+    .replace(/\*\*\/|\*/, (stars) => (stars === '*' ? star : '(?:[^/]+/)+'));
   return path.endsWith('\\.ts') || path.endsWith('\\.tsx') ? `${path}$` : `${path}/`;
 }
 

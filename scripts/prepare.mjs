@@ -47,7 +47,7 @@ if (!isOwnInstallation) {
  * @param {string} to
  */
 function copyProtocols(from, to) {
-  const others = /^(kit|test|practice|proof|scenarios|situation|.*\.(md|txt)|(pack|about)\.ts|registry\.ts)$/;
+  const others = /^(kit|test|scenarios|.*\.(md|txt)|(pack|about|conditions)\.ts|registry\.ts)$/;
   cpSync(from, to, { recursive: true, filter: (path) => !others.test(basename(path)) });
 }
 

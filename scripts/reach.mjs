@@ -10,8 +10,8 @@ import { fromRoot, ROOT } from './run.mjs';
 /** It captures the protocol's id. */
 export const PROTOCOL = /^src\/protocols\/(?!kit\/)([^/]+)\//;
 
-/** A protocol or a lab, which holds its own tests. */
-const PACK = /^src\/(protocols|labs)\/(?!kit\/)[^/]+\//;
+/** A protocol or a feature, which holds its own tests. */
+const PACK = /^src\/(protocols|features)\/(?!kit\/)[^/]+\//;
 
 /** The shared tests that have a row for each protocol, with its id in the name. */
 const SHARED_TESTS = [
@@ -23,7 +23,7 @@ const SHARED_TESTS = [
   'test/simulation/planted-bugs',
   'test/simulation/regressions',
   'test/session/narration/random-runs',
-  'test/proof/random-runs',
+  'src/features/proofs/test/random-runs',
 ];
 
 /**
@@ -38,21 +38,20 @@ const TESTS_OF = [
     'test/e2e/main-path',
   ],
   [/^src\/app\/([^/]+)\//, 'test/e2e/$1/'],
-  [/^src\/(course\/[^/]+)\/ui\//, 'test/e2e/$1'],
   [/^src\/(core|protocols\/kit)\/|^test\/golden\/chosen-runs/, 'test/golden/chosen-runs'],
   [/^src\/.*\/scenarios\//, 'test/golden/catalogue'],
-  [/^src\/labs\/.*\/scenarios\//, 'test/golden/trace-hashes'],
+  [/^src\/features\/.*\/scenarios\//, 'test/golden/trace-hashes'],
   [/^src\/sw\//, 'test/e2e/hosting/offline'],
   [/^src\/(?!.*\/test\/)/, 'test/architecture/tidy'],
   [/^src\/protocols\/.*\/rules\.ts$/, 'test/session/narration/sandbox'],
   [/^(scripts\/|[^/]+\.(json|ts|mjs)$)/, 'test/scripts/'],
   [/^(.*)\.words\.txt$/, '$1.test.'],
-  [/\.lesson\.txt$/, 'test/course/lessons.'],
-  [/\.lesson\.txt$/, 'test/course/terms.'],
-  [/\/lectures\/.*\.txt$/, 'test/course/lecture.'],
-  [/\.challenge\.txt$/, 'test/course/challenges.'],
-  [/\.course\.txt$/, 'test/course/'],
-  [/\.stage\.txt$/, 'test/course/workshop/'],
+  [/\.lesson\.txt$/, 'src/features/course/test/lessons.'],
+  [/\.lesson\.txt$/, 'src/features/course/test/terms.'],
+  [/\/lectures\/.*\.txt$/, 'src/features/course/test/lecture.'],
+  [/\.challenge\.txt$/, 'src/features/course/test/challenges.'],
+  [/\.course\.txt$/, 'src/features/course/test/'],
+  [/\.stage\.txt$/, 'src/features/workshop/test/'],
   [/(\.challenge|\/edition-\d+)\.txt$/, 'test/golden/earlier-texts'],
   [/\.(lesson|challenge|stage)\.txt$/, 'test/golden/released'],
 ];

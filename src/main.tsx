@@ -25,8 +25,8 @@ import { loadTypeface } from './app/theme/typeface.ts';
 import { createLoop } from './app/widgets/canvas/loop.ts';
 import { lazyPart, NotLoaded } from './app/widgets/lazy-part.tsx';
 import { retryLater, watchLoadFailures } from './app/widgets/load-failure.ts';
-import { FIRST_LESSON } from './course/path/model/first-lesson.ts';
 import { createEngineClient } from './engine/client.ts';
+import { FIRST_LESSON } from './features/course/path/model/first-lesson.ts';
 import './app/theme/theme.css';
 import './app/theme/screens.css';
 import './app/theme/loading.css';
@@ -89,7 +89,7 @@ function startPage(): void {
 
 function startScorm(course: string, mount: (start: ReactNode) => void): void {
   const retry = retryLater(() => startScorm(course, mount));
-  void import('./course/sites/ui/start.tsx').then(
+  void import('./features/teaching/sites/ui/start.tsx').then(
     ({ startPackage }) => startPackage(course, player.engine).then(mount),
     (error: unknown) => {
       retry(error);

@@ -22,12 +22,16 @@ export const CHECKS = 'src/session/loading/load-session.ts';
 
 /** @type {Starts} */
 export const HOME = {
-  page: ['src/app/screens/home/home.tsx', 'src/app/stage/glyphs/client-column.tsx'],
+  page: ['src/features/course/home/ui/home.tsx', 'src/app/stage/glyphs/client-column.tsx'],
   workers: [`src/protocols/${HOME_PROTOCOL}/index.ts`],
 };
 
 /** The screens that show a list, and need no engine. */
-export const LISTS = ['learn', 'challenges', 'teach'];
+export const LISTS = {
+  learn: 'src/features/course/pages/ui/learn-screen.tsx',
+  challenges: 'src/features/course/pages/ui/challenges-screen.tsx',
+  teach: 'src/features/teaching/pages/ui/teach-screen.tsx',
+};
 
 /** @type {Starts} */
 export const SANDBOX = {
@@ -51,23 +55,23 @@ export const SANDBOX = {
 
 /** @type {Starts} */
 export const LESSON = {
-  page: ['src/app/screens/lesson/lesson-screen.tsx'],
-  workers: [CHECKS, 'src/course/lessons/service/lessons.ts'],
+  page: ['src/features/course/pages/ui/lesson-screen.tsx'],
+  workers: [CHECKS, 'src/features/course/lessons/service/lessons.ts'],
 };
 
 /** The first step of most lessons has a point. */
-export const POINT = 'src/course/lessons/service/point/point.ts';
+export const POINT = 'src/features/course/lessons/service/point/point.ts';
 
 /**
  * What a lesson needs if it opens with the ring and the accounts.
  * @type {Starts}
  */
 export const BANK = {
-  page: ['src/course/lessons/ui/accounts/ring-accounts.tsx'],
+  page: ['src/features/course/lessons/ui/accounts/ring-accounts.tsx'],
   workers: [
     'src/session/branches/carried.ts',
     'src/session/run/last-act.ts',
-    'src/course/lessons/service/accounts/accounts.ts',
+    'src/features/course/lessons/service/accounts/accounts.ts',
   ],
 };
 
@@ -77,16 +81,19 @@ export const BANK = {
  */
 export const INTRODUCTION = {
   id: 'twenty-minutes',
-  page: ['src/course/lessons/ui/accounts/accounts.tsx', 'src/course/lessons/ui/accounts/delivery-status.tsx'],
+  page: [
+    'src/features/course/lessons/ui/accounts/accounts.tsx',
+    'src/features/course/lessons/ui/accounts/delivery-status.tsx',
+  ],
   workers: [
     ...BANK.workers,
-    'src/course/lessons/service/accounts/deliveries.ts',
-    'src/course/lessons/service/focus/figures.ts',
+    'src/features/course/lessons/service/accounts/deliveries.ts',
+    'src/features/course/lessons/service/focus/figures.ts',
   ],
 };
 
 /** Visits that begin with more than a screen's own module. They must not get the files of the two above. */
 export const OTHER_STARTS = [
   ['src/app/shell/embed/run.tsx', CHECKS],
-  ['src/course/challenges/service/challenges.ts'],
+  ['src/features/course/challenges/service/challenges.ts'],
 ];

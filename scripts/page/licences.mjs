@@ -9,7 +9,8 @@ const PACKAGE = /^[^\0]*node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/;
 export const TYPEFACE = fromRoot('node_modules/@fontsource-variable/inter');
 
 /**
- * @param {readonly Iterable<string>[]} others the modules that other plugins have bundled by the end of the build
+ * @param {readonly Iterable<string>[]} others the modules that other plugins have bundled by the end of the
+ * build
  * @returns {import('vite').Plugin}
  */
 export function licencesPlugin(...others) {

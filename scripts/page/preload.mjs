@@ -89,10 +89,10 @@ function listModules(ids) {
   return [
     list('run', [], { workers: [...RUN, REPLICA] }),
     list('#/', ['run'], HOME),
-    ...LISTS.map((name) => list(`#/${name}`, [], { page: [`src/course/pages/ui/${name}-screen.tsx`] })),
+    ...Object.entries(LISTS).map(([name, screen]) => list(`#/${name}`, [], { page: [screen] })),
     list('sandbox screen', ['run'], SANDBOX),
     list('lesson screen', ['run'], LESSON),
-    list('#/learn', [], { page: ['src/course/pages/ui/learn-screen.tsx'] }),
+    list('#/learn', [], { page: ['src/features/course/pages/ui/learn-screen.tsx'] }),
     list('bank lesson', ['lesson screen'], BANK),
     ...packs,
     ...links,

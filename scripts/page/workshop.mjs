@@ -9,7 +9,7 @@ import { rolldown } from 'rolldown';
 import { fromRoot } from '../run.mjs';
 import { buildTypeScript, sharedTypeScript, TYPESCRIPT_FILE, TYPESCRIPT_SOURCE } from './typescript.mjs';
 
-const FOLDER = 'src/course/workshop/workers';
+const FOLDER = 'src/features/workshop/workers';
 /** The development server builds a file below this path whenever it is asked for. */
 const DEVELOPMENT = '/@workshop';
 
@@ -62,7 +62,10 @@ export function workshopPlugin() {
  */
 const emptyRegistries = {
   name: 'empty-registries',
-  load: { filter: { id: /[\\/]src[\\/](protocols|labs)[\\/]registry\.ts$/ }, handler: () => 'export {};' },
+  load: {
+    filter: { id: /[\\/]src[\\/](protocols|registry)[\\/]registry\.ts$/ },
+    handler: () => 'export {};',
+  },
 };
 
 /**

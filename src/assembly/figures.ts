@@ -1,5 +1,5 @@
 /** What `show:` may name in a lesson or a challenge. src/app/lab/shown.tsx draws each one. */
-import { labs } from '../labs/labs.ts';
+import { labs } from '../registry/features.ts';
 
 export const shownNames: readonly string[] = [
   'ring',

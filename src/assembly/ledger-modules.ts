@@ -2,7 +2,7 @@
 import type { Declaration } from '../core/kernel/operation.ts';
 import type { LedgerModule } from '../core/ledger/module.ts';
 import { createDeclaration } from '../core/ledger/modules.ts';
-import { labs } from '../labs/labs.ts';
+import { labs } from '../registry/features.ts';
 import { loaded } from './loaded.ts';
 
 export const ledgerModules: readonly LedgerModule[] = labs.flatMap(({ ledger }) => ledger ?? []);

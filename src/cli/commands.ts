@@ -4,21 +4,21 @@ import { catalogue } from '../assembly/catalogue/catalogue.ts';
 import { normaliseId, offerIds } from '../core/scenario/ids.ts';
 import { scenarioJsonSchema } from '../core/scenario/json-schema.ts';
 import { show } from '../core/scenario/problem.ts';
-import { labs } from '../labs/labs.ts';
+import { prove } from '../features/proofs/cli/prove.ts';
+import { ask } from '../features/situations/cli/ask.ts';
+import { play } from '../features/teaching/editor/cli/play.ts';
+import { grade } from '../features/teaching/grading/cli/grade.ts';
+import { quiz } from '../features/teaching/quiz/cli/quiz.ts';
+import { scorm, zip } from '../features/teaching/sites/cli/packages.ts';
+import { labs } from '../registry/features.ts';
 import type { Arguments } from './arguments.ts';
-import { ask } from './ask.ts';
 import { check } from './check.ts';
 import { badInput, type Cli, exit } from './cli.ts';
 import type { Command } from './command.ts';
 import { newProtocol } from './custom/new.ts';
 import { tryProtocol } from './custom/try.ts';
-import { grade } from './grade/grade.ts';
 import { minimise } from './minimise.ts';
-import { scorm, zip } from './packages.ts';
-import { play } from './play.ts';
-import { prove } from './prove/prove.ts';
 import { work } from './queue/command.ts';
-import { quiz } from './quiz.ts';
 import { run } from './run/run.ts';
 import { serve } from './serve.ts';
 import { swarm } from './swarm/swarm.ts';
@@ -74,7 +74,7 @@ export async function allCommands(): Promise<readonly Command[]> {
 }
 
 async function loadLabCommand(lab: string): Promise<Command> {
-  const { command }: { readonly command: Command } = await import(`../labs/${lab}/cli/command.ts`);
+  const { command }: { readonly command: Command } = await import(`../features/${lab}/cli/command.ts`);
   return command;
 }
 

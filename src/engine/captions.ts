@@ -6,7 +6,7 @@
 import { loaded } from '../assembly/loaded.ts';
 import type { Commentaries } from '../core/scenario/captions.ts';
 import type { Commentary } from '../core/scenario/types.ts';
-import { labs } from '../labs/labs.ts';
+import { labs } from '../registry/features.ts';
 
 interface CaptionsFile {
   readonly captions: Commentaries;
@@ -32,5 +32,5 @@ function listFiles(id: string): readonly (() => Promise<CaptionsFile>)[] {
       () => import(`../protocols/${pack.definition.id}/scenarios/more-captions.ts`),
     ];
   const lab = labs.find(({ scenarios }) => scenarios?.some(hasId));
-  return lab === undefined ? [] : [() => import(`../labs/${lab.id}/scenarios/captions.ts`)];
+  return lab === undefined ? [] : [() => import(`../features/${lab.id}/scenarios/captions.ts`)];
 }

@@ -5,17 +5,17 @@
 
 import '../assembly/known.ts';
 import type { StartWorker } from '../core/run/worker-host.ts';
-import { challengeService } from '../course/challenges/service/challenges.ts';
-import { editorService } from '../course/editor/service/editor.ts';
-import { figureService } from '../course/figures/service/figures.ts';
-import { gradingService } from '../course/grading/service/grading.ts';
-import { lessonService } from '../course/lessons/service/lessons.ts';
-import { practiceService } from '../course/practice/service/practice.ts';
+import { challengeService } from '../features/course/challenges/service/challenges.ts';
+import { figureService } from '../features/course/figures/service/figures.ts';
+import { lessonService } from '../features/course/lessons/service/lessons.ts';
+import { practiceService } from '../features/practice/service/practice.ts';
+import { situationService } from '../features/situations/service.ts';
+import { editorService } from '../features/teaching/editor/service/editor.ts';
+import { gradingService } from '../features/teaching/grading/service/grading.ts';
 import { limits, type RetentionLimits } from '../session/limits.ts';
 import type { Remote, Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
 import { outlineService } from '../session/outline/service.ts';
-import { situationService } from '../session/situation/service.ts';
 import { collectCalls, createSession, firstServices } from './first-calls.ts';
 import type { LabCaller } from './lab-calls.ts';
 import { labCaller } from './labs.ts';

@@ -1,7 +1,7 @@
 /** What the engine loads from the labs: a service at its first call, and the narrators of a run. */
 import { listModules } from '../assembly/ledger.ts';
 import type { RunPlan } from '../core/sim/plan.ts';
-import { labs } from '../labs/labs.ts';
+import { labs } from '../registry/features.ts';
 import { answerCall, type Calls, type Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
 import type { Narrator } from '../session/run/narrator.ts';
@@ -24,7 +24,7 @@ export function labCaller(session: OpenSession): LabCaller {
 /** The registry does not import the services, or the replicas' workers would carry them too. */
 async function loadLabService(id: string): Promise<Service | undefined> {
   if (!labs.some((lab) => lab.id === id)) return undefined;
-  return (await import(`../labs/${id}/service.ts`)).service;
+  return (await import(`../features/${id}/service.ts`)).service;
 }
 
 /** A lab's narrator loads only for a run that has its ledger module. */
@@ -33,5 +33,7 @@ export function loadNarrators(plan: RunPlan): Promise<readonly Narrator[]> {
   const narrating = labs.filter(
     ({ ledger, hasNarrator }) => hasNarrator && ledger && modules.includes(ledger),
   );
-  return Promise.all(narrating.map(async ({ id }) => (await import(`../labs/${id}/narrator.ts`)).narrator));
+  return Promise.all(
+    narrating.map(async ({ id }) => (await import(`../features/${id}/narrator.ts`)).narrator),
+  );
 }

@@ -45,11 +45,14 @@ type LoadCalls = (session: OpenSession) => Promise<object>;
 /** Where a call is looked for, from the smallest download to the whole engine with all protocols (ADR 10). */
 function loadersFor(name: string): readonly LoadCalls[] {
   const likely = async (): Promise<readonly Service[]> => {
-    if (/lesson/i.test(name)) return [(await import('../course/lessons/service/lessons.ts')).lessonService];
+    if (/lesson/i.test(name))
+      return [(await import('../features/course/lessons/service/lessons.ts')).lessonService];
     if (/^practice/.test(name))
-      return [(await import('../course/practice/service/practice.ts')).practiceService];
-    if (/situation/i.test(name)) return [(await import('../session/situation/service.ts')).situationService];
-    if (name === 'timeFigure') return [(await import('../course/figures/service/figures.ts')).figureService];
+      return [(await import('../features/practice/service/practice.ts')).practiceService];
+    if (/situation/i.test(name))
+      return [(await import('../features/situations/service.ts')).situationService];
+    if (name === 'timeFigure')
+      return [(await import('../features/course/figures/service/figures.ts')).figureService];
     if (name === 'outline') return [(await import('../session/outline/service.ts')).outlineService];
     if (name === 'inside') return [(await import('../session/inspection/inside/service.ts')).insideService];
     if (name === 'majorities') return [(await import('../session/board/majorities.ts')).majorityService];
@@ -58,7 +61,7 @@ function loadersFor(name: string): readonly LoadCalls[] {
     if (['listRuns', 'openRun', 'decidingMoment'].includes(name))
       return [(await import('../session/questions/service.ts')).questionService];
     if (/challenge/i.test(name))
-      return [(await import('../course/challenges/service/challenges.ts')).challengeService];
+      return [(await import('../features/course/challenges/service/challenges.ts')).challengeService];
     return (await import('./session-calls.ts')).sessionServices;
   };
   return [

@@ -1,13 +1,14 @@
 /** A protocol pack: one folder and one line of the registry. Catalogue, labs and shared tests read it. */
-import type { PackPractice } from '../core/kernel/practice/practice.ts';
+
 import type { Manifest } from '../core/kernel/protocol.ts';
 import type { Argument } from '../core/proof/conditions.ts';
 import type { Proof } from '../core/proof/proof.ts';
 import type { StoredRuns } from '../core/scenario/planted.ts';
 import type { Questions } from '../core/scenario/questions.ts';
 import type { ScenarioSource } from '../core/scenario/schema.ts';
-import type { PackExam } from '../core/situation/exam.ts';
-import type { Solver } from '../core/situation/solver.ts';
+import type { PackExam } from '../features/practice/model/pack/exam.ts';
+import type { PackPractice } from '../features/practice/model/pack/practice.ts';
+import type { Solver } from '../features/situations/model/solver.ts';
 
 export interface Pack<S = unknown> {
   /** The place in lists. The lowest comes first. */

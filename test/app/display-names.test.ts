@@ -6,7 +6,6 @@ import { FieldEditor } from '../../src/app/controls/lies/field-editor.tsx';
 import { lineBreakOptions } from '../../src/app/stage/glyphs/lines.ts';
 import { VoteSeat } from '../../src/app/stage/glyphs/seats.tsx';
 import { NamesProvider } from '../../src/app/widgets/names.ts';
-import { nameRun } from '../../src/assembly/situation/run-names.ts';
 import { numberField } from '../../src/core/replica/lie-kit.ts';
 import {
   applyNames,
@@ -16,6 +15,7 @@ import {
   splitWords,
 } from '../../src/core/text/display-names.ts';
 import { replicaInitial } from '../../src/core/text/initials.ts';
+import { nameRun } from '../../src/features/situations/service/run-names.ts';
 import { nameClient } from '../../src/session/frames/text/clients.ts';
 import { sandbox } from '../support/app/sandbox.ts';
 

@@ -22,9 +22,10 @@ import {
 import { filesBelow } from './source.ts';
 
 const MAP = 'docs/architecture.md';
-const OWN = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', ...filesBelow('docs', ['.md'])];
+const OF_FEATURES = filesBelow('src/features', ['.md']).filter((path) => path.includes('/docs/'));
+const OWN = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', ...filesBelow('docs', ['.md']), ...OF_FEATURES];
 const decisions = filesBelow('docs/adr', ['.md']);
-const READMES = [...filesBelow('src', ['.md']), 'test/README.md'];
+const READMES = [...filesBelow('src', ['.md']), 'test/README.md'].filter((path) => !OWN.includes(path));
 const documents = OWN.map(readDocument);
 const folders = IMPORT_TABLE.map(({ files }) => `src/${files}`);
 const manifest = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8')) as { scripts: object };
@@ -94,11 +95,10 @@ describe('the documents', () => {
   });
 
   test('a folder imports only those above it in the map', () => {
-    const layerOf = (path: string) =>
-      layers.indexOf(/ui$/.test(path) && /^course/.test(path) ? 'app' : path.split(/[/ ]/)[0]);
+    const layerOf = (path: string) => layers.indexOf(path.split(/[/ ]/)[0]);
     const downwards = IMPORT_TABLE.flatMap(({ files, imports }) =>
       imports
-        .filter((to) => !to.startsWith('labs/') && layerOf(to) > layerOf(files))
+        .filter((to) => !to.startsWith('features') && layerOf(to) > layerOf(files))
         .map((to) => `${files} → ${to}`),
     );
     expect(downwards).toEqual([]);

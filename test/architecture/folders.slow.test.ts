@@ -36,9 +36,12 @@ test('the folders of the page have no cycle, at any depth', () => {
   expect(circles).toEqual([]);
 });
 
-test.each(['src/core', 'src/explore', 'src/course'])('the folders of %s have no cycle', (folder) => {
-  expect(onCircles(folder, sources)).toEqual([]);
-});
+test.each(['src/core', 'src/explore', 'src/features/course', 'src/features/teaching'])(
+  'the folders of %s have no cycle',
+  (folder) => {
+    expect(onCircles(folder, sources)).toEqual([]);
+  },
+);
 
 describe('on planted files', () => {
   const a = sourceOf('x/a/deep/one.ts', "import type { B } from '../../b/one.ts';");

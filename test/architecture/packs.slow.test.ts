@@ -6,8 +6,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { fromRoot, ROOT } from '../../scripts/run.mjs';
 import { packs } from '../../src/assembly/protocols.ts';
-import { courseFiles } from '../../src/cli/course-text.ts';
-import { labs } from '../../src/labs/labs.ts';
+import { courseFiles } from '../../src/features/course/cli/course-text.ts';
+import { labs } from '../../src/registry/features.ts';
 import { targetOf } from './rules/imports.ts';
 import { allSources, literalText, type Source, sourceOf, walk } from './source.ts';
 
@@ -25,7 +25,7 @@ const sources = allSources().filter(
 );
 const textsBy = new WeakMap<Source, ReadonlySet<string>>();
 const idsOf = (scenarios: readonly { readonly id: string }[] = []) => scenarios.map(({ id }) => id);
-const ofLabs = labs.map(({ id, scenarios }) => ({ path: `src/labs/${id}`, names: idsOf(scenarios) }));
+const ofLabs = labs.map(({ id, scenarios }) => ({ path: `src/features/${id}`, names: idsOf(scenarios) }));
 const ofProtocols = packs.map(({ definition: { id }, scenarios, plantedBugs }) => ({
   path: `src/protocols/${id}`,
   names: [id, ...idsOf(scenarios), ...idsOf(plantedBugs)],
@@ -56,7 +56,7 @@ function needs({ path, names }: Folder, all: readonly Source[]): readonly string
 }
 
 const labsAndLessons = sources.filter(
-  ({ path }) => /^src\/(labs|course)\//.test(path) && !path.includes('/test/'),
+  ({ path }) => path.startsWith('src/features/') && !path.includes('/test/'),
 );
 const files = [...courseFiles(ROOT, 'lesson'), ...courseFiles(ROOT, 'challenge')];
 const played = new Set(files.flatMap(({ text }) => text.match(/(?<=^\s*scenario: )\S+/gm) ?? []));
@@ -83,27 +83,29 @@ test('the core names no protocol, also none that lessons need', () => {
 });
 
 test.each([
-  ['labs', ofLabs],
-  ['protocols', ofProtocols],
-])('the registry of %s has one line for each folder', (kind, registered) => {
+  ['features', 'src/registry/registry.ts', ofLabs],
+  ['protocols', 'src/protocols/registry.ts', ofProtocols],
+])('the registry of %s has one line for each folder', (kind, registry, registered) => {
   const entries = readdirSync(fromRoot(`src/${kind}`), { withFileTypes: true });
   const folders = entries
     .filter((entry) => entry.isDirectory() && entry.name !== 'kit')
     .map(({ name }) => name);
-  const text = readFileSync(fromRoot(`src/${kind}/registry.ts`), 'utf8');
-  expect([...text.matchAll(/^export .* from '\.\/([^/]+)\//gm)].map(([, name]) => name)).toEqual(folders);
+  const text = readFileSync(fromRoot(registry), 'utf8');
+  expect([...text.matchAll(/^export .* from '.*\/([^/]+)\/\w+\.ts'/gm)].map(([, name]) => name)).toEqual(
+    folders,
+  );
   expect(registered.map(({ path }) => path).sort()).toEqual(folders.map((name) => `src/${kind}/${name}`));
 });
 
 describe('on planted files', () => {
-  const folder = { path: 'src/labs/x', names: ['x-first'] };
+  const folder = { path: 'src/features/x', names: ['x-first'] };
 
   test.each([
-    "import type { X } from '../src/labs/x/model/x.ts';",
+    "import type { X } from '../src/features/x/model/x.ts';",
     "run('x-first');",
     "page.goto('./#/x-first?at=3');",
   ])('%s is found', (text) => {
     expect(needs(folder, [sourceOf('test/y.ts', text)])).toHaveLength(1);
-    expect(needs(folder, [sourceOf('src/labs/x/y.ts', text)])).toEqual([]);
+    expect(needs(folder, [sourceOf('src/features/x/y.ts', text)])).toEqual([]);
   });
 });

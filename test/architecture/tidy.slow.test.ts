@@ -49,7 +49,7 @@ const EXCEPTIONS: readonly { readonly rule: string; readonly path: string; reado
   },
   {
     rule: 'typed numbers have one reader',
-    path: 'src/app/screens/situation/cell.tsx',
+    path: 'src/features/situations/ui/cell.tsx',
     because: 'A cell stays text, which the solver reads like a pasted one. It only asks for a number pad.',
   },
 ];

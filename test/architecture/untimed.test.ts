@@ -15,8 +15,8 @@ const PROGRAMS =
 
 const EXCEPTIONS = [
   // They print their times for the manual's measurements, and assert nothing about them.
-  /\/situation\/random-runs\.slow\.test\.ts$/,
-  /^test\/course\/practice\/questions\.slow\.test\.ts$/,
+  /\/situations\/test\/\w+\/random-runs\.slow\.test\.ts$/,
+  /\/practice\/test\/questions\.slow\.test\.ts$/,
   // They read the clock while they wait for the page.
   /^test\/e2e\/(hosting\/offline\.spec|support\/beat-faults)\.ts$/,
 ];

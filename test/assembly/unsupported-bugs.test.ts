@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { packs } from '../../src/assembly/protocols.ts';
-import { askSituation, parseSituation } from '../../src/assembly/situation/ask.ts';
+import { askSituation, parseSituation } from '../../src/features/situations/service/ask.ts';
 
 it.each(packs.filter((pack) => pack.situations))('$definition.id', async ({ definition, situations }) => {
   const { form, supportedBugs } = (await situations()).solver;

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { readFlags } from '../../scripts/flags.mjs';
 import { protocols } from '../../src/assembly/protocols.ts';
-import { labs, pathsOf } from '../../src/labs/labs.ts';
+import { labs, pathsOf } from '../../src/registry/features.ts';
 import { prepareGround } from './browser-page.ts';
 import type { Figure } from './figures.ts';
 import { summary } from './summary.ts';

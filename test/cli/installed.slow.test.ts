@@ -98,7 +98,10 @@ describe('installed from its tarball', { timeout: LONGEST_MS }, () => {
   });
 
   it.skipIf(process.platform !== 'linux')('holds an autograder for Gradescope', () => {
-    followManual(project, readCommands('docs/teach/gradescope.md', /(?<=```sh\n)[^`]+/));
+    followManual(
+      project,
+      readCommands('src/features/teaching/docs/teach/gradescope.md', /(?<=```sh\n)[^`]+/),
+    );
     const grade = setUpAutograder(join(folder, 'gradescope'), join(project, 'autograder'));
     const { handIn } = findReleased(released, 'pay-twice', 4);
     expect(grade('--challenge pay-twice', 'a.json', JSON.stringify(handIn)).score).toBe(20);

@@ -8,7 +8,7 @@ import { readFlags } from '../../scripts/flags.mjs';
 import { launchBrowser } from '../../scripts/launch-browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { EDITION } from '../../src/core/scenario/edition.ts';
-import { labs } from '../../src/labs/labs.ts';
+import { labs } from '../../src/registry/features.ts';
 import { lostText, SPACING } from './support/spacing.ts';
 
 const { values } = readFlags(

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
-import { HOME_SCENARIOS } from '../../src/course/path/model/home-run.ts';
 import { createEngine } from '../../src/engine/engine.ts';
+import { HOME_SCENARIOS } from '../../src/features/course/path/model/home-run.ts';
 import type { SessionSource } from '../../src/session/run/sources.ts';
 
 const scenarios = Object.values(HOME_SCENARIOS);

@@ -26,7 +26,7 @@ function inFreshEngine(visits: readonly (readonly Call[])[]): readonly Outcome[]
 const BORROWING = /^(certificate-rides|no-lock-needed|stop-or-pay-twice|three-deep)\./;
 
 function readTexts(folder: string): readonly string[] {
-  const path = fromRoot(`src/course/files/${folder}`);
+  const path = fromRoot(`src/features/course/files/${folder}`);
   return readdirSync(path)
     .filter((name) => !BORROWING.test(name))
     .map((name) => readFileSync(`${path}/${name}`, 'utf8'));

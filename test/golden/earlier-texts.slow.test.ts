@@ -1,13 +1,13 @@
 /** A built-in challenge may change, because its released texts are kept and still grade their submissions. */
 import { expect, it } from 'vitest';
 import { ROOT } from '../../scripts/run.mjs';
-import { readEarlierTexts } from '../../src/cli/course-text.ts';
-import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
-import { handInHash, splitIntoPieces } from '../../src/course/challenges/model/hand-in-link.ts';
-import { rulesId } from '../../src/course/challenges/model/versions.ts';
-import { judge } from '../../src/course/challenges/service/judge.ts';
-import { joinAssignments, readAssignment } from '../../src/course/grading/model/assignment.ts';
-import { replaySubmission } from '../../src/course/grading/service/replay.ts';
+import { readChallenge } from '../../src/features/course/challenges/model/challenge.ts';
+import { handInHash, splitIntoPieces } from '../../src/features/course/challenges/model/hand-in-link.ts';
+import { rulesId } from '../../src/features/course/challenges/model/versions.ts';
+import { judge } from '../../src/features/course/challenges/service/judge.ts';
+import { readEarlierTexts } from '../../src/features/course/cli/course-text.ts';
+import { joinAssignments, readAssignment } from '../../src/features/teaching/grading/model/assignment.ts';
+import { replaySubmission } from '../../src/features/teaching/grading/service/replay.ts';
 import { challenge, challenges } from '../support/challenges.ts';
 import { sim } from '../support/cli/fake-cli.ts';
 import { findReleased, challenges as released } from '../support/released.ts';
@@ -23,7 +23,7 @@ function gradedParts(text) {
 it.each(challenges)('$id keeps its released texts, and no others', ({ id, text }) => {
   const earlier = readEarlierTexts(ROOT, id).map((file) => file.text);
   const texts = released.flatMap((file) => (file.id === id ? file.text : []));
-  const advice = `Copy the released text, unchanged, to src/course/files/earlier/${id}/`;
+  const advice = `Copy the released text, unchanged, to src/features/course/files/earlier/${id}/`;
   for (const old of texts)
     expect([text, ...earlier].map(gradedParts), advice).toContainEqual(gradedParts(old));
   expect(texts, advice).toEqual(expect.arrayContaining(earlier));

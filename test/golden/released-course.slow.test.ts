@@ -4,14 +4,14 @@
  */
 import { afterAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../../scripts/run.mjs';
-import { readEarlierTexts } from '../../src/cli/course-text.ts';
-import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
-import { handInsInLinks } from '../../src/course/challenges/model/hand-in-link.ts';
-import { beginGame } from '../../src/course/challenges/service/begin.ts';
-import { judge } from '../../src/course/challenges/service/judge.ts';
-import { listOffers } from '../../src/course/challenges/service/offers.ts';
-import { replaySubmission } from '../../src/course/grading/service/replay.ts';
-import { parseStage } from '../../src/course/workshop/model/parse-stage.ts';
+import { readChallenge } from '../../src/features/course/challenges/model/challenge.ts';
+import { handInsInLinks } from '../../src/features/course/challenges/model/hand-in-link.ts';
+import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
+import { judge } from '../../src/features/course/challenges/service/judge.ts';
+import { listOffers } from '../../src/features/course/challenges/service/offers.ts';
+import { readEarlierTexts } from '../../src/features/course/cli/course-text.ts';
+import { replaySubmission } from '../../src/features/teaching/grading/service/replay.ts';
+import { parseStage } from '../../src/features/workshop/model/parse-stage.ts';
 import { challenges as builtIn } from '../support/challenges.ts';
 import { unload } from '../support/cli/custom-protocols.ts';
 import { lessons as builtInLessons, playLessonText } from '../support/course.ts';
@@ -21,7 +21,8 @@ import { judge as judgeCode, readStage } from '../support/workshop.ts';
 
 const stages = readFrozen('stages');
 /**
- * test/course/lessons.slow.test.ts plays the texts that are still built in, and compares their right answers.
+ * src/features/course/test/lessons.slow.test.ts plays the texts that are still built in, and compares their
+ * right answers.
  */
 const earlier = lessons.filter(({ text }) => !builtInLessons.some((lesson) => lesson.text === text));
 /** The oldest text of a lesson differs most from today's, so CI plays a third of those. */

@@ -4,15 +4,22 @@
  * this one plays the lessons and challenges.
  */
 import { describe, expect, it } from 'vitest';
-import { savedProgress, solvedChallenges } from '../../src/course/challenges/ui/challenge-progress.ts';
-import { lessonEntries } from '../../src/course/pages/ui/course.ts';
-import { readCourse } from '../../src/course/path/model/course.ts';
-import { customId, forStudents } from '../../src/course/path/model/custom-file.ts';
-import { textInLink } from '../../src/course/path/model/file-link.ts';
-import { readProgressFile } from '../../src/course/path/model/progress-file.ts';
-import { lessonProgress } from '../../src/course/path/ui/lesson-progress.ts';
-import { readItem } from '../../src/course/path/ui/linked.ts';
-import { computeResult, parseWork, stepsWithQuestions } from '../../src/course/sites/model/work.ts';
+import {
+  savedProgress,
+  solvedChallenges,
+} from '../../src/features/course/challenges/ui/challenge-progress.ts';
+import { lessonEntries } from '../../src/features/course/pages/ui/course.ts';
+import { readCourse } from '../../src/features/course/path/model/course.ts';
+import { customId, forStudents } from '../../src/features/course/path/model/custom-file.ts';
+import { textInLink } from '../../src/features/course/path/model/file-link.ts';
+import { readProgressFile } from '../../src/features/course/path/model/progress-file.ts';
+import { lessonProgress } from '../../src/features/course/path/ui/lesson-progress.ts';
+import { readItem } from '../../src/features/course/path/ui/linked.ts';
+import {
+  computeResult,
+  parseWork,
+  stepsWithQuestions,
+} from '../../src/features/teaching/sites/model/work.ts';
 import { newStorage } from '../support/app/storage.ts';
 import { challenges, courses, lessons, progresses } from '../support/released.ts';
 

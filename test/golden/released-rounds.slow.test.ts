@@ -2,18 +2,18 @@
 
 import { expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
-import { checkHandIn } from '../../src/course/challenges/model/hand-in.ts';
-import { judgeExercise } from '../../src/course/grading/service/grading.ts';
+import { checkHandIn } from '../../src/features/course/challenges/model/hand-in.ts';
 import {
   ASSIGNED_VERSION,
   createRoundHandIn,
   requestFor,
   roundDigest,
-} from '../../src/course/practice/model/assigned.ts';
-import { listAssignedRounds } from '../../src/course/practice/model/assigned-list.ts';
-import { listPractice } from '../../src/course/practice/service/protocols.ts';
-import { drawRound } from '../../src/course/practice/service/round.ts';
-import { practiceRoute, ruleName } from '../../src/course/practice/ui/route.ts';
+} from '../../src/features/practice/model/assigned.ts';
+import { listAssignedRounds } from '../../src/features/practice/model/assigned-list.ts';
+import { listPractice } from '../../src/features/practice/service/protocols.ts';
+import { drawRound } from '../../src/features/practice/service/round.ts';
+import { practiceRoute, ruleName } from '../../src/features/practice/ui/route.ts';
+import { judgeExercise } from '../../src/features/teaching/grading/service/grading.ts';
 import { readFrozen } from '../support/released.ts';
 import { everyNth } from '../support/suite.ts';
 

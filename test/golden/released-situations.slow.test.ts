@@ -1,10 +1,10 @@
 /** The situations that users wrote, saved or shared with a release keep their meaning and their answers. */
 import { describe, expect, it } from 'vitest';
 import { openAddress } from '../../src/app/screens/sandbox/open-address.ts';
-import { readAddress } from '../../src/app/screens/situation/address.ts';
 import { known } from '../../src/assembly/known.ts';
-import { askSituation } from '../../src/assembly/situation/ask.ts';
 import { createEngine } from '../../src/engine/engine.ts';
+import { askSituation } from '../../src/features/situations/service/ask.ts';
+import { readAddress } from '../../src/features/situations/ui/address.ts';
 import { pageOnFake } from '../support/app/page-on-fake.ts';
 import { sim } from '../support/cli/fake-cli.ts';
 import { readFrozen } from '../support/released.ts';

@@ -5,35 +5,35 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ROOT } from '../../scripts/run.mjs';
-import { useReported } from '../../src/app/store/state/course-site.ts';
-import { courseFiles } from '../../src/cli/course-text.ts';
 import { EDITION } from '../../src/core/scenario/edition.ts';
-import { inOrder } from '../../src/course/challenges/model/challenge.ts';
-import { player } from '../../src/course/challenges/ui/student.ts';
-import { hashOfPlace, parseLessonPlace } from '../../src/course/frame/ui/lesson-place.ts';
-import { readLesson } from '../../src/course/lessons/model/lesson.ts';
-import { lessonEntries } from '../../src/course/pages/ui/course.ts';
-import { openCourseFile, progressText } from '../../src/course/pages/ui/open-file.ts';
-import { readCourse } from '../../src/course/path/model/course.ts';
-import { parseOutline } from '../../src/course/path/model/path.ts';
-import { ADDED_IN_EDITION, releasedSteps } from '../../src/course/path/model/released-steps.ts';
-import { stepsOnPath } from '../../src/course/path/model/step-path.ts';
-import { path } from '../../src/course/path/ui/built-in.ts';
+import { inOrder } from '../../src/features/course/challenges/model/challenge.ts';
+import { player } from '../../src/features/course/challenges/ui/student.ts';
+import { courseFiles } from '../../src/features/course/cli/course-text.ts';
+import { hashOfPlace, parseLessonPlace } from '../../src/features/course/frame/ui/lesson-place.ts';
+import { readLesson } from '../../src/features/course/lessons/model/lesson.ts';
+import { lessonEntries } from '../../src/features/course/pages/ui/course.ts';
+import { openCourseFile, progressText } from '../../src/features/course/pages/ui/open-file.ts';
+import { readCourse } from '../../src/features/course/path/model/course.ts';
+import { parseOutline } from '../../src/features/course/path/model/path.ts';
+import { ADDED_IN_EDITION, releasedSteps } from '../../src/features/course/path/model/released-steps.ts';
+import { stepsOnPath } from '../../src/features/course/path/model/step-path.ts';
+import { path } from '../../src/features/course/path/ui/built-in.ts';
+import { useReported } from '../../src/features/course/path/ui/course-site.ts';
 import {
   lessonProgress,
   mergeLessonProgress,
   noteOutcome,
-} from '../../src/course/path/ui/lesson-progress.ts';
-import { readItem } from '../../src/course/path/ui/linked.ts';
-import { setProgressStorage } from '../../src/course/path/ui/stored.ts';
-import { builtInMaterial } from '../../src/course/sites/model/material.ts';
+} from '../../src/features/course/path/ui/lesson-progress.ts';
+import { readItem } from '../../src/features/course/path/ui/linked.ts';
+import { setProgressStorage } from '../../src/features/course/path/ui/stored.ts';
+import { builtInMaterial } from '../../src/features/teaching/sites/model/material.ts';
 import {
   computeResult,
   parseWork,
   serialiseWork,
   stepsWithQuestions,
-} from '../../src/course/sites/model/work.ts';
-import { reportTo } from '../../src/course/sites/ui/report.ts';
+} from '../../src/features/teaching/sites/model/work.ts';
+import { reportTo } from '../../src/features/teaching/sites/ui/report.ts';
 import { coursePage } from '../support/app/course.ts';
 import { newStorage } from '../support/app/storage.ts';
 import {

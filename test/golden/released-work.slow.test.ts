@@ -5,15 +5,15 @@ import { resolveColumns } from '../../src/app/controls/files/custom-columns.ts';
 import { openAddress } from '../../src/app/screens/sandbox/open-address.ts';
 import { readRecord, recordToSource } from '../../src/app/storage/record.ts';
 import { known } from '../../src/assembly/known.ts';
-import { readClassList } from '../../src/course/grading/model/class/class-list.ts';
-import { readDecisions, resolveDecisions } from '../../src/course/grading/model/decisions.ts';
-import { parseItems } from '../../src/course/grading/model/sources/files.ts';
-import { lessonService } from '../../src/course/lessons/service/lessons.ts';
-import { allDrafts, readBackup } from '../../src/course/path/ui/drafts.ts';
-import { openBackup } from '../../src/course/sites/ui/backup.ts';
-import { parseStage } from '../../src/course/workshop/model/parse-stage.ts';
-import { decodeStageLink } from '../../src/course/workshop/model/stage-link.ts';
 import { createEngine } from '../../src/engine/engine.ts';
+import { lessonService } from '../../src/features/course/lessons/service/lessons.ts';
+import { allDrafts, readBackup } from '../../src/features/course/path/ui/drafts.ts';
+import { readClassList } from '../../src/features/teaching/grading/model/class/class-list.ts';
+import { readDecisions, resolveDecisions } from '../../src/features/teaching/grading/model/decisions.ts';
+import { parseItems } from '../../src/features/teaching/grading/model/sources/files.ts';
+import { openBackup } from '../../src/features/teaching/sites/ui/backup.ts';
+import { parseStage } from '../../src/features/workshop/model/parse-stage.ts';
+import { decodeStageLink } from '../../src/features/workshop/model/stage-link.ts';
 import { pageOnFake } from '../support/app/page-on-fake.ts';
 import { lessons as builtIn } from '../support/course.ts';
 import { findReleased, lessons, readFrozen } from '../support/released.ts';
@@ -59,9 +59,9 @@ it.each(withDrafts)('the drafts and the practice record of edition $edition are 
   useStorage(progress.localStorage);
   // The query loads each module anew, as a visit does.
   const visit = `?visit=${progress.edition}`;
-  const { useDrafts } = await import(/* @vite-ignore */ `../../src/course/workshop/ui/drafts.ts${visit}`);
+  const { useDrafts } = await import(/* @vite-ignore */ `../../src/features/workshop/ui/drafts.ts${visit}`);
   const { practiceProgress } = await import(
-    /* @vite-ignore */ `../../src/course/practice/ui/progress.ts${visit}`
+    /* @vite-ignore */ `../../src/features/practice/ui/progress.ts${visit}`
   );
   const { workshop, practice } = JSON.parse(progress.file);
   expect(allDrafts()).toEqual(expect.arrayContaining(progress.drafts));

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { readFlags } from '../../scripts/flags.mjs';
 import { builtIn } from '../../src/assembly/protocols.ts';
-import { labs } from '../../src/labs/labs.ts';
+import { labs } from '../../src/registry/features.ts';
 import { prepareGround } from '../bench/browser-page.ts';
 import { writePng } from './ffmpeg.ts';
 import { recordSandbox } from './moving-picture.ts';
@@ -34,10 +34,10 @@ const folder = values.out ?? 'docs/pictures';
 const allScenes = { ...scenes };
 /** By name. A lab's picture lies beside its manual. */
 const labFolders = new Map<string, string>();
-for (const { id } of labs.filter((lab) => existsSync(`src/labs/${lab.id}/test/pictures.ts`))) {
-  const own = await import(`../../src/labs/${id}/test/pictures.ts`);
+for (const { id } of labs.filter((lab) => existsSync(`src/features/${lab.id}/test/pictures.ts`))) {
+  const own = await import(`../../src/features/${id}/test/pictures.ts`);
   Object.assign(allScenes, own.scenes);
-  for (const name of Object.keys(own.scenes)) labFolders.set(name, `src/labs/${id}`);
+  for (const name of Object.keys(own.scenes)) labFolders.set(name, `src/features/${id}`);
 }
 for (const id of Object.keys(builtIn).filter((name) => existsSync(`src/protocols/${name}/test/pictures.ts`)))
   Object.assign(allScenes, (await import(`../../src/protocols/${id}/test/pictures.ts`)).scenes);

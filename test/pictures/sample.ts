@@ -7,7 +7,7 @@ import { readFlags } from '../../scripts/flags.mjs';
 import { launchBrowser } from '../../scripts/launch-browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { shuffle, streamKey } from '../../src/core/kernel/random.ts';
-import { readLesson } from '../../src/course/lessons/model/lesson.ts';
+import { readLesson } from '../../src/features/course/lessons/model/lesson.ts';
 import { lessons } from '../support/course.ts';
 
 const HELP = `node scripts/run-ts.mjs test/pictures/sample.ts --out FOLDER [--seed N]

@@ -18,11 +18,11 @@ import { basename, join } from 'node:path';
 import Papa from 'papaparse';
 import { readFlags } from '../../scripts/flags.mjs';
 import { fromRoot, ROOT } from '../../scripts/run.mjs';
-import type { Challenge } from '../../src/course/challenges/model/challenge.ts';
-import { rulesId } from '../../src/course/challenges/model/versions.ts';
-import { beginGame } from '../../src/course/challenges/service/begin.ts';
-import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
-import { trySeed } from '../../src/course/challenges/service/seeds.ts';
+import type { Challenge } from '../../src/features/course/challenges/model/challenge.ts';
+import { rulesId } from '../../src/features/course/challenges/model/versions.ts';
+import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
+import { runRehearsal } from '../../src/features/course/challenges/service/play-solution.ts';
+import { trySeed } from '../../src/features/course/challenges/service/seeds.ts';
 import { challenges, handInOf, nameWithLiarOf } from '../support/challenges.ts';
 
 /** The commit of 0.8.0. */

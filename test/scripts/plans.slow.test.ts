@@ -45,7 +45,7 @@ describe('a part of the kit', () => {
     const { tests, protocolsWithRows } = planFor('src/protocols/kit/define.ts');
     expect(protocolsWithRows).toEqual(ids);
     expect(tests).toEqual(expect.arrayContaining(testsNamed('src/protocols/').filter(isQuick)));
-    expect(tests).not.toContain('src/protocols/pbft/test/situation/enumeration.slow.test.ts');
+    expect(tests).not.toContain('src/features/situations/test/pbft/enumeration.slow.test.ts');
   });
 });
 
@@ -59,9 +59,9 @@ describe('generated files', () => {
     ['src/protocols/pbft/README.md', REFERENCE],
     ['src/protocols/pbft/test/fixtures/planted-bugs.json', REFERENCE],
     ['public/schema/scenario.schema.json', SCHEMA],
-    ['src/protocols/pbft/proof/model.ts', 'test/proof/results.slow.test.ts'],
+    ['src/features/proofs/protocols/pbft/model.ts', 'src/features/proofs/test/results.slow.test.ts'],
     ['src/protocols/pbft/messages.ts', 'test/app/stage/drawing.test.ts'],
-    ['src/course/script/service/acts.ts', 'test/course/manual.test.ts'],
+    ['src/features/course/script/service/acts.ts', 'src/features/course/test/manual.test.ts'],
     ['src/cli/swarm/swarm.ts', 'test/architecture/readme.slow.test.ts'],
   ])('a change to %s runs %s', (changed, test) => {
     expect(planFor(changed).tests).toContain(test);

@@ -39,12 +39,15 @@ it('chooses only the rows of a changed protocol, in shared tests that exist', ()
 });
 
 it.each([
-  ['src/course/files/lessons/new.lesson.txt', 'test/course/lessons.slow.test.ts'],
-  ['src/labs/one/course/new.lesson.txt', 'test/course/lessons.slow.test.ts'],
-  ['src/course/files/lectures/new.lesson.txt', 'test/course/lecture.test.ts'],
-  ['src/course/files/challenges/new.challenge.txt', 'test/course/challenges.slow.test.ts'],
-  ['src/course/files/challenges/new.challenge.txt', 'test/golden/released-course.slow.test.ts'],
-  ['src/course/files/workshop/9.stage.txt', 'test/course/workshop/stages.slow.test.ts'],
+  ['src/features/course/files/lessons/new.lesson.txt', 'src/features/course/test/lessons.slow.test.ts'],
+  ['src/features/one/course/new.lesson.txt', 'src/features/course/test/lessons.slow.test.ts'],
+  ['src/features/course/files/lectures/new.lesson.txt', 'src/features/course/test/lecture.test.ts'],
+  [
+    'src/features/course/files/challenges/new.challenge.txt',
+    'src/features/course/test/challenges.slow.test.ts',
+  ],
+  ['src/features/course/files/challenges/new.challenge.txt', 'test/golden/released-course.slow.test.ts'],
+  ['src/features/workshop/stages/9.stage.txt', 'src/features/workshop/test/stages.slow.test.ts'],
 ])('a change to %s runs %s', (changed, test) => {
   expect(affectedTests([changed], new Map(testsNamed(test).map((path) => [path, ''])))).toEqual([test]);
 });
@@ -52,7 +55,7 @@ it.each([
 it.each([
   [import.meta.filename, ['test/scripts/reach.test.ts']],
   ['./test/scripts/reach.test.ts', ['test/scripts/reach.test.ts']],
-  ['e2e/course/home.', ['test/e2e/course/home.spec.ts']],
+  ['e2e/home.', ['src/features/course/test/e2e/home.spec.ts']],
   ['test/support/workshop.ts', []],
 ])('finds the tests for the name %s', (name, tests) => {
   expect(testsNamed(name)).toEqual(tests);

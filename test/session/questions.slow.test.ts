@@ -9,7 +9,7 @@ import { packs } from '../../src/assembly/protocols.ts';
 import { getMoment } from '../../src/core/scenario/questions.ts';
 import { loadCommentary } from '../../src/engine/captions.ts';
 import { createEngine } from '../../src/engine/engine.ts';
-import { labs } from '../../src/labs/labs.ts';
+import { labs } from '../../src/registry/features.ts';
 import { listRuns } from '../../src/session/questions/prepared-runs.ts';
 import { good, openScenario } from '../support/pages.ts';
 import { storedRuns } from '../support/runs/planted.ts';

@@ -5,8 +5,8 @@
 import { expect, it } from 'vitest';
 import { getManifest } from '../../src/assembly/loaded.ts';
 import { packs } from '../../src/assembly/protocols.ts';
+import { resolveSetting } from '../../src/features/proofs/service/proof-sheet.ts';
 import { evaluateConditions } from '../../src/session/inspection/conditions.ts';
-import { resolveSetting } from '../../src/session/inspection/proof-sheet.ts';
 import { runSource } from '../support/runs/lie-runs.ts';
 import { isSoak } from '../support/suite.ts';
 

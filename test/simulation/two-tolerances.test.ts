@@ -1,4 +1,6 @@
-/** Agreement may tolerate more liars than a client does. Only the limit that a verdict depends on excuses it. */
+/**
+ * Agreement may tolerate more liars than a client does. Only the limit that a verdict depends on excuses it.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { safetyStatus } from '../../src/app/guarantees/status.ts';

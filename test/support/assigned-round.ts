@@ -1,8 +1,8 @@
 /** An assigned round of PBFT, and answers to it. */
 
-import { requestFor } from '../../src/course/practice/model/assigned.ts';
-import { listAssignedRounds } from '../../src/course/practice/model/assigned-list.ts';
-import { drawRound } from '../../src/course/practice/service/round.ts';
+import { requestFor } from '../../src/features/practice/model/assigned.ts';
+import { listAssignedRounds } from '../../src/features/practice/model/assigned-list.ts';
+import { drawRound } from '../../src/features/practice/service/round.ts';
 
 export const [ASSIGNED] = listAssignedRounds([{ id: 'pbft', title: 'PBFT' }]);
 

@@ -1,15 +1,15 @@
 /** The built-in challenges, and games of them. */
 import { ROOT } from '../../scripts/run.mjs';
-import { courseFiles } from '../../src/cli/course-text.ts';
 import { hiddenLiar } from '../../src/core/scenario/hidden.ts';
-import { type Challenge, inOrder } from '../../src/course/challenges/model/challenge.ts';
-import type { PlayerTurn } from '../../src/course/challenges/model/challenge-state.ts';
-import { checkHandIn } from '../../src/course/challenges/model/hand-in.ts';
-import { seedOfName } from '../../src/course/challenges/model/seed.ts';
-import { beginGame } from '../../src/course/challenges/service/begin.ts';
-import { judge } from '../../src/course/challenges/service/judge.ts';
-import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
-import type { GameState } from '../../src/course/challenges/service/state.ts';
+import { type Challenge, inOrder } from '../../src/features/course/challenges/model/challenge.ts';
+import type { PlayerTurn } from '../../src/features/course/challenges/model/challenge-state.ts';
+import { checkHandIn } from '../../src/features/course/challenges/model/hand-in.ts';
+import { seedOfName } from '../../src/features/course/challenges/model/seed.ts';
+import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
+import { judge } from '../../src/features/course/challenges/service/judge.ts';
+import { runRehearsal } from '../../src/features/course/challenges/service/play-solution.ts';
+import type { GameState } from '../../src/features/course/challenges/service/state.ts';
+import { courseFiles } from '../../src/features/course/cli/course-text.ts';
 
 export const challenges = inOrder(courseFiles(ROOT, 'challenge'));
 

@@ -1,13 +1,13 @@
 /** An invented class that plays the challenge of the teacher's guide, with every kind of trouble. */
 import { readFileSync } from 'node:fs';
 import { fromRoot } from '../../scripts/run.mjs';
-import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
-import { seedOfName } from '../../src/course/challenges/model/seed.ts';
-import { beginGame } from '../../src/course/challenges/service/begin.ts';
-import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
-import { afterTurn } from '../../src/course/challenges/service/turns.ts';
+import { readChallenge } from '../../src/features/course/challenges/model/challenge.ts';
+import { seedOfName } from '../../src/features/course/challenges/model/seed.ts';
+import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
+import { runRehearsal } from '../../src/features/course/challenges/service/play-solution.ts';
+import { afterTurn } from '../../src/features/course/challenges/service/turns.ts';
 
-const guide = readFileSync(fromRoot('docs/teach/homework.md'), 'utf8');
+const guide = readFileSync(fromRoot('src/features/teaching/docs/teach/homework.md'), 'utf8');
 const [, text = ''] = /```text\n(.*?)```/s.exec(guide) ?? [];
 
 export const depose = readChallenge({ id: 'depose', text });

@@ -1,10 +1,10 @@
 /** The built-in lessons, and lessons played to their end. */
 import { ROOT } from '../../scripts/run.mjs';
-import { courseFiles } from '../../src/cli/course-text.ts';
-import type { PlayedStep } from '../../src/course/lessons/model/played.ts';
-import { playLesson } from '../../src/course/lessons/service/play.ts';
-import { orderLessons } from '../../src/course/path/model/path.ts';
-import { toProblem } from '../../src/course/script/model/mistake.ts';
+import { courseFiles } from '../../src/features/course/cli/course-text.ts';
+import type { PlayedStep } from '../../src/features/course/lessons/model/played.ts';
+import { playLesson } from '../../src/features/course/lessons/service/play.ts';
+import { orderLessons } from '../../src/features/course/path/model/path.ts';
+import { toProblem } from '../../src/features/course/script/model/mistake.ts';
 import { PageRun } from '../../src/session/run/page-run.ts';
 import { readSession } from '../../src/session/run/page-session.ts';
 import { everyNth, oneOfEach } from './suite.ts';

@@ -1,10 +1,10 @@
 /** A teacher's own challenge, and what a student hands in for it. */
-import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
-import type { HandIn } from '../../src/course/challenges/model/hand-in.ts';
-import { seedOfName } from '../../src/course/challenges/model/seed.ts';
-import { beginGame } from '../../src/course/challenges/service/begin.ts';
-import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
-import { customId } from '../../src/course/path/model/custom-file.ts';
+import { readChallenge } from '../../src/features/course/challenges/model/challenge.ts';
+import type { HandIn } from '../../src/features/course/challenges/model/hand-in.ts';
+import { seedOfName } from '../../src/features/course/challenges/model/seed.ts';
+import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
+import { runRehearsal } from '../../src/features/course/challenges/service/play-solution.ts';
+import { customId } from '../../src/features/course/path/model/custom-file.ts';
 
 /** The same two presses solve it with every seed. */
 export const QUIET = `# No quorum left

@@ -7,9 +7,9 @@ import {
   judgeQuorums,
   splitReplicas,
   stallScenario,
-} from '../../src/course/figures/model/quorums.ts';
-import { runTimeFigure } from '../../src/course/figures/service/figures.ts';
-import { DELTA_MS, NEEDED_MS, RUNNING } from '../../src/course/script/model/figures/time.ts';
+} from '../../src/features/course/figures/model/quorums.ts';
+import { runTimeFigure } from '../../src/features/course/figures/service/figures.ts';
+import { DELTA_MS, NEEDED_MS, RUNNING } from '../../src/features/course/script/model/figures/time.ts';
 import { readSession } from '../../src/session/run/page-session.ts';
 
 export function runSource(value) {

@@ -2,7 +2,7 @@
  * Measures the focus of played steps: which names of a caption it misses, and how much of the picture it
  * takes.
  */
-import type { PlayedStep, Shot } from '../../src/course/lessons/model/played.ts';
+import type { PlayedStep, Shot } from '../../src/features/course/lessons/model/played.ts';
 
 export function shotsOf({ before, shot, answers, proof, after }: PlayedStep): Shot[] {
   return [...before, shot, ...answers.map((answer) => answer.shot), ...(proof?.lines ?? []), ...after];

@@ -5,8 +5,8 @@ import { known } from '../../src/assembly/known.ts';
 import { dispatch } from '../../src/cli/dispatch.ts';
 import { createNodeCli } from '../../src/cli/main-thread.ts';
 import { accept, refuse } from '../../src/core/scenario/problem.ts';
-import { handInHash } from '../../src/course/challenges/model/hand-in-link.ts';
-import { seedOfName } from '../../src/course/challenges/model/seed.ts';
+import { handInHash } from '../../src/features/course/challenges/model/hand-in-link.ts';
+import { seedOfName } from '../../src/features/course/challenges/model/seed.ts';
 import { QUIET } from './custom-challenge.ts';
 import { bytesOf, type Files } from './files.ts';
 

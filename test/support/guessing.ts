@@ -1,5 +1,5 @@
 /** Scores the ways to answer without reading, on the answers as the student sees them. */
-import type { PlayedAnswer, PlayedStep } from '../../src/course/lessons/model/played.ts';
+import type { PlayedAnswer, PlayedStep } from '../../src/features/course/lessons/model/played.ts';
 
 type Shown = readonly Pick<PlayedAnswer, 'text' | 'isRight'>[];
 

@@ -1,13 +1,13 @@
 /** The values that the lessons' runs put into their blanks. The search reads them from a generated file. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fromRoot } from '../../scripts/run.mjs';
-import type { LessonStep } from '../../src/course/lessons/model/lesson.ts';
-import type { PlayedStep } from '../../src/course/lessons/model/played.ts';
-import { listProse, PROSE_BLANK } from '../../src/course/lessons/model/prose-lines.ts';
+import type { LessonStep } from '../../src/features/course/lessons/model/lesson.ts';
+import type { PlayedStep } from '../../src/features/course/lessons/model/played.ts';
+import { listProse, PROSE_BLANK } from '../../src/features/course/lessons/model/prose-lines.ts';
 import { lessons } from './course.ts';
 import { shotsOf } from './focus-gaps.ts';
 
-const FILE = fromRoot('src/course/pages/ui/blanks.txt');
+const FILE = fromRoot('src/features/course/pages/ui/blanks.txt');
 
 /** The rows that belong in the file for this step. */
 export function listBlanks(lesson: string, step: LessonStep, played: PlayedStep): string[] {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import papa from 'papaparse/papaparse.min.js';
 
 export const moodleFile = (name: string) =>
-  readFileSync(new URL(`../course/grading/fixtures/moodle/${name}`, import.meta.url));
+  readFileSync(new URL(`../../src/features/teaching/test/grading/fixtures/moodle/${name}`, import.meta.url));
 
 /** Reads CSV with a parser other than the one that the gradebook's writer uses. */
 export const parseCsv = (file: Uint8Array | string): string[][] =>

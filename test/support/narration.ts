@@ -195,7 +195,9 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
   return demands;
 }
 
-/** Deliver passes over the leaders inside an epoch of a clock, and those of a chain for which nobody waits. */
+/**
+ * Deliver passes over the leaders inside an epoch of a clock, and those of a chain for which nobody waits.
+ */
 function isRoutineTurn(run: PageRun, index: number, view: number): boolean {
   const { kind, slotsPerEpoch = 1 } = run.assembly.manifest.board ?? {};
   if (kind !== 'tree') return false;

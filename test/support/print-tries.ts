@@ -1,6 +1,6 @@
 /** Prints seeded tries with their answers. Its arguments are ids of challenges, and the number of tries. */
-import type { TryAnswer } from '../../src/course/challenges/model/presentation.ts';
-import type { GameState } from '../../src/course/challenges/service/state.ts';
+import type { TryAnswer } from '../../src/features/course/challenges/model/presentation.ts';
+import type { GameState } from '../../src/features/course/challenges/service/state.ts';
 import { challenge } from './challenges.ts';
 import { playTries } from './tries.ts';
 

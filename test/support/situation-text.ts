@@ -1,6 +1,7 @@
 /** Reads situations from text, for the tests of the notations. */
-import { loadSolver, readSituation } from '../../src/assembly/situation/ask.ts';
-import { printSituation } from '../../src/core/situation/text.ts';
+
+import { printSituation } from '../../src/features/situations/model/text.ts';
+import { loadSolver, readSituation } from '../../src/features/situations/service/ask.ts';
 
 /** The cells of one row, or the refusal. It checks that the printed row is read back the same. */
 export async function readRow(protocol, text) {

@@ -4,9 +4,9 @@
  * them. The facts are checked in a replay of the answer's session, without the reader or the solver.
  */
 import { expect, it } from 'vitest';
-import { askSituation, readSituation } from '../../src/assembly/situation/ask.ts';
-import { Driver } from '../../src/assembly/situation/driver.ts';
-import type { SituationRun } from '../../src/core/situation/situation.ts';
+import type { SituationRun } from '../../src/features/situations/model/situation.ts';
+import { askSituation, readSituation } from '../../src/features/situations/service/ask.ts';
+import { Driver } from '../../src/features/situations/service/driver.ts';
 
 export interface Random {
   below(limit: number): number;

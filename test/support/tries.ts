@@ -1,16 +1,16 @@
 /** Seeded tries of a challenge: random moves, and its solution with a move left out, changed or mistimed. */
 import { drawAt, integerBetween, streamKey } from '../../src/core/kernel/random.ts';
-import type { Challenge } from '../../src/course/challenges/model/challenge.ts';
-import { DELIVER, NEXT_TRY, WAIT } from '../../src/course/challenges/model/challenge-state.ts';
-import type { Presentation, TryAnswer } from '../../src/course/challenges/model/presentation.ts';
-import { beginGame } from '../../src/course/challenges/service/begin.ts';
-import { answerTry } from '../../src/course/challenges/service/explain/answer.ts';
-import { presentGame } from '../../src/course/challenges/service/explain/present.ts';
-import { listOffers } from '../../src/course/challenges/service/offers.ts';
-import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
-import type { GameState } from '../../src/course/challenges/service/state.ts';
-import { afterTurn } from '../../src/course/challenges/service/turns.ts';
-import { nullIfImpossible } from '../../src/course/script/model/mistake.ts';
+import type { Challenge } from '../../src/features/course/challenges/model/challenge.ts';
+import { DELIVER, NEXT_TRY, WAIT } from '../../src/features/course/challenges/model/challenge-state.ts';
+import type { Presentation, TryAnswer } from '../../src/features/course/challenges/model/presentation.ts';
+import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
+import { answerTry } from '../../src/features/course/challenges/service/explain/answer.ts';
+import { presentGame } from '../../src/features/course/challenges/service/explain/present.ts';
+import { listOffers } from '../../src/features/course/challenges/service/offers.ts';
+import { runRehearsal } from '../../src/features/course/challenges/service/play-solution.ts';
+import type { GameState } from '../../src/features/course/challenges/service/state.ts';
+import { afterTurn } from '../../src/features/course/challenges/service/turns.ts';
+import { nullIfImpossible } from '../../src/features/course/script/model/mistake.ts';
 
 export interface PlayedTry extends Presentation {
   readonly title: string;

@@ -3,7 +3,7 @@
  * and knows nothing of the claims that chose them. Advice and general rules are beyond its reach.
  */
 import type { ReplicaEvent } from '../../src/core/kernel/trace.ts';
-import { listExecutions } from '../../src/course/script/service/payments.ts';
+import { listExecutions } from '../../src/features/course/script/service/payments.ts';
 import type { PageRun } from '../../src/session/run/page-run.ts';
 
 const ACCOUNTS = { Alice: 1, Tom: 2, Susan: 3 };

@@ -4,18 +4,18 @@ import * as v from 'valibot';
 import { fromRoot } from '../../scripts/run.mjs';
 import { compileProtocol, evaluateModule } from '../../src/cli/custom/load.ts';
 import { accept } from '../../src/core/scenario/problem.ts';
-import { judgementSchema } from '../../src/course/workshop/model/judgement.ts';
-import { parseStage } from '../../src/course/workshop/model/parse-stage.ts';
-import { judgeStage } from '../../src/course/workshop/service/judge.ts';
+import { judgementSchema } from '../../src/features/workshop/model/judgement.ts';
+import { parseStage } from '../../src/features/workshop/model/parse-stage.ts';
+import { judgeStage } from '../../src/features/workshop/service/judge.ts';
 
 export function readStage(id) {
-  return parseStage(readFileSync(fromRoot(`src/course/files/workshop/${id}.stage.txt`), 'utf8')).value;
+  return parseStage(readFileSync(fromRoot(`src/features/workshop/stages/${id}.stage.txt`), 'utf8')).value;
 }
 
 /** The lines of each model-written solution, by names such as "6-right-2". */
 export function readSolutions() {
   const solutions = new Map<string, string[]>();
-  for (const entry of readFileSync(fromRoot('test/course/workshop/solutions.txt'), 'utf8')
+  for (const entry of readFileSync(fromRoot('src/features/workshop/test/solutions.txt'), 'utf8')
     .split(/^=== /m)
     .slice(1)) {
     const [head, ...changes] = entry.split(/^@ /m);
@@ -48,7 +48,7 @@ export function withAttacks(stage: string, ...titles: string[]): string {
 }
 
 export const documentedStage = /````text\n(.*?)````/s.exec(
-  readFileSync(fromRoot('docs/reference/stages.md'), 'utf8'),
+  readFileSync(fromRoot('src/features/workshop/docs/reference/stages.md'), 'utf8'),
 )[1];
 
 /** Saves the time of the attacks after the first that succeeds. `by` says what broke the code. */

@@ -79,7 +79,9 @@ export function buildManual(read = readProjectFile) {
 }
 
 /**
- * docs/teach/grading.md is `teach/grading`, and src/labs/cut/README.md is `labs/cut`.
+ * A feature's folder `docs` has the same sections as the project's, so
+ * src/features/teaching/docs/teach/grading.md is `teach/grading`. A lab's src/features/cut/README.md is
+ * `labs/cut`.
  * @param {string} path
  */
 function pageId(path) {
@@ -87,7 +89,9 @@ function pageId(path) {
   // Many hosts hide names that begin with a dot.
   if (!path.endsWith('.md')) return `files/${path}`.replaceAll('/.', '/');
   return path
-    .replace(/^(docs|src)\//, '')
+    .replace(/^(src\/features\/[^/]+\/)?docs\//, '')
+    .replace(/^src\/features\//, 'labs/')
+    .replace(/^src\//, '')
     .replace(/(\/README)?\.md$/, '')
     .toLowerCase();
 }

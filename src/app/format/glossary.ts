@@ -2,7 +2,7 @@
 import { type GlossaryTerm, parseGlossary } from './glossary-file.ts';
 
 export const GLOSSARY: readonly GlossaryTerm[] = parseGlossary(
-  import.meta.glob<string>(['./glossary.txt', '../../{protocols,labs}/*/glossary.txt'], {
+  import.meta.glob<string>(['./glossary.txt', '../../{protocols,features}/*/glossary.txt'], {
     eager: true,
     query: '?raw',
     import: 'default',

@@ -4,7 +4,7 @@ import type { Cluster } from './quorums.ts';
 
 // The build keeps only the terms that captions explain (scripts/page/excerpts.mjs).
 const EXPLAINED = parseGlossary(
-  import.meta.glob<string>(['./glossary.txt', '../../{protocols,labs}/*/glossary.txt'], {
+  import.meta.glob<string>(['./glossary.txt', '../../{protocols,features}/*/glossary.txt'], {
     eager: true,
     query: '?raw&explained',
     import: 'default',

@@ -15,7 +15,7 @@ export interface LabEntry extends NavEntry {
   readonly hashForProtocols?: (ids: readonly string[]) => string | undefined;
 }
 
-const files = import.meta.glob<Readonly<Record<string, LabEntry>>>('../../labs/*/ui/entry.tsx', {
+const files = import.meta.glob<Readonly<Record<string, LabEntry>>>('../../features/*/ui/entry.tsx', {
   eager: true,
 });
 

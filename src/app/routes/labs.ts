@@ -34,7 +34,7 @@ export interface LabOverlay {
   readonly panel: () => Promise<() => ReactNode>;
 }
 
-const files = import.meta.glob<LabUi>('../../labs/*/ui/index.ts', { eager: true, import: 'ui' });
+const files = import.meta.glob<LabUi>('../../features/*/ui/index.ts', { eager: true, import: 'ui' });
 
 /** By the id of the lab. */
 export const labUis: ReadonlyMap<string, LabUi> = new Map(

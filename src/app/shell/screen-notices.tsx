@@ -4,7 +4,7 @@
  */
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { isKeptInBrowser } from '../../course/path/ui/stored.ts';
+import { isKeptInBrowser } from '../../features/course/path/ui/stored.ts';
 import { useMistakes } from '../routes/mistake.ts';
 import type { Screen } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';

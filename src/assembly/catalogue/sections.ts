@@ -3,7 +3,7 @@
  */
 
 import type { Scenario } from '../../core/scenario/types.ts';
-import { labs } from '../../labs/labs.ts';
+import { labs } from '../../registry/features.ts';
 import { loaded } from '../loaded.ts';
 
 export type ScenarioKind = 'normal' | 'faults' | 'lies' | 'members' | 'bugs';

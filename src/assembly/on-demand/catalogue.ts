@@ -6,7 +6,7 @@ import { EDITION } from '../../core/scenario/edition.ts';
 import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import type { Known, Scenario } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
-import { labs } from '../../labs/labs.ts';
+import { labs } from '../../registry/features.ts';
 import { asOfEdition } from '../catalogue/editions.ts';
 import { loaded } from '../loaded.ts';
 

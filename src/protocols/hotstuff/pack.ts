@@ -13,10 +13,10 @@ export const hotstuff = definePack({
   scenarios: [...runs, endlessRun, payment],
   opensOn: payment.id,
   featured: [payment.id, 'hotstuff-first'],
-  exam: () => import('./practice/exam.ts'),
-  practice: () => import('./practice/practice.ts'),
+  exam: () => import('../../features/practice/protocols/hotstuff/exam.ts'),
+  practice: () => import('../../features/practice/protocols/hotstuff/practice.ts'),
   shownBy: { finality: 'hotstuff-lock-holds', liars: 'hotstuff-fork' },
-  conditions: () => import('./proof/conditions.ts'),
+  conditions: () => import('./conditions.ts'),
   plantedBugs: bugs,
   storedRuns: () => import('./scenarios/stored-runs.ts'),
   endlessRuns: {

@@ -12,7 +12,7 @@ export const jolteon = definePack({
   opensOn: payment.id,
   featured: [payment.id, 'jolteon-first'],
   shownBy: { finality: 'jolteon-proof-holds', liars: 'jolteon-fork' },
-  conditions: () => import('./proof/conditions.ts'),
+  conditions: () => import('./conditions.ts'),
   plantedBugs: bugs,
   storedRuns: () => import('./scenarios/stored-runs.ts'),
   formulas: {

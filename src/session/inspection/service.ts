@@ -1,6 +1,7 @@
 /** The calls that look into one thing at a moment: a replica, a message, an event, a view change. */
 
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import { loadProofSheet } from '../../features/proofs/service/proof-sheet.ts';
 import { whyNode } from '../board/graph/why-node.ts';
 import { boardSourceAt } from '../board/source-at.ts';
 import { whyBlock } from '../board/tree/why-block.ts';
@@ -19,7 +20,6 @@ import { inspectEvent, localEvent } from './inspect-event.ts';
 import { inspectMessage, isKnown, localMessage, unknownMessage } from './inspect-message.ts';
 import { inspectReplica, type ReplicaMore } from './inspect-replica.ts';
 import { type ClusterChanges, previewGuarantees } from './preview-guarantees.ts';
-import { loadProofSheet } from './proof-sheet.ts';
 import { answerRules } from './rule-answer.ts';
 import { type ChangeWhatIf, changeStoryAt } from './view-change.ts';
 

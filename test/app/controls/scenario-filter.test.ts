@@ -5,7 +5,7 @@ import { createScenarioFilter } from '../../../src/app/controls/header/scenario-
 import { groupCatalogue } from '../../../src/app/controls/header/sections.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
-import { labs } from '../../../src/labs/labs.ts';
+import { labs } from '../../../src/registry/features.ts';
 
 it('finds words by their beginnings, in any order and however they are written', async () => {
   const catalogue = await createEngine().listRuns();

@@ -4,8 +4,8 @@ import { describe, expect, it, vi } from 'vitest';
 import type { ColumnQuestion } from '../../../src/app/controls/files/custom-columns.ts';
 import { takeFiles } from '../../../src/app/controls/files/take-files.ts';
 import { abouts, situationProtocols } from '../../../src/app/routes/protocols.ts';
-import { openSituationFile } from '../../../src/app/screens/situation/files.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { openSituationFile } from '../../../src/features/situations/ui/files.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 const file = (name: string, text: string) => new File([text], name);

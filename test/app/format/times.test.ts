@@ -33,14 +33,17 @@ it('has separators, and no zeros at its end', () => {
 });
 
 it('is written by these functions and nowhere by hand', () => {
-  const folders = ['app', 'core/run', 'core/sim', 'course', 'engine', 'explore', 'session'].map(
+  const features = ['course', 'practice', 'proofs', 'situations', 'teaching', 'workshop'].map(
+    (id) => `features/${id}`,
+  );
+  const folders = ['app', 'core/run', 'core/sim', 'engine', 'explore', 'session', ...features].map(
     (folder) => `src/${folder}`,
   );
   const byHand = folders
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`),
     )
-    .filter((file) => /\.tsx?$/.test(file))
+    .filter((file) => /\.tsx?$/.test(file) && !/\b(test|cli)\b/.test(file))
     .filter((file) => /\$\{[^}]*\/ 1_?000[^}]*\} ms/.test(readFileSync(file, 'utf8')));
   expect(byHand).toEqual([]);
 });

@@ -11,7 +11,7 @@ import { questionHash } from '../../../src/app/routes/scenario-hash.ts';
 import { screenForHash } from '../../../src/app/routes/screens.ts';
 import { listManualPlaces } from '../../../src/app/shell/search/manual-places.ts';
 import { createSearch } from '../../../src/app/shell/search/ranking.ts';
-import { isInScorm } from '../../../src/course/sites/model/packages.ts';
+import { isInScorm } from '../../../src/features/teaching/sites/model/packages.ts';
 import { listRuns } from '../../../src/session/questions/prepared-runs.ts';
 import { isInDeletedPack } from '../../architecture/docs/markdown.ts';
 import { filesBelow } from '../../architecture/source.ts';
@@ -51,9 +51,11 @@ describe('the real manual', () => {
   });
 
   it('has every document', () => {
-    const documents = filesBelow('docs', ['.md']).filter((path) => !path.endsWith('README.md'));
+    const documents = [...filesBelow('docs', ['.md']), ...filesBelow('src/features', ['.md'])].filter(
+      (path) => /\bdocs\//.test(path) && !path.endsWith('README.md'),
+    );
     const expected = [
-      ...documents.map((path) => path.slice('docs/'.length, -'.md'.length)),
+      ...documents.map((path) => path.replace(/^.*\bdocs\/|\.md$/g, '')),
       'readme',
       'changelog',
     ];

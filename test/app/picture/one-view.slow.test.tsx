@@ -11,7 +11,7 @@ import { Links } from '../../../src/app/stage/links/links.tsx';
 import { withoutUnused } from '../../../src/app/stage/messages/in-focus.ts';
 import { DescriptionContext, LESSON_PICTURE } from '../../../src/app/store/hooks/use-description.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
-import { judgeQuorums } from '../../../src/course/figures/model/quorums.ts';
+import { judgeQuorums } from '../../../src/features/course/figures/model/quorums.ts';
 import { markup } from '../../support/app/render.ts';
 import { saidBeside, tellingOf } from '../../support/app/ring-words.ts';
 import { playLessonText } from '../../support/course.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { labEntries } from '../../../src/app/routes/lab-entries.ts';
 import { labPages, labUis, parseLabId } from '../../../src/app/routes/labs.ts';
 import { shownNames } from '../../../src/assembly/figures.ts';
-import { labs, pathsOf } from '../../../src/labs/labs.ts';
+import { labs, pathsOf } from '../../../src/registry/features.ts';
 
 const paths = labs.flatMap(pathsOf);
 const ids = labs.map(({ id }) => id).sort();

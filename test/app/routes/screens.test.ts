@@ -5,7 +5,7 @@ import { abouts } from '../../../src/app/routes/protocols.ts';
 import { NAV_PAGES, navPageOf, screenForHash } from '../../../src/app/routes/screens.ts';
 import { logPacks } from '../../../src/assembly/logs.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
-import { labs, pathsOf } from '../../../src/labs/labs.ts';
+import { labs, pathsOf } from '../../../src/registry/features.ts';
 
 it.each([
   ['', 'home', null],

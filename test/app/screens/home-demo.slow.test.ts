@@ -1,9 +1,9 @@
 /** The run on Home with the real engine: what follows a lie or a crash, and when it draws no frames. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Demo, homeRun } from '../../../src/app/screens/home/demo.ts';
-import { describeStatus, nameReplica } from '../../../src/app/screens/home/demo-words.ts';
-import { latestSlots } from '../../../src/app/screens/home/latest-slots.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { Demo, homeRun } from '../../../src/features/course/home/ui/demo.ts';
+import { describeStatus, nameReplica } from '../../../src/features/course/home/ui/demo-words.ts';
+import { latestSlots } from '../../../src/features/course/home/ui/latest-slots.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { findClientSides, placeClientsOnSides } from '../../../src/app/stage/links/client-sides.ts';
 import { gapTo, intersects } from '../../../src/app/widgets/geometry/boxes.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
-import { layOutAccounts } from '../../../src/course/lessons/ui/accounts/ring-layout.ts';
+import { layOutAccounts } from '../../../src/features/course/lessons/ui/accounts/ring-layout.ts';
 
 function split(here, there) {
   const links = here.flatMap((from) => there.map((to) => [from, to]));

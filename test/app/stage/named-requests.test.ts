@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { letterOfRequest } from '../../../src/app/format/values.ts';
 import { replicaLines } from '../../../src/app/stage/glyphs/replica-lines.ts';
 import { actsAsLeader } from '../../../src/app/stage/glyphs/roles.ts';
-import type { Challenge } from '../../../src/course/challenges/model/challenge.ts';
-import { loadEarlierTexts } from '../../../src/course/challenges/ui/earlier.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import type { Challenge } from '../../../src/features/course/challenges/model/challenge.ts';
+import { loadEarlierTexts } from '../../../src/features/course/challenges/ui/earlier.ts';
 import { good } from '../../support/app/course.ts';
 import { challenge } from '../../support/challenges.ts';
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { GLOSSARY } from '../../../src/app/format/glossary.ts';
 import { cutAtTerms } from '../../../src/app/format/terms.ts';
 import { TopicEvidence } from '../../../src/app/guarantees/evidence.tsx';
-import { labs } from '../../../src/labs/labs.ts';
+import { labs } from '../../../src/registry/features.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { markup, runInfo } from '../../support/app/render.ts';
 

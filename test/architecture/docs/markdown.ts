@@ -148,7 +148,7 @@ export function emptyMeanings({ path, text }: Document): readonly string[] {
 
 /** A lab or a protocol can be deleted without a change of the documents. */
 export function isInDeletedPack(path: string): boolean {
-  const [folder] = /^src\/(labs|protocols)\/[\w-]+\//.exec(path) ?? [];
+  const [folder] = /^src\/(features|protocols)\/[\w-]+\//.exec(path) ?? [];
   return folder !== undefined && !existsSync(fromRoot(folder));
 }
 

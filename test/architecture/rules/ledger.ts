@@ -29,7 +29,7 @@ const EMPTY_STORES = ['Map', 'Set', 'WeakMap', 'WeakSet', 'Array'];
 
 /** The core's ledger, and the folders in the model of a lab that has a ledger module. */
 function isOfLedger(path: string): boolean {
-  const [, model] = /^(src\/labs\/[^/]+\/model)\/(?!invariants\/)[^/]+\//.exec(path) ?? [];
+  const [, model] = /^(src\/features\/[^/]+\/model)\/(?!invariants\/)[^/]+\//.exec(path) ?? [];
   return model ? existsSync(fromRoot(`${model}/ledger.ts`)) : path.startsWith('src/core/ledger/');
 }
 

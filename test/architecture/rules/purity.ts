@@ -59,7 +59,7 @@ export function isPure(path: string): boolean {
 const LOOKS_FOR_NODE = 'src/core/kernel/crypto/node-sha256.ts';
 
 /** A ledger module loads its rules once, before any replica runs. */
-const LOADS = /(core\/ledger\/modules|labs\/[^/]+\/model\/ledger)\.ts$/;
+const LOADS = /(core\/ledger\/modules|features\/[^/]+\/model\/ledger)\.ts$/;
 
 /** No denied global, no inexact member of Math, nothing that waits. */
 export function pureFoldersArePure(source: Source): readonly string[] {

@@ -4,7 +4,7 @@ import { complaint, isNode, type Node, type Source, walk } from '../source.ts';
 const ADVICE = 'a threshold computed by hand: ask the protocol’s cluster (src/core/kernel/cluster.ts)';
 
 export function thresholdsAreAsked(source: Source): readonly string[] {
-  if (/^src\/(core\/kernel|protocols)\//.test(source.path)) return [];
+  if (/^src\/(core\/kernel|protocols|features\/[^/]+\/protocols)\//.test(source.path)) return [];
   const complaints = source.imports
     .filter(({ specifier, values }) => specifier.endsWith('kernel/quorum.ts') && values.length > 0)
     .map(() => complaint(source, 0, ADVICE));

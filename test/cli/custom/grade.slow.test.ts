@@ -9,14 +9,18 @@ import { known } from '../../../src/assembly/known.ts';
 import { getManifest } from '../../../src/assembly/loaded.ts';
 import { runScenario } from '../../../src/assembly/run.ts';
 import { readDemands } from '../../../src/cli/custom/demand-flags.ts';
-import { formatCsv, formatGradescope, toRow } from '../../../src/cli/grade/code/protocol-rows.ts';
-import { selectProtocols } from '../../../src/cli/grade/code/submissions.ts';
-import { readItems } from '../../../src/cli/grade/inputs.ts';
 import { createNodeCli } from '../../../src/cli/main-thread.ts';
 import { byzantineCluster, crashCluster } from '../../../src/core/kernel/cluster.ts';
 import { plainSpec } from '../../../src/core/kernel/spec.ts';
 import { refuse } from '../../../src/core/scenario/problem.ts';
 import { minimise } from '../../../src/explore/minimise/minimise.ts';
+import {
+  formatCsv,
+  formatGradescope,
+  toRow,
+} from '../../../src/features/teaching/grading/cli/code/protocol-rows.ts';
+import { selectProtocols } from '../../../src/features/teaching/grading/cli/code/submissions.ts';
+import { readItems } from '../../../src/features/teaching/grading/cli/inputs.ts';
 import { startCommand } from '../../support/cli/command.ts';
 import { sim } from '../../support/cli/fake-cli.ts';
 

@@ -7,7 +7,7 @@ import { known } from '../../../src/assembly/known.ts';
 import { getManifest } from '../../../src/assembly/loaded.ts';
 import { builtIn, packs } from '../../../src/assembly/protocols.ts';
 import { loadCommentary } from '../../../src/engine/captions.ts';
-import { labs } from '../../../src/labs/labs.ts';
+import { labs } from '../../../src/registry/features.ts';
 import { catalogueEntries } from '../../../src/session/loading/load-session.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 

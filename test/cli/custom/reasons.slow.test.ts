@@ -1,4 +1,6 @@
-/** A user's protocol may give reasons. A wrong one costs its picture and earns a warning, and nothing more. */
+/**
+ * A user's protocol may give reasons. A wrong one costs its picture and earns a warning, and nothing more.
+ */
 import { afterAll, describe, expect, it } from 'vitest';
 import { findReasonProblem } from '../../../src/assembly/custom/reason-shape.ts';
 import { givenReasons } from '../../support/app/given-reasons.ts';

@@ -17,8 +17,8 @@ const everyCommand = [
   'src/explore/minimise/candidates/commands.ts',
   'src/explore/minimise/candidates/candidates.ts',
   'src/explore/swarm/draw/keep.ts',
-  'src/course/editor/service/wording.ts',
-  'src/course/script/service/acts.ts',
+  'src/features/teaching/editor/service/wording.ts',
+  'src/features/course/script/service/acts.ts',
 ];
 const ofLinks = ['src/core/sim/world/links.ts', 'src/session/branches/acts-service.ts'];
 const ofReplicas = [

@@ -12,7 +12,7 @@ import type { LedgerOperation } from '../../../src/core/ledger/operation.ts';
 import { transfer } from '../../../src/core/ledger/payments.ts';
 import { genesisForWorkload } from '../../../src/core/run/workload.ts';
 import { validateScenario } from '../../../src/core/scenario/validate.ts';
-import { labs } from '../../../src/labs/labs.ts';
+import { labs } from '../../../src/registry/features.ts';
 import { knownForTests, leastScenario } from '../../support/known.ts';
 import { authenticator, genesis, submit, wallet } from '../../support/ledger/ledger.ts';
 import { payout, trade } from '../../support/ledger/more-operations.ts';

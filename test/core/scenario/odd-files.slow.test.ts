@@ -9,7 +9,7 @@ import { encodeLink } from '../../../src/core/scenario/links/encoding.ts';
 import { writtenOut } from '../../../src/core/scenario/network-links.ts';
 import { cityNamed } from '../../../src/core/scenario/places/cities.ts';
 import { isSession, validateScenario, validateSession } from '../../../src/core/scenario/validate.ts';
-import { checkHandIn } from '../../../src/course/challenges/model/hand-in.ts';
+import { checkHandIn } from '../../../src/features/course/challenges/model/hand-in.ts';
 import { changesOf, inherited, listPlaces, samples, withValue } from '../../support/mutations.ts';
 
 const attempts = [{ seed: 1, commands: [{ atMs: 0, do: 'heal' }], playedMs: 1 }];

@@ -2,8 +2,8 @@
  * A journey through every screen. All three browsers take it by mouse, also under a mock translator, and by
  * keyboard. Each step opens its own screen, so that it can be taken alone, and may end in an open dialog.
  */
-import { hashOfFile } from '../../../src/course/path/model/file-link.ts';
-import { labs } from '../../../src/labs/labs.ts';
+import { hashOfFile } from '../../../src/features/course/path/model/file-link.ts';
+import { labs } from '../../../src/registry/features.ts';
 import { expect, type Visitor } from './visitor.ts';
 
 /** Lesson 1.1 has fewer. */

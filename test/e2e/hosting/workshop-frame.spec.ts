@@ -44,7 +44,7 @@ test('the development server runs a draft', async ({ page }) => {
   const [address] = (await server.listen()).resolvedUrls.local;
   // Any document of the server will do, and the whole page would take long to translate.
   await page.goto(`${address}schema/scenario.schema.json`);
-  const client = '/src/course/workshop/ui/contained/client.ts';
+  const client = '/src/features/workshop/ui/contained/client.ts';
   expect((await judgeIn(page, { client }, solution).finally(() => server.close())).status).toBe('passed');
 });
 

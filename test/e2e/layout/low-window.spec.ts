@@ -1,6 +1,6 @@
 /** A phone on its side, and a laptop at a zoom of 200 %: every picture is seen whole, without scrolling. */
 import { expect, type Page } from '@playwright/test';
-import { labs } from '../../../src/labs/labs.ts';
+import { labs } from '../../../src/registry/features.ts';
 import { resize, stillBox, surplusWidth } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { expectReadable } from '../support/layout-faults.ts';

@@ -4,7 +4,7 @@
  */
 
 import { expect } from '@playwright/test';
-import { labs } from '../../../src/labs/labs.ts';
+import { labs } from '../../../src/registry/features.ts';
 import { everyNth } from '../../support/suite.ts';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { watchCanvases } from '../support/canvas-words.ts';

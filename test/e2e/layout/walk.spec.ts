@@ -6,10 +6,10 @@
 
 import { expect, type Page } from '@playwright/test';
 import { packs } from '../../../src/assembly/protocols.ts';
-import { rulesId } from '../../../src/course/challenges/model/versions.ts';
-import { readLesson } from '../../../src/course/lessons/model/lesson.ts';
-import { DECISIONS } from '../../../src/course/practice/model/round.ts';
-import { listPractice } from '../../../src/course/practice/service/protocols.ts';
+import { rulesId } from '../../../src/features/course/challenges/model/versions.ts';
+import { readLesson } from '../../../src/features/course/lessons/model/lesson.ts';
+import { DECISIONS } from '../../../src/features/practice/model/round.ts';
+import { listPractice } from '../../../src/features/practice/service/protocols.ts';
 import { ofToday } from '../../support/address.ts';
 import { challenges, solutionOf } from '../../support/challenges.ts';
 import { lessons } from '../../support/course.ts';

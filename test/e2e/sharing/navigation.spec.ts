@@ -1,4 +1,6 @@
-/** The rule for navigation on each kind of screen: what a reload and Back keep, and what an address ignores. */
+/**
+ * The rule for navigation on each kind of screen: what a reload and Back keep, and what an address ignores.
+ */
 
 import { expect, type Page } from '@playwright/test';
 import { everyNth } from '../../support/suite.ts';

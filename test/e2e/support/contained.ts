@@ -11,14 +11,14 @@ import { createRequire } from 'node:module';
 import { extname, join } from 'node:path';
 import { loadPlaywright } from '../../../scripts/find-browser.mjs';
 import { fromRoot } from '../../../scripts/run.mjs';
-import { parseStage } from '../../../src/course/workshop/model/parse-stage.ts';
+import { parseStage } from '../../../src/features/workshop/model/parse-stage.ts';
 
 const { expect } = loadPlaywright();
 const BASE = '/plain/host/';
 const TYPES = { '.html': 'text/html', '.css': 'text/css', '.svg': 'image/svg+xml' };
 
 export function readStage(id) {
-  return parseStage(readFileSync(fromRoot(`src/course/files/workshop/${id}.stage.txt`), 'utf8')).value;
+  return parseStage(readFileSync(fromRoot(`src/features/workshop/stages/${id}.stage.txt`), 'utf8')).value;
 }
 
 /** The page's client as a module of its own, which loads the frame and the workers of a built page. */
@@ -29,7 +29,7 @@ async function bundleClient(root) {
     const file = readdirSync(join(root, 'assets')).find((asset) => asset.startsWith(`workshop.${name}-`));
     return file ? `export default 'assets/${file}';` : null;
   }
-  const input = fromRoot('src/course/workshop/ui/contained/client.ts');
+  const input = fromRoot('src/features/workshop/ui/contained/client.ts');
   return (await build({ input, plugins: [{ name: 'built', load }], write: false })).output[0].code;
 }
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { hashOfFile } from '../../../src/course/path/model/file-link.ts';
+import { hashOfFile } from '../../../src/features/course/path/model/file-link.ts';
 import { hasten } from './open.ts';
 import { button } from './page.ts';
 

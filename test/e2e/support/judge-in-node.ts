@@ -3,8 +3,8 @@ import { json } from 'node:stream/consumers';
 import { runInThisContext } from 'node:vm';
 import { compile } from '../../../src/assembly/compiler/compile.ts';
 import { scriptName } from '../../../src/assembly/custom/watch.ts';
-import { judgeStage } from '../../../src/course/workshop/service/judge.ts';
-import { withRecording } from '../../../src/course/workshop/service/recording/record.ts';
+import { judgeStage } from '../../../src/features/workshop/service/judge.ts';
+import { withRecording } from '../../../src/features/workshop/service/recording/record.ts';
 
 const judgements = [];
 for (const [source, request] of await json(process.stdin)) {

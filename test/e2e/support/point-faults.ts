@@ -1,5 +1,5 @@
 /** Finds the values of a point that its box does not show, and a box that displaces the run. */
-import type { PlacedExplanation } from '../../../src/course/lessons/model/point.ts';
+import type { PlacedExplanation } from '../../../src/features/course/lessons/model/point.ts';
 import { splitAtValues } from '../../../src/session/narration/text/values.ts';
 
 /** The fields of a reason that are drawn as they are, and those that hold a value or replicas. */

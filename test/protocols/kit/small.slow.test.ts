@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 import { fromRoot } from '../../../scripts/run.mjs';
-import { apiReference } from '../../../src/course/workshop/model/api-reference.ts';
+import { apiReference } from '../../../src/features/workshop/model/api-reference.ts';
 import { template, unload } from '../../support/cli/custom-protocols.ts';
 import { typeErrors } from '../../support/type-errors.ts';
 import { judge, readStage, withAttacks } from '../../support/workshop.ts';

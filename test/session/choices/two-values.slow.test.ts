@@ -65,7 +65,9 @@ function lacksRival(page: Sandbox): boolean {
   return !frame.task && !info.session.session.commands.some((act) => act.do === 'submit');
 }
 
-/** A liar that has got no rival payment votes first, and some replica hears another vote than the true one. */
+/**
+ * A liar that has got no rival payment votes first, and some replica hears another vote than the true one.
+ */
 async function expectFalseVote(page: Sandbox): Promise<void> {
   const choice = await playToChoice(page);
   expect(choice.kind).toBe('vote');

@@ -4,7 +4,7 @@ import { findWaitingLine, listFiringRules, listUses } from '../../../src/app/alg
 import { getManifest } from '../../../src/assembly/loaded.ts';
 import { clusterWith } from '../../../src/core/kernel/cluster.ts';
 import { listLines } from '../../../src/core/text/listing.ts';
-import { loadProofSheet } from '../../../src/session/inspection/proof-sheet.ts';
+import { loadProofSheet } from '../../../src/features/proofs/service/proof-sheet.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
 const ownOf = ({ info }) => info.session.session.scenario.protocol.options.own;

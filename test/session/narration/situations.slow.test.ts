@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
-import { askSituation, parseSituation } from '../../../src/assembly/situation/ask.ts';
-import examTexts from '../../core/situation/exam-texts.json';
+import { askSituation, parseSituation } from '../../../src/features/situations/service/ask.ts';
+import examTexts from '../../../src/features/situations/test/model/exam-texts.json';
 import { narrated } from '../../support/app/narrated.ts';
 import { Audit } from '../../support/narration/audit.ts';
 import { checkRun } from '../../support/narration/check.ts';

@@ -1,5 +1,6 @@
 /**
- * The pace of a move: how long each event takes on the screen. The lessons' highlights are in test/course.
+ * The pace of a move: how long each event takes on the screen. The lessons' highlights are in
+ * src/features/course/test.
  */
 import { expect, it } from 'vitest';
 import { computePace, type PaceRequest } from '../../../src/session/playback/pace.ts';

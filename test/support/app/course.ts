@@ -3,11 +3,15 @@ import { expect } from 'vitest';
 import { createClock } from '../../../src/app/store/state/clock.ts';
 import { createUiStore } from '../../../src/app/store/store.ts';
 import { createLoop } from '../../../src/app/widgets/canvas/loop.ts';
-import type { LessonPlace } from '../../../src/course/frame/ui/lesson-place.ts';
-import type { PlayedAnswer } from '../../../src/course/lessons/model/played.ts';
-import { answerNumber, type OpenStep, openStep } from '../../../src/course/lessons/ui/lesson-actions.ts';
-import type { LessonOutline } from '../../../src/course/path/model/path.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import type { LessonPlace } from '../../../src/features/course/frame/ui/lesson-place.ts';
+import type { PlayedAnswer } from '../../../src/features/course/lessons/model/played.ts';
+import {
+  answerNumber,
+  type OpenStep,
+  openStep,
+} from '../../../src/features/course/lessons/ui/lesson-actions.ts';
+import type { LessonOutline } from '../../../src/features/course/path/model/path.ts';
 import type { Problem } from '../../../src/session/open/call.ts';
 import { pageOnFake } from './page-on-fake.ts';
 

@@ -1,6 +1,6 @@
 /** Measures the strip of a point on a phone, whose picture is about 382 by 290 px. */
-import type { Shot } from '../../../src/course/lessons/model/played.ts';
-import { fitPoint } from '../../../src/course/lessons/ui/point/point-figure.tsx';
+import type { Shot } from '../../../src/features/course/lessons/model/played.ts';
+import { fitPoint } from '../../../src/features/course/lessons/ui/point/point-figure.tsx';
 
 const PHONE = { width: 382, height: 290 };
 

@@ -1,10 +1,10 @@
 /** Plays the moves that a learner can make in the picture of a lesson's task. */
 import { shuffle, streamKey } from '../../../src/core/kernel/random.ts';
-import { formatSizes, readSizes } from '../../../src/course/lessons/model/sizes.ts';
-import { readAccounts } from '../../../src/course/lessons/service/accounts/accounts.ts';
-import { runAttempt } from '../../../src/course/lessons/service/lessons.ts';
-import { RANGES } from '../../../src/course/script/model/figures/settings.ts';
-import { stretchOf } from '../../../src/course/script/service/script-state.ts';
+import { formatSizes, readSizes } from '../../../src/features/course/lessons/model/sizes.ts';
+import { readAccounts } from '../../../src/features/course/lessons/service/accounts/accounts.ts';
+import { runAttempt } from '../../../src/features/course/lessons/service/lessons.ts';
+import { RANGES } from '../../../src/features/course/script/model/figures/settings.ts';
+import { stretchOf } from '../../../src/features/course/script/service/script-state.ts';
 
 export const MAX_MOVES = 50;
 const MAX_CLICKS = 4;

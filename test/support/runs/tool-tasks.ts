@@ -1,8 +1,8 @@
 /**
  * Solves a lesson's task as a learner does, with clicks where they are enough and otherwise with a stroke.
  */
-import { formatGestures } from '../../../src/course/lessons/model/gestures.ts';
-import { makesAnswer } from '../../../src/course/lessons/service/tools/requirements.ts';
+import { formatGestures } from '../../../src/features/course/lessons/model/gestures.ts';
+import { makesAnswer } from '../../../src/features/course/lessons/service/tools/requirements.ts';
 
 export function gesturesFor({ requirements }, { frame }): string {
   const links = requirements.filter(({ tool }) => tool === 'partition').flatMap(({ targets }) => targets);

@@ -4,7 +4,7 @@
  */
 
 import { useEffect, useMemo } from 'react';
-import { replayCaughtLiars } from '../../../course/path/ui/caught-liars.ts';
+import { replayCaughtLiars } from '../../../features/course/path/ui/caught-liars.ts';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage } from '../../parts/skip-to-stage.tsx';
 import { DescriptionContext, SANDBOX_PICTURE } from '../../store/hooks/use-description.ts';
@@ -30,7 +30,7 @@ const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');
 const CreateDraftMenu = lazyPart(() => import('./cards/controls.ts'), 'CreateDraftMenu');
 const AlgorithmButton = lazyPart(() => import('./cards/controls.ts'), 'AlgorithmButton');
 const FaultMenu = lazyPart(() => import('../../controls/faults/faults.tsx'), 'FaultMenu');
-const LectureHall = lazyPart(() => import('../../../course/lecture/ui/lecture.tsx'), 'LectureHall');
+const LectureHall = lazyPart(() => import('../../../features/course/lecture/ui/lecture.tsx'), 'LectureHall');
 
 export function Sandbox() {
   const page = usePage();

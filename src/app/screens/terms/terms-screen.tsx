@@ -4,7 +4,7 @@ import { UnknownAddress } from '../../routes/unknown-address.ts';
 import { EmptyState } from '../../widgets/empty-state.tsx';
 import { mayTakeFocus } from '../../widgets/may-take-focus.ts';
 import '../../parts/cards.css';
-import { findMoment } from '../../../course/pages/ui/moments.ts';
+import { findMoment } from '../../../features/course/pages/ui/moments.ts';
 import { SENSES, titleForHash } from '../../format/glossary.ts';
 import type { GlossaryTerm } from '../../format/glossary-file.ts';
 import { Breadcrumbs } from '../../parts/breadcrumbs.tsx';

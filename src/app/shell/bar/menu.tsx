@@ -4,13 +4,13 @@
  */
 import { BookOpen, CircleQuestionMark, Download, FolderOpen, History, Link, NotebookPen } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
+import { saveSituationFile } from '../../../features/situations/ui/files.ts';
 import { manualHash } from '../../manual/address.ts';
 import { hasManual } from '../../manual/files.ts';
 import { findHelpPage } from '../../manual/help.ts';
 import { PackageHelp } from '../../manual/package-help.tsx';
 import { saveSession } from '../../parts/save-session.ts';
 import { screenForHash } from '../../routes/screens.ts';
-import { saveSituationFile } from '../../screens/situation/files.ts';
 import { RecentList } from '../../storage/recent.tsx';
 import { PageContext, type PageServices, useActions, useEngine, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';

@@ -14,9 +14,9 @@ export async function openFiles({ sandbox, player }: Pages, all: readonly File[]
   };
   tell(null);
   const [only] = all.length === 1 ? all : [];
-  const course = only && (await import('../../../course/pages/ui/open-file.ts'));
+  const course = only && (await import('../../../features/course/pages/ui/open-file.ts'));
   if (only && (await course?.openCourseFile(player, only, undefined, tell))) return;
-  const situations = only && (await import('../../screens/situation/files.ts'));
+  const situations = only && (await import('../../../features/situations/ui/files.ts'));
   if (only && (await situations?.openSituationFile(player.engine, only, tell))) return;
   const { takeFiles } = await import('../../controls/files/take-files.ts');
   await takeFiles({ ...sandbox, tell, showSandbox: () => toSandbox(sandbox.store) }, all);

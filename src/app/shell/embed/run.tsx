@@ -1,6 +1,6 @@
 /** A scenario or a session in an embed: caption, picture and the player's buttons. */
 
-import { NoteStrip } from '../../../course/lecture/ui/note-strip.tsx';
+import { NoteStrip } from '../../../features/course/lecture/ui/note-strip.tsx';
 import { Announcer } from '../../picture/announcer/announcer.tsx';
 import { Caption } from '../../picture/caption.tsx';
 import { RunControls } from '../../player/player.tsx';

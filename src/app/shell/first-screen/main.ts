@@ -3,7 +3,7 @@
  * made (scripts/page/first-screens/), and keeps the live screen hidden until that is complete. The copy is in
  * a closed shadow root, so neither the application nor a test can mistake it for the live screen.
  */
-import { isPreview } from '../../../course/path/ui/preview.ts';
+import { isPreview } from '../../../features/course/path/ui/preview.ts';
 import { loadTypeface } from '../../theme/typeface.ts';
 import { isOrdinaryVisit } from '../preload.ts';
 import { fillCopy, fitCopy, readTheme } from './copy.ts';

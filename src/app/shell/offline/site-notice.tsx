@@ -64,7 +64,7 @@ export function SiteNotice({ isShort = false }: { readonly isShort?: boolean }):
 function MoveActions(): ReactNode {
   const page = usePage();
   const exportProgress = async (): Promise<void> =>
-    (await import('../../../course/pages/ui/open-file.ts')).saveProgress(page);
+    (await import('../../../features/course/pages/ui/open-file.ts')).saveProgress(page);
   const leave = async (): Promise<void> => {
     await askWorker('skip the copy once');
     location.reload();

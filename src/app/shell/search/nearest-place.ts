@@ -1,11 +1,11 @@
 /** Finds the place that a mistyped address probably means. */
 import { closestName } from '../../../core/scenario/closest-name.ts';
-import { practiceOverview } from '../../../course/practice/ui/entries.tsx';
+import { practiceOverview } from '../../../features/practice/ui/entries.tsx';
+import { proofOverview } from '../../../features/proofs/ui/entries.tsx';
+import { situationOverview } from '../../../features/situations/ui/entries.tsx';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { isSameName } from '../../format/words.ts';
 import { manualHash } from '../../manual/address.ts';
-import { proofOverview } from '../../parts/proof-entries.tsx';
-import { situationOverview } from '../../parts/situation-entries.tsx';
 import { labEntries } from '../../routes/lab-entries.ts';
 import { parseLabId } from '../../routes/labs.ts';
 import { NAV_PAGES } from '../../routes/screens.ts';

@@ -1,19 +1,19 @@
 /** Everything that the search finds: the screens, the terms, the text of lessons, and scenarios. */
 
-import { figureEntries } from '../../../course/figures/ui/entries.tsx';
-import { coreLessons, lessonEntries } from '../../../course/pages/ui/course.ts';
-import { challengeEntries } from '../../../course/pages/ui/entries.ts';
-import { learningPathEntries } from '../../../course/pages/ui/learning-paths.ts';
-import { listSteps } from '../../../course/pages/ui/lesson-text.ts';
-import { teachEntries } from '../../../course/pages/ui/teach-entries.ts';
-import { offeredSteps } from '../../../course/path/model/step-path.ts';
-import { practiceEntries } from '../../../course/practice/ui/entries.tsx';
-import { workshopEntry } from '../../../course/workshop/ui/entry.tsx';
+import { figureEntries } from '../../../features/course/figures/ui/entries.tsx';
+import { coreLessons, lessonEntries } from '../../../features/course/pages/ui/course.ts';
+import { challengeEntries } from '../../../features/course/pages/ui/entries.ts';
+import { learningPathEntries } from '../../../features/course/pages/ui/learning-paths.ts';
+import { listSteps } from '../../../features/course/pages/ui/lesson-text.ts';
+import { offeredSteps } from '../../../features/course/path/model/step-path.ts';
+import { practiceEntries } from '../../../features/practice/ui/entries.tsx';
+import { proofEntries } from '../../../features/proofs/ui/entries.tsx';
+import { situationEntries } from '../../../features/situations/ui/entries.tsx';
+import { teachEntries } from '../../../features/teaching/pages/ui/teach-entries.ts';
+import { workshopEntry } from '../../../features/workshop/ui/entry.tsx';
 import type { ProtocolText } from '../../../session/algorithm/service.ts';
 import { SENSES, termHash } from '../../format/glossary.ts';
-import { proofEntries } from '../../parts/proof-entries.tsx';
 import { protocolEntries } from '../../parts/protocol-entries.tsx';
-import { situationEntries } from '../../parts/situation-entries.tsx';
 import { labEntries } from '../../routes/lab-entries.ts';
 import { scenarioHash } from '../../routes/scenario-hash.ts';
 import { type IndexedRun, toRunPlace } from '../../word-index/run-places.ts';

@@ -6,7 +6,7 @@ const ofProtocols = import.meta.glob<Subject[]>('../../../protocols/*/subjects.t
   eager: true,
   import: 'subjects',
 });
-const ofLabs = import.meta.glob<Subject[]>('../../../labs/*/ui/subjects.ts', {
+const ofLabs = import.meta.glob<Subject[]>('../../../features/*/ui/subjects.ts', {
   eager: true,
   import: 'subjects',
 });

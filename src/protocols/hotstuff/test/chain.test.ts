@@ -119,9 +119,7 @@ describe('catching up', () => {
   it('fetches ancestors one by one, and then commits and votes', () => {
     const replica = startReplica(hotstuff, 2);
     const answer = (proposal: typeof a) => replica.hear(3, { type: 'BLOCK', proposal, votes: [] } as never);
-    expect([replica.hear(3, d), answer(c), answer(b)].map(sentIn).flat()).toEqual(
-      Array(3).fill('FETCH-BLOCK'),
-    );
+    expect([replica.hear(3, d), answer(c), answer(b)].flatMap(sentIn)).toEqual(Array(3).fill('FETCH-BLOCK'));
     expect([listCommitted(answer(a)), replica.state.voted]).toEqual([[1], 4]);
   });
 

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { crashes, run } from '../../../../../test/support/runs/alarms.ts';
 import { createAmount } from '../../../../core/proof/conditions.ts';
 import { twoTransfers } from '../../../../core/scenario/planted.ts';
+import { argument } from '../../conditions.ts';
 import { pbft } from '../../index.ts';
-import { argument } from '../../proof/conditions.ts';
 
 it.each([
   [3, 6, [], 1],

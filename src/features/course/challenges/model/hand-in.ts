@@ -1,0 +1,78 @@
+/**
+ * Checks the form of the file that a learner hands in. Version 2 holds the turns that were pressed. Version 1
+ * comes from the first releases, and holds the commands of the sandbox.
+ */
+import * as v from 'valibot';
+import {
+  check,
+  choice,
+  flag,
+  integer,
+  list,
+  matching,
+  object,
+  orQuoted,
+  replica,
+  text,
+} from '../../../../core/scenario/fields.ts';
+import { readJson } from '../../../../core/scenario/formats/json.ts';
+import { limits } from '../../../../core/scenario/limits.ts';
+import { findNonPlainDataError } from '../../../../core/scenario/plain.ts';
+import { accept, type Checked, formatProblem, refuse } from '../../../../core/scenario/problem.ts';
+import { MAX_TURNS } from './challenge-state.ts';
+
+const whole = integer(0, Number.MAX_SAFE_INTEGER);
+
+const two = orQuoted(v.literal(2));
+
+const shared = {
+  name: text(limits.titleCharacters),
+  challenge: matching(/^[a-z][a-z0-9-]*$/, 'the id of a challenge'),
+  predictions: v.optional(object({ possible: v.exactOptional(flag()), liar: v.exactOptional(replica) }), {}),
+  /** What the page said. The judge does not read it. */
+  verdict: choice(['solved', 'not solved']),
+};
+
+const attempt = object({
+  seed: whole,
+  commands: v.array(v.unknown(), 'a list'),
+  /** The time up to which the learner had played. The first release did not write it. */
+  playedMs: v.exactOptional(whole),
+});
+
+const released = object({
+  version: orQuoted(v.literal(1, '1 or 2')),
+  handIn: object({ ...shared, attempts: list(attempt, limits.attempts) }),
+});
+
+const current = object({
+  version: two,
+  handIn: object({
+    ...shared,
+    /** Finds the challenge in a course, also if its file was renamed. */
+    title: v.optional(text(limits.titleCharacters), ''),
+    seed: whole,
+    /** The `rulesId` of a built-in challenge, or the digest of an assigned round's situations. */
+    rules: v.exactOptional(text(64)),
+    /** Only for an assigned round: the version of its generator. The default is 1. */
+    roundVersion: v.exactOptional(whole),
+    turns: list(text(limits.titleCharacters), MAX_TURNS),
+    hints: integer(0, MAX_TURNS),
+  }),
+});
+
+export type ReleasedHandIn = v.InferOutput<typeof released>;
+export type HandIn = v.InferOutput<typeof current>;
+
+export function parseHandIn(text: string): Checked<HandIn | ReleasedHandIn> {
+  const json = readJson(text, limits.scenarioCharacters);
+  return json.ok ? checkHandIn(json.value.value) : json;
+}
+
+/** A hand-in given as data. */
+export function checkHandIn(value: unknown): Checked<HandIn | ReleasedHandIn> {
+  const plain = findNonPlainDataError(value);
+  if (plain !== null) return refuse(formatProblem(plain));
+  const checked = check(v.is(v.object({ version: two }), value) ? current : released, value);
+  return 'fault' in checked ? refuse(formatProblem(checked.fault)) : accept(checked.value);
+}

@@ -1,0 +1,48 @@
+/** What Home offers below its run: the course, the challenges, the labs and the teacher's tools. */
+import type { ReactNode } from 'react';
+import { Cards } from '../../../../app/parts/cards.tsx';
+import type { NavEntry } from '../../../../app/routes/entry.ts';
+import { chapterFigures } from '../../pages/ui/chapter-figures.tsx';
+import { coreLessons, lessonToResume } from '../../pages/ui/course.ts';
+
+const OTHER_WAYS: readonly NavEntry[] = [
+  {
+    hash: '#/challenges',
+    title: 'Break a protocol',
+    says: 'Play the liars and the network, and find the shortest attack.',
+    figure: chapterFigures[1],
+  },
+  {
+    hash: '#/labs',
+    title: 'Experiment in the labs',
+    says: 'Compare protocols, and see what consensus protects in finance.',
+    figure: chapterFigures[5],
+  },
+  {
+    hash: '#/teach',
+    title: 'Teach a class',
+    says: 'Present a lesson, set homework and grade the submissions.',
+    figure: (
+      <>
+        <rect x={52} y={2} width={96} height={46} rx={4} />
+        <path className="thin" d="M62 13h76M62 25h76M62 37h76" />
+        <path className="accent" d="M66 13l22 24 22-24 22 12M66 13l22 12 22 12 22-12" />
+        {[44, 72, 100, 128, 156].map((x) => (
+          <circle key={x} className="solid" cx={x} cy={63} r={7} />
+        ))}
+      </>
+    ),
+  },
+];
+
+export function HomeSections(): ReactNode {
+  const next = lessonToResume();
+  const course: NavEntry = {
+    hash: next?.hash ?? '#/learn',
+    title: next ? `Continue with ${next.name}` : 'Take the course',
+    says:
+      next?.title ?? `${coreLessons().length} short lessons lead from a single vote to modern blockchains.`,
+    figure: chapterFigures[4],
+  };
+  return <Cards entries={[course, ...OTHER_WAYS]} />;
+}

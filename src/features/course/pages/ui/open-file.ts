@@ -1,0 +1,114 @@
+/** The files that a visitor opens or saves: a lesson, a challenge, a course, a stage, or progress. */
+
+import { type GivenFile, readUserText } from '../../../../app/controls/files/file-kind.ts';
+import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
+import type { Notice } from '../../../../app/store/state/state.ts';
+import { download } from '../../../../app/widgets/download.ts';
+import { EDITION } from '../../../../core/scenario/edition.ts';
+import { formatCount } from '../../../../core/text/names.ts';
+import type { Problem } from '../../../../session/open/call.ts';
+import { mergePracticeProgress, practiceProgress } from '../../../practice/ui/progress.ts';
+import { mergeDrafts, useDrafts } from '../../../workshop/ui/drafts.ts';
+import {
+  challengeProgress,
+  mergeChallengeProgress,
+  solvedChallenges,
+} from '../../challenges/ui/challenge-progress.ts';
+import { type CustomKind, forStudents } from '../../path/model/custom-file.ts';
+import { hashOfFile } from '../../path/model/file-link.ts';
+import { MAX_PROGRESS_BYTES, readProgressFile } from '../../path/model/progress-file.ts';
+import { allDrafts, draftHash } from '../../path/ui/drafts.ts';
+import { firstMistake, type Player } from '../../path/ui/first-mistake.ts';
+import { importProgress, lessonProgress } from '../../path/ui/lesson-progress.ts';
+import { destinationFor } from '../model/destination.ts';
+import { detectFileKind, type FileKind } from '../model/file-kind.ts';
+import { lessonEntries } from './course.ts';
+
+/**
+ * @param expected what a file of no known kind is read as, so that its first mistake is named
+ * @param refuse shows a problem on the open screen, instead of the screen that the file belongs to
+ * @returns false if the file is none of the course's
+ */
+export async function openCourseFile(
+  { store, engine }: PageServices,
+  file: GivenFile,
+  expected?: FileKind,
+  refuse?: (notice: Notice) => void,
+): Promise<boolean> {
+  const read = await readUserText(file, expected === 'progress' ? MAX_PROGRESS_BYTES : undefined);
+  const kind = (read.kind === 'problem' ? null : detectFileKind(file.name, read.text)) ?? expected;
+  if (kind === undefined) return false;
+  const { hash, control } = destinationFor(kind);
+  const { notify } = store.getState().actions;
+  const tell = (tone: 'info' | 'problem', text: string): true => {
+    if (tone === 'problem' && refuse !== undefined) {
+      refuse({ tone, text });
+      return true;
+    }
+    // Chapters and summaries have addresses below Learn, but no place for the notice.
+    const isShown = kind === 'progress' ? location.hash === hash : location.hash.startsWith(hash);
+    if (!isShown) location.assign(hash);
+    notify(control, { tone, text });
+    return true;
+  };
+  notify(control, null);
+  if (read.kind === 'problem') return tell('problem', read.text);
+  const refused = kind === 'progress' ? addProgress(read.text) : await openCustom(engine, kind, read.text);
+  if (refused !== null) return tell('problem', `${file.name}: ${refused.problem}.`);
+  return kind !== 'progress' || tell('info', `${file.name} was added. You have completed ${doneWords()}.`);
+}
+
+function addProgress(text: string): { readonly problem: string } | null {
+  const read = readProgressFile(text);
+  if (!read.ok) return read;
+  const { edition = 3, lessons } = read.value;
+  importProgress(lessons, [edition]);
+  mergeChallengeProgress(read.value.challenges);
+  mergePracticeProgress(read.value.practice ?? []);
+  mergeDrafts(read.value.workshop ?? {});
+  for (const draft of read.value.drafts ?? []) draftHash(draft);
+  return null;
+}
+
+function doneWords(): string {
+  const lessons = lessonEntries().filter(({ done }) => done);
+  const challenges = solvedChallenges();
+  return `${formatCount(lessons.length, 'lesson')} and ${formatCount(challenges.length, 'challenge')}`;
+}
+
+export function progressText(): string {
+  const practice = practiceProgress();
+  const workshop = useDrafts.getState();
+  const drafts = allDrafts()
+    .map(({ text }) => text)
+    .reverse();
+  const file = {
+    progress: 1,
+    edition: EDITION,
+    lessons: lessonProgress(),
+    challenges: challengeProgress(),
+    ...(practice.length > 0 && { practice }),
+    ...(Object.keys(workshop).length > 0 && { workshop }),
+    ...(drafts.length > 0 && { drafts }),
+  };
+  return `${JSON.stringify(file, null, 2)}\n`;
+}
+
+export function saveProgress({ store }: PageServices): void {
+  const file = new Blob([progressText()], { type: 'application/json' });
+  const [size, max] = [file.size, MAX_PROGRESS_BYTES].map((bytes) => Math.ceil(bytes / 2 ** 20));
+  const text = `Your progress takes ${size} MB, but Import reads at most ${max}, so delete some drafts.`;
+  if (file.size > MAX_PROGRESS_BYTES) store.getState().actions.notify('progress', { tone: 'problem', text });
+  else download('quorumscope-progress.json', file, file.type);
+}
+
+/** Opens a teacher's file at the address that carries it. */
+async function openCustom(engine: Player, kind: CustomKind | 'stage', text: string): Promise<Problem | null> {
+  if (kind === 'stage') return (await import('../../../workshop/ui/stages.ts')).openStageFile(text);
+  const mistake = await firstMistake(engine, kind, text);
+  if (mistake !== null) return mistake;
+  const hash = hashOfFile(forStudents(text), kind);
+  if (hash === null) return { problem: 'expected a file that fits into a link, found a longer one' };
+  location.assign(hash);
+  return null;
+}

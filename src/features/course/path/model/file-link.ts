@@ -1,0 +1,35 @@
+/**
+ * A link that carries the text of a lesson, a challenge or a course as `file=`. It lies after the `#`, which
+ * a browser sends to no server. It is compressed, checked and limited like the link of a session.
+ */
+import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
+import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
+import { decodePieces } from '../../../../core/scenario/links/pieces.ts';
+import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
+import { groupDigits } from '../../../../core/text/names.ts';
+import { type CustomKind, kindOfText, OWN } from './custom-file.ts';
+
+/** A link is put together from this many lines of a mail. */
+const MAX_PIECES = 200;
+
+/** The address from `#` on that opens this text. Null if it is too long for a link. */
+export function hashOfFile(text: string, kind: CustomKind = kindOfText(text) ?? 'lesson'): string | null {
+  const file = encodeLink(text);
+  return file === null ? null : `#/${kind === 'course' ? kind : `${kind}/${OWN}`}?file=${file}`;
+}
+
+/** @param link a whole address, or the value of its `file=` */
+export function textInLink(link: string): Checked<string> {
+  if (link.length > LINK_LIMITS.characters)
+    return refuse(`expected a link of at most ${groupDigits(LINK_LIMITS.characters)} characters, found more`);
+  const [, kind = '', data = '', rest = ''] =
+    /(?:^|[?&;]file=)(?:3D)?(\d{1,3})\.([\w-]*)([^&]*)/.exec(link) ?? [];
+  const pieces = [data, ...(rest.match(/[\w-]+/g) ?? [])].slice(0, MAX_PIECES);
+  const decoded = decodePieces(Number(kind), pieces, LINK_LIMITS.bytes);
+  if (decoded !== null && 'problem' in decoded)
+    return refuse(
+      `expected a link with a file of at most ${groupDigits(LINK_LIMITS.bytes)} bytes, found more`,
+    );
+  if (typeof decoded?.session === 'string') return accept(decoded.session);
+  return refuse('expected a link that carries a file, found one that is cut off or changed');
+}

@@ -1,0 +1,46 @@
+/** The file that takes a learner's progress to another browser. */
+import * as v from 'valibot';
+import { readJson } from '../../../../core/scenario/formats/json.ts';
+import { accept, type Checked, refuse, show } from '../../../../core/scenario/problem.ts';
+import { ruleRecordSchema, stageDraftSchema, stepOutcomesSchema } from './progress.ts';
+
+/** Export and Import share this limit. It is far above what a browser stores for a page. */
+export const MAX_PROGRESS_BYTES = 64 * 2 ** 20;
+
+/** Each message says what was expected. The challenges check each game themselves. */
+const fileSchema = v.object(
+  {
+    progress: v.literal(1, 'version 1'),
+    /** The third release wrote none. */
+    edition: v.optional(v.number('the number of an edition')),
+    lessons: v.record(v.string(), stepOutcomesSchema, 'lessons by name'),
+    challenges: v.object(
+      {
+        solved: v.array(v.string('the id of a challenge'), 'a list of challenges'),
+        games: v.array(v.unknown(), 'a list of games'),
+      },
+      'the solved challenges and their games',
+    ),
+    practice: v.optional(v.array(ruleRecordSchema, 'a list of rules')),
+    workshop: v.optional(v.record(v.string(), stageDraftSchema, 'drafts by stage')),
+    drafts: v.optional(
+      v.pipe(v.array(v.string('a text'), 'a list of drafts'), v.maxLength(5_000, 'at most 5,000 drafts')),
+    ),
+  },
+  'the progress in lessons and challenges',
+);
+
+export type ProgressFile = v.InferOutput<typeof fileSchema>;
+
+export function readProgressFile(text: string): Checked<ProgressFile> {
+  const json = readJson(text, MAX_PROGRESS_BYTES);
+  if (!json.ok) return json;
+  const { value, locate } = json.value;
+  if (!v.is(v.object({ progress: v.unknown() }), value))
+    return refuse('expected a file that “Export” under Learn has saved, found another one');
+  const read = v.safeParse(fileSchema, value, { abortEarly: true });
+  if (read.success) return accept(read.output);
+  const [{ message, input, path = [] }] = read.issues;
+  const { line } = locate(path.map(({ key }) => (typeof key === 'number' ? key : String(key))));
+  return refuse(`expected ${message}, found ${show(input)}, in line ${line}`);
+}

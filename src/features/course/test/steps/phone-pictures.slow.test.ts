@@ -1,0 +1,99 @@
+/** On a phone, the pictures of the lessons on chains keep what their captions speak of. */
+import { createElement } from 'react';
+import { expect, it } from 'vitest';
+import { coursePage, good, placeOf } from '../../../../../test/support/app/course.ts';
+import { markup } from '../../../../../test/support/app/render.ts';
+import { newStorage } from '../../../../../test/support/app/storage.ts';
+import { GraphView } from '../../../../app/board/graph/graph-view.tsx';
+import { fitLabel, layoutGraph, listLabels } from '../../../../app/board/graph/layout.ts';
+import { layoutSlots } from '../../../../app/board/slots/layout.ts';
+import { SlotsView } from '../../../../app/board/slots/slots-view.tsx';
+import { fitTree } from '../../../../app/board/tree/fit.ts';
+import { treeForBeat } from '../../../../app/board/tree/use-beat-tree.ts';
+import { layoutMessages } from '../../../../app/stage/messages/placement.ts';
+import { DescriptionContext, LESSON_PICTURE } from '../../../../app/store/hooks/use-description.ts';
+import { stageLayout } from '../../../../app/widgets/geometry/geometry.ts';
+import { markKey } from '../../../../session/frames/step-focus.ts';
+import { partForTask } from '../../lessons/ui/lesson.tsx';
+import { currentShot, openStep } from '../../lessons/ui/lesson-actions.ts';
+import { path } from '../../path/ui/built-in.ts';
+
+const PHONE = { width: 382, height: 240, font: 12 };
+
+/** The picture at rest, by the id of its step. */
+async function openPicture(lesson: string, id: number, cue = {}) {
+  newStorage();
+  const outline = path.find((other) => other.id === lesson);
+  const step = outline.steps.findIndex((other) => other.id === id) + 1;
+  const page = coursePage();
+  const open = good(await openStep(page, { ...placeOf(outline, step), cue: { step, ...cue } }));
+  const { to, focus } = currentShot(open, true);
+  const frame = await page.engine.frame(to);
+  return { open, frame, board: frame.board, focus };
+}
+
+it.each([
+  ['how-deep', 9, 'board'],
+  ['votes-that-nobody-sends', 9, 'board'],
+  ['how-deep', 6, 'ring'],
+])('step %s/%i shows the %s beside its text, and the ring beside its task', async (lesson, id, part) => {
+  const { open } = await openPicture(lesson, id);
+  expect([partForTask(open, true), partForTask(open, false)]).toEqual([part, 'ring']);
+});
+
+it('folds none of the blocks that make a payment final', async () => {
+  const { board, focus } = await openPicture('how-deep', 7, { ran: true });
+  const shown = treeForBeat(board, focus, false);
+  const named = shown.blocks.filter(({ id }) => focus.marks[markKey.block(id)]);
+  const { tree } = fitTree({ ...shown, named, avoidsFolds: true }, PHONE);
+  const folded = tree.items.flatMap(({ isFold, blocks }) => (isFold ? blocks : []));
+  expect(named.map((block) => folded.includes(block))).toEqual([false, false, false, false]);
+});
+
+it('leaves out the count of another branch than the one that the point is about', async () => {
+  const { board, focus } = await openPicture('how-deep', 10, { ran: true });
+  expect(board.progress).toBeDefined();
+  expect(treeForBeat(board, focus).progress).toBeUndefined();
+});
+
+it('puts the tag of an anchor above it, and draws its references', async () => {
+  const { board, focus } = await openPicture('votes-that-nobody-sends', 9, { ran: true });
+  const { tags, xOf } = layoutGraph(board, PHONE, 1, undefined, false);
+  const anchor = tags.find(({ look }) => look === 'anchor');
+  expect(anchor.x + anchor.width / 2).toBeCloseTo(xOf(anchor.round));
+  const html = await markup(createElement(GraphView, { board, room: PHONE }), { focus });
+  expect(html).toMatch(/class="is-anchor" d="(M[^M"]+){3}"/);
+});
+
+it('keeps the letters of a liar’s two blocks', async () => {
+  const { board } = await openPicture('votes-that-nobody-sends', 11, { ran: true });
+  const { boxes, focus } = layoutGraph(board, PHONE, 1);
+  const letters = focus.blocks.map((index) => fitLabel(listLabels(board.blocks[index]), boxes[index]).letter);
+  expect(letters.sort()).toEqual(['A', 'B']);
+});
+
+it('gives a request the letter that the caption calls it by', async () => {
+  const { frame, focus } = await openPicture('grows-not-final', 10);
+  const layout = stageLayout(4, 2, PHONE.width, PHONE.height);
+  const scene = { layout, styles: new Map(), letters: new Map(), stepFocus: focus };
+  const { moving } = layoutMessages({ ...scene, frame: { ...frame, inFlight: focus.arrived } });
+  expect(moving.map(({ mark, flight }) => [mark.letter, flight.to]).sort()).toEqual([
+    ['A', 1],
+    ['B', 2],
+  ]);
+});
+
+it('numbers every block of four epochs', async () => {
+  const { board, focus } = await openPicture('grows-not-final', 3);
+  const { marks } = layoutSlots(treeForBeat(board, focus), board.epochs, PHONE);
+  expect(marks.map(({ isWide }) => isWide)).toEqual(Array(17).fill(true));
+});
+
+it('writes shares of the stake without a space where they would touch', async () => {
+  const { board, focus } = await openPicture('grows-not-final', 12, { ran: true });
+  const view = createElement(SlotsView, { board, epochs: board.epochs, room: PHONE });
+  const html = await markup(createElement(DescriptionContext.Provider, { value: LESSON_PICTURE }, view), {
+    focus,
+  });
+  expect(html).toMatch(/>\d\d%</);
+});

@@ -1,0 +1,52 @@
+/** Grades the hand-in of an assigned round. It draws the round of the student's name again. */
+import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
+import { type Grade, UNPLAYED } from '../../course/challenges/model/grade.ts';
+import type { HandIn, ReleasedHandIn } from '../../course/challenges/model/hand-in.ts';
+import { seedOfName } from '../../course/challenges/model/seed.ts';
+import {
+  ASSIGNED_VERSION,
+  type AssignedRound,
+  countRight,
+  readAnswers,
+  requestFor,
+  roundDigest,
+} from '../model/assigned.ts';
+import { drawRound } from './round.ts';
+
+export async function judgeRound(
+  file: HandIn | ReleasedHandIn,
+  assigned: AssignedRound,
+): Promise<Checked<Grade>> {
+  const fail = (because: string) => accept({ ...UNPLAYED, solved: false, because });
+  if (file.version !== 2 || file.handIn.challenge !== assigned.id)
+    return fail(`it is for ${show(file.handIn.challenge)}`);
+  const { name, seed, turns, rules, roundVersion = 1 } = file.handIn;
+  if (seed !== seedOfName(name, assigned.title)) return fail(`seed ${seed} is not the seed of this name`);
+  if (roundVersion !== ASSIGNED_VERSION)
+    return refuse(`expected a round of version ${ASSIGNED_VERSION}, found version ${roundVersion}`);
+  const drawn = await drawRound(requestFor(assigned, name));
+  if (!drawn.ok) return drawn;
+  const round = drawn.value;
+  if (rules !== roundDigest(round))
+    return refuse('expected the situations that this release draws, found others, at /handIn/rules');
+  const answers = readAnswers(round, turns);
+  const played = answers.length;
+  if (played < turns.length) return fail(`answer ${played + 1}, ${show(turns[played])}, was not offered`);
+  const [right, { length }] = [countRight(round, answers), round.decisions];
+  const missed = round.decisions.flatMap(({ key, rule }, at) =>
+    at < played && answers[at] !== key ? `“${rule.title}”` : [],
+  );
+  const because = [
+    `${right} of ${length} right`,
+    played < length ? `${length - played} not answered` : [],
+    missed.length > 0 ? `missed ${[...new Set(missed)].join(', ')}` : [],
+  ];
+  return accept({
+    solved: right === length,
+    because: because.flat().join('; '),
+    share: right / length,
+    score: null,
+    played,
+    course: [seed, ...turns].join('\n'),
+  });
+}

@@ -1,0 +1,63 @@
+/** `ask FILE`: says whether a state of the replicas can happen, and what can follow from it. */
+
+import type { Arguments } from '../../../cli/arguments.ts';
+import { badInput, type Cli, createProgress, exit, warn } from '../../../cli/cli.ts';
+import type { Command } from '../../../cli/command.ts';
+import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
+import { formatCount } from '../../../core/text/names.ts';
+import { readSituationLink } from '../model/link.ts';
+import { findProtocol } from '../model/reader/lines.ts';
+import { SITUATION_LIMITS } from '../model/situation.ts';
+import { askSituation, loadSolver, readSituation } from '../service/ask.ts';
+import { collectAnswers } from './answers.ts';
+import { formatAnswers } from './text.ts';
+
+const MAX_BYTES = 4 * SITUATION_LIMITS.characters;
+
+export const ask: Command = {
+  name: 'ask',
+  positional: 'FILE',
+  summary: 'Say whether a state of the replicas can occur, and what can follow.',
+  help:
+    'FILE has a line such as "protocol: raft", and a line such as "R0: 1 1 2" for each replica. ' +
+    'You can also give the link to a situation, in quotes.',
+  example: 'ask situation.txt',
+  exitCodes: { 0: 'The answers were printed, whether or not the state can occur.' },
+  flags: { '--json': { help: 'Print the table and the answers as JSON, with the links to their runs.' } },
+  run: answerFile,
+};
+
+async function answerFile(cli: Cli, given: Arguments): Promise<number> {
+  const [file = ''] = given.positionals;
+  const isLink = readSituationLink(file) !== null;
+  const text = isLink ? accept(file) : readFile(cli, file);
+  if (!text.ok) return badInput(cli, text.problem);
+  const fail = (problem: string): number => badInput(cli, `${problem}, in ${isLink ? 'the link' : file}`);
+  const reading = await readSituation(text.value);
+  if (!reading.ok) {
+    const code = fail(reading.problem);
+    const sandbox = `#/${findProtocol(text.value)}`;
+    if (reading.isHistory)
+      cli.err(`To play these events in the sandbox, add ${sandbox} to the page’s address.\n`);
+    return code;
+  }
+  const { situation, warnings = [] } = reading.value;
+  const solver = await loadSolver(situation.protocol);
+  if (!solver.ok) return fail(solver.problem);
+  const progress = createProgress(cli);
+  const asked = await askSituation(situation, (tried) =>
+    progress(() => `Tried ${formatCount(tried, 'plan')} so far. Press Ctrl+C to stop.`),
+  );
+  if (!asked.ok) return fail(asked.problem);
+  for (const warning of warnings) warn(cli, warning);
+  const answers = await collectAnswers(reading.value, solver.value, asked.value);
+  cli.out(`${given.has('--json') ? JSON.stringify(answers) : formatAnswers(answers)}\n`);
+  return exit.asExpected;
+}
+
+function readFile(cli: Cli, file: string): Checked<string> {
+  const text = cli.readText(file, MAX_BYTES);
+  if (text.ok) return text;
+  if (text.problem.startsWith('expected')) return refuse(`${text.problem} of ${file}`);
+  return refuse(`expected a file with a situation, ${text.problem}, at ${file}`);
+}

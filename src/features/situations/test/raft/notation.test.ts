@@ -1,0 +1,53 @@
+/** The ways in which people write a log. */
+import { expect, it } from 'vitest';
+import { readRow } from '../../../../../test/support/situation-text.ts';
+import { readSituation } from '../../service/ask.ts';
+
+it.each([
+  ['1 1 2', ['[1, 1, 2]', '1\t1\t2', '[1][1][2]', 't1 T1 term 2', '1 , 1 , 2 , ,', '1 1 2 - -', '(1, 1, 2)']],
+  [
+    '1 1 2',
+    ['1:x=3 1:y=1 2:x=2', '<1,1,add> <2,1,sh> <3,2,jmp>', '1.1 2.1 3.2', '1.1, 1.2, 2.3', 'log: 1 1 2'],
+  ],
+  ['1 1 2', ['(1, x←3) (1, y←1) (2, z←0)', '[{term: 1}, {term: 1}, {term: 2}]', '[(1,1), (2,1), (3,2)]']],
+  ['1 1 2', ["'1' '1' '2'", '1(term) 1 2']],
+  ['-', ['[]', '(empty)', 'empty log', '–', 'has no entries']],
+  ['?', ['?', '???', 'unknown', 'crashed', 'current term 3']],
+  ['1 ? 2 ?', ['1 ? 2 …']],
+  ['12', ['[12]', 't12', 'term 12']],
+  ['10', ['10']],
+  [' 1  2', ['- 1 - 2']],
+])('reads the cells "%s"', async (expected, texts) => {
+  for (const text of texts) expect.soft(await readRow('raft', text), text).toEqual(expected.split(' '));
+});
+
+it.each([
+  '1122',
+  '1 x',
+  '3.2',
+  '(1, 5) (3, 7)',
+  '1 1 committed twice',
+  'Byzantine',
+  '1, current term 2, current term 3',
+])('refuses "%s"', async (text) =>
+  expect((await readRow('raft', text)).problem).toMatch(/^expected .+, found .+, at line 1$/),
+);
+
+it.each([
+  ['1 2, voted for S2 in term 2', { term: ['2', ''], vote: ['S2', ''] }, 0],
+  ['1 2, voted for S2 in term 1', undefined, 1],
+  ['1, current term 3, voted for S2 in term 2', { term: ['3', ''] }, 1],
+  ['1, votedFor=0', undefined, 1],
+  ['(1, x=3, committed)', undefined, 1],
+  ['1 1, commitLength=2\nfirst index: 0', { commit: ['1', ''] }, 0],
+  ['1 1, commitLength=0\nfirst index: 0', { commit: ['-', ''] }, 0],
+])('%j has the details %j, and %i facts without a cell', async (row, details, count) => {
+  const { situation } = (await readSituation(`S1: ${row}\nS2: 1`, 'raft')).value;
+  expect([situation.details, situation.sentences?.length ?? 0]).toEqual([details, count]);
+});
+
+it('takes the current term from a sentence that begins with another number', async () => {
+  const { situation } = (await readSituation('S1: 1\nS2: 1\nAt height 5, the current term is 3', 'raft'))
+    .value;
+  expect(situation.details.term).toEqual(['3', '3']);
+});

@@ -1,0 +1,69 @@
+/** The ways out of the editor. The file holds everything. What students get has no solutions. */
+import { Download, Link } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { Button } from '../../../../app/widgets/button.tsx';
+import { copyText } from '../../../../app/widgets/copy.ts';
+import { download, fileName } from '../../../../app/widgets/download.ts';
+import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
+import { groupDigits } from '../../../../core/text/names.ts';
+import { forStudents } from '../../../course/path/model/custom-file.ts';
+import { hashOfFile } from '../../../course/path/model/file-link.ts';
+import { kindOfDraft, parseTitle } from '../model/places.ts';
+
+interface HandOutProps {
+  readonly text: string;
+  readonly hasMistake: boolean;
+}
+
+export function HandOut({ text, hasMistake }: HandOutProps) {
+  const kind = kindOfDraft(text);
+  const hash = useMemo(() => hashOfFile(forStudents(text), kind), [text, kind]);
+  const [said, say] = useState({ text, words: '' });
+  const copy = async () => {
+    const words = hasMistake ? 'Correct the mistake first.' : await copyLink(hash);
+    say({ text, words });
+  };
+  const letters = parseTitle(text).normalize('NFKD').replace(/\p{M}/gu, '');
+  const name = `${fileName(letters).toLowerCase() || 'my'}.${kind}.txt`;
+  return (
+    <div className="actions">
+      <span role="status">{said.text === text && said.words}</span>
+      {hash !== null && !hasMistake && (
+        <>
+          <a className="button quiet" href={hash} target="_blank" rel="noopener">
+            Try it
+          </a>
+          {kind === 'lesson' && (
+            <>
+              <a className="button quiet" href={`${hash}&present=1`}>
+                Present
+              </a>
+              <a className="button quiet" href={`${hash}&handout=1`}>
+                Handout
+              </a>
+            </>
+          )}
+          <a className="button quiet" href={hash.replace(/^[^?]*/, '#/assign')}>
+            For a course site
+          </a>
+        </>
+      )}
+      <Button onClick={() => download(name, text, 'text/plain')}>
+        <Download size={16} /> Save the file
+      </Button>
+      <Button look="primary" onClick={() => void copy()} data-in-view>
+        <Link size={16} /> Copy the students’ link
+      </Button>
+    </div>
+  );
+}
+
+async function copyLink(hash: string | null): Promise<string> {
+  if (hash === null) return 'The text is too long for a link, so share the file instead.';
+  const { href } = new URL(hash, location.href);
+  if (!(await copyText(href))) return 'The link could not be copied. Use the address of “Try it”.';
+  const isLong = href.length > LINK_LIMITS.comfortable;
+  return isLong
+    ? `Copied. The link has ${groupDigits(href.length)} characters, so some chat programs may cut it off.`
+    : 'Copied.';
+}

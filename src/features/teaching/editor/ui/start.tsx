@@ -1,0 +1,99 @@
+/** The ways to begin a draft, and the drafts of this browser. */
+
+import { Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import { ToolCard, ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
+import { routes } from '../../../../app/routes/routes.ts';
+import { SANDBOX } from '../../../../app/routes/screens.ts';
+import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
+import { Alert } from '../../../../app/widgets/alert.tsx';
+import { Button } from '../../../../app/widgets/button.tsx';
+import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
+import { sentenceCase, wholeSentence } from '../../../../core/text/names.ts';
+import { allDrafts, deleteDraft, draftHash } from '../../../course/path/ui/drafts.ts';
+import { PickFile } from '../../../course/path/ui/pick-file.tsx';
+import { kindOfDraft, parseLanguage, parseTitle } from '../model/places.ts';
+import { builtInChoices, Choose } from './choose.tsx';
+
+export function Start({ problem }: { readonly problem: string | null }) {
+  const open = (text: string) => location.assign(draftHash(text));
+  return (
+    <ToolScreen
+      title="Write your own"
+      says="A lesson, a challenge or a course is a short text file, which your students get as a link."
+    >
+      {problem !== null && <Alert text={wholeSentence(problem)} />}
+      <div className="cards large">
+        <ToolCard figure="run" title="Start from a run">
+          <p className="flex-fill">
+            Crash replicas, cut links and pin notes in the sandbox. Then press “Teach with it”.
+          </p>
+          <div className="actions">
+            <a className="button primary" href={SANDBOX}>
+              Go to the sandbox
+            </a>
+          </div>
+        </ToolCard>
+        <ToolCard figure="file" title="Start from an example">
+          <p className="flex-fill">
+            Edit a short example. A course combines lessons and challenges with your own introduction.
+          </p>
+          <div className="actions">
+            {(['lesson', 'challenge', 'course'] as const).map((example) => (
+              <a key={example} className="button" href={routes.write.hash({ example })}>
+                New {example}
+              </a>
+            ))}
+          </div>
+        </ToolCard>
+        <ToolCard figure="copy" title="Start from a copy">
+          <p className="flex-fill">
+            Edit or translate a built-in lesson or challenge, or continue with a file that you saved.
+          </p>
+          <div className="actions">
+            <Choose label="Copy a built-in one" choices={builtInChoices((_, { text }) => open(text))} />
+            <PickFile label="Open a file" onText={open} />
+          </div>
+        </ToolCard>
+      </div>
+      <Drafts />
+    </ToolScreen>
+  );
+}
+
+function Drafts() {
+  const [drafts, setDrafts] = useState(allDrafts);
+  const remove = (id: string, title: string) => {
+    if (confirm(`Delete the draft “${title}”?`)) deleteDraft(id);
+    setDrafts(allDrafts());
+  };
+  return (
+    <section className="surface box">
+      <h2>Your drafts in this browser</h2>
+      {drafts.length === 0 ? (
+        <EmptyState>You have no drafts yet. Start one above, and it will appear here.</EmptyState>
+      ) : (
+        <p className="hint">
+          <KeptWhere what="A draft" isMade /> Save important drafts as files.
+        </p>
+      )}
+      <ul className="write-drafts">
+        {drafts.map(({ id, text }) => (
+          <li key={id} className="actions">
+            <a className="flex-fill" href={routes.write.hash({ draft: id })} lang={parseLanguage(text)}>
+              {parseTitle(text)}
+            </a>
+            <span className="pill">{sentenceCase(kindOfDraft(text))}</span>
+            <Button
+              look="quiet"
+              aria-label={`Delete ${parseTitle(text)}`}
+              onClick={() => remove(id, parseTitle(text))}
+            >
+              <Trash2 size={16} /> Delete
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,129 @@
+/** Prints the rows of a class. What a table or JSON has no place for goes to standard error. */
+
+import type { Cli } from '../../../../cli/cli.ts';
+import { formatColumns } from '../../../../cli/columns.ts';
+import type { Student } from '../model/class/class-list.ts';
+import { formatCsv, formatGradescope, onOneLine } from '../model/reports.ts';
+import type { GradeRow } from '../model/row.ts';
+import type { GradingContext } from '../model/rows.ts';
+import { formatInputCounts, formatSummary, studentWords } from '../model/summary.ts';
+import type { ClassContext } from './class.ts';
+import * as protocolRows from './code/protocol-rows.ts';
+
+/** A longer name is cut in the table, so that it does not widen every line. */
+const NAME_WIDTH = 40;
+const MAX_CANDIDATES = 5;
+
+/** The results of code, by file. Empty for challenges. */
+type Trials = ReadonlyMap<string, protocolRows.ProtocolRow>;
+
+/** @param notes sentences on the class list and the gradebook */
+export function printRows(
+  cli: Cli,
+  format: string | undefined,
+  rows: readonly GradeRow[],
+  { assignment, list, points, missing }: GradingContext & ClassContext,
+  notes: readonly string[],
+  trials: Trials,
+): void {
+  const read = rows.filter(({ status, outcome }) => status !== 'unreadable' && outcome !== 'ignored');
+  const sums = [...notes, ...(rows.length > 1 ? [formatInputCounts(rows), formatSummary(rows)] : [])].map(
+    onOneLine,
+  );
+  const exceptions = rows.flatMap((row) => describeException(row, list !== null)).map(onOneLine);
+  if (format === undefined) {
+    const remarks = read.flatMap(({ name, file, remarks: said }) =>
+      said.length === 0 ? [] : onOneLine(`${name}${file && ` (${file})`}: ${said.join('; ')}`),
+    );
+    const parts = [
+      trials.size > 0 ? codeTable(read) : table(read),
+      protocolRows.listAttacks([...trials.values()]),
+      remarks,
+      exceptions,
+      sums,
+    ].filter(({ length }) => length > 0);
+    cli.out(`${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`);
+  } else if (format === '--gradescope')
+    cli.out(formatJson(formatGradescope(rows, assignment.challenges, list !== null, points)));
+  else {
+    const withTrial = (row: GradeRow): object => ({ ...trials.get(row.file), ...toJsonRow(row) });
+    cli.out(format === '--csv' ? formatCsv(rows, list !== null, missing) : formatJson(read.map(withTrial)));
+    for (const line of [...exceptions, ...sums]) cli.err(`${line}\n`);
+  }
+}
+
+/** Prints code without a class: one row for each file. Remarks and notes go to standard error. */
+export function printFiles(
+  cli: Cli,
+  format: string | undefined,
+  rows: readonly GradeRow[],
+  { points }: ClassContext,
+  notes: readonly string[],
+  trials: Trials,
+): void {
+  const files = rows.flatMap(({ file, outcome, sender, late, remarks }) => {
+    const trial = trials.get(file);
+    return trial === undefined || outcome === 'ignored' ? [] : { ...trial, sender, late, remarks };
+  });
+  if (format === '--gradescope') {
+    const isUnfinished = rows.some(({ file, mayHaveWork }) => mayHaveWork && trials.has(file));
+    cli.out(formatJson(protocolRows.formatGradescope([...trials.values()], points, isUnfinished)));
+    return;
+  }
+  if (format === '--json') cli.out(formatJson(files));
+  else cli.out(format === '--csv' ? protocolRows.formatCsv(files) : protocolRows.formatText(files));
+  const lines = files.flatMap(({ file, remarks }) => remarks.map((remark) => `${file}: ${remark}`));
+  for (const line of [...lines, ...notes]) cli.err(`${onOneLine(line)}\n`);
+}
+
+/** An unreadable file that needs a look is named as bad input. */
+function describeException(row: GradeRow, hasList: boolean): readonly string[] {
+  const { outcome, status, file, name, because, student, candidates } = row;
+  if (outcome === 'ignored') return [`Ignored: ${file}: ${because}`];
+  if (outcome === 'duplicate') return [`Duplicate: ${file}: another submission of ${name} counts`];
+  if (outcome !== 'needs a look' || status === 'unreadable') return [];
+  if (student !== null || !hasList) return [`Needs a look: ${file}: ${[because, ...row.remarks].join('; ')}`];
+  const named = candidates.slice(0, MAX_CANDIDATES).map(studentWords);
+  const whose = named.length === 0 ? 'is not in the class list' : `may belong to ${named.join(' or ')}`;
+  return [`Needs a look: ${file}: “${name}” ${whose}`];
+}
+
+function toJsonRow(row: GradeRow): object {
+  const entry = ({ name, ids }: Student): object => ({ name, ids });
+  return {
+    ...row,
+    student: row.student && entry(row.student),
+    candidates: row.candidates.map(entry),
+    team: row.team?.map(entry),
+  };
+}
+
+/** JSON itself escapes neither all controls nor the marks that turn the direction of writing. */
+export function formatJson(value: unknown): string {
+  const escapeMark = (mark: string) => `\\u${mark.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${JSON.stringify(value).replace(/[\p{Cc}\p{Bidi_Control}]/gu, escapeMark)}\n`;
+}
+
+function shortenName(name: string): string {
+  return [...onOneLine(name)].slice(0, NAME_WIDTH).join('');
+}
+
+function codeTable(rows: readonly GradeRow[]): readonly string[] {
+  const cells = rows.map(({ name, status, because }) => [shortenName(name), status, onOneLine(because)]);
+  return formatColumns([['name', 'result', 'because'], ...cells]);
+}
+
+function table(rows: readonly GradeRow[]): readonly string[] {
+  const cells = rows.map(({ name, challenge, status, claimed, possible, because }) => [
+    shortenName(name),
+    challenge,
+    status,
+    claimed ?? '-',
+    possible === null ? '-' : possible ? 'yes' : 'no',
+    onOneLine(because),
+  ]);
+  return formatColumns([
+    ['name', 'challenge', 'replayed', 'claimed', 'predicted possible', 'because'],
+    ...cells,
+  ]);
+}

@@ -1,0 +1,109 @@
+/** The challenges that were set, and the one that a hand-in is played against. */
+
+import { remembered } from '../../../../core/kernel/maps/remembered.ts';
+import { type Challenge, readChallenge } from '../../../course/challenges/model/challenge.ts';
+import type { HandIn, ReleasedHandIn } from '../../../course/challenges/model/hand-in.ts';
+import { RELEASED_IDS } from '../../../course/challenges/model/released-ids.ts';
+import { haveSameRules, isSimilarTitle } from '../../../course/challenges/model/versions.ts';
+import { paddedText, readCourse } from '../../../course/path/model/course.ts';
+import { customId, kindOfText } from '../../../course/path/model/custom-file.ts';
+import { expectedError, unknownItemError } from '../../../course/script/model/mistake.ts';
+import { type AssignedRound, isRound } from '../../../practice/model/assigned.ts';
+
+/** Grading treats a round of practice as one more challenge. */
+export type Exercise = Challenge | AssignedRound;
+
+/** What rows and gradebooks need to know about an exercise, which may also be a task in code. */
+export type Titled = Pick<Exercise, 'id' | 'title'>;
+
+export interface Assignment<Item extends Titled = Exercise> {
+  readonly challenges: readonly Item[];
+  /** Translations and earlier wordings. Each has the id of the challenge that it counts for. */
+  readonly versions?: readonly Challenge[];
+  /** False: nothing was set, and any built-in challenge counts. */
+  readonly isSet: boolean;
+}
+
+export function isAssignment(text: string): boolean {
+  const kind = kindOfText(text);
+  return kind === 'challenge' || kind === 'course';
+}
+
+/** Reads a challenge or a course file. Throws its first mistake. */
+export function readAssignment(
+  fileName: string,
+  text: string,
+  builtIn: readonly Challenge[],
+): Assignment<Challenge> {
+  const own = (id: string, whole: string): Challenge =>
+    builtIn.find((challenge) => challenge.text === whole) ??
+    // A changed copy of a built-in challenge must not pass for it.
+    readChallenge({ id: builtIn.some((challenge) => challenge.id === id) ? `own-${id}` : id, text: whole });
+  const releasedId = RELEASED_IDS.get(customId(text));
+  const reworded = builtIn.find(({ id }) => id === releasedId);
+  if (reworded)
+    return { challenges: [reworded], versions: [readChallenge({ id: reworded.id, text })], isSet: true };
+  if (kindOfText(text) !== 'course')
+    return { challenges: [own(fileName.replace(/(\.challenge)?\.txt$/i, ''), text)], isSet: true };
+  const challenges = readCourse(text).items.flatMap(({ kind, id, text: item, line }) => {
+    if (kind !== 'challenge') return [];
+    const found =
+      item === null ? builtIn.find((challenge) => challenge.id === id) : own(id, paddedText(item, line));
+    if (found === undefined) throw unknownItemError({ kind, id, line }, builtIn);
+    return found;
+  });
+  if (challenges.length === 0) throw expectedError('a challenge in the course', undefined);
+  return { challenges, isSet: true };
+}
+
+/** Adds a further file. A challenge with the rules of an earlier one becomes a version of that one. */
+export function joinAssignments(before: Assignment, added: Assignment): Assignment {
+  if (!before.isSet) return added;
+  const [challenges, versions] = [[...before.challenges], [...(before.versions ?? [])]];
+  for (const challenge of added.challenges) {
+    const isIdTaken = challenges.some(({ id }) => id === challenge.id);
+    if (isRound(challenge)) {
+      if (!isIdTaken) challenges.push(challenge);
+      continue;
+    }
+    // A translation may follow the released text of a challenge whose rules have changed since.
+    const texts = [...(added.versions ?? []).filter(({ id }) => id === challenge.id), challenge];
+    const original = [...before.challenges, ...(before.versions ?? [])].find(
+      (other) => !isRound(other) && texts.some((text) => haveSameRules(other, text)),
+    );
+    const id = original?.id ?? (isIdTaken ? customId(challenge.text) : challenge.id);
+    if (original === undefined) challenges.push({ ...challenge, id });
+    versions.push(...(original ? texts : texts.slice(0, -1)).map((text) => ({ ...text, id })));
+  }
+  return { challenges, versions, isSet: true };
+}
+
+/**
+ * The file that was played comes first, then one with its title. The only challenge of an assignment takes
+ * every other hand-in, because a teacher may have renamed it since.
+ */
+export function challengeFor(
+  file: HandIn | ReleasedHandIn,
+  { challenges, versions = [], isSet }: Assignment,
+): Exercise | undefined {
+  const { challenge: id } = file.handIn;
+  if (!isSet) return challenges.find((challenge) => challenge.id === id);
+  const title = file.version === 2 ? file.handIn.title : '';
+  const all = [...challenges, ...versions];
+  return (
+    all.find((challenge) => isPlayedOn(file, challenge)) ??
+    all.find((challenge) => challenge.title === title) ??
+    all.find((challenge) => title !== '' && isSimilarTitle(challenge.title, title)) ??
+    (challenges.length === 1 ? challenges[0] : undefined)
+  );
+}
+
+/** False for a hand-in of another wording or version, and for one of another challenge. */
+export function isPlayedOn({ handIn }: HandIn | ReleasedHandIn, challenge: Exercise): boolean {
+  return (
+    [handIn.challenge, RELEASED_IDS.get(handIn.challenge)].includes(challenge.id) ||
+    (!isRound(challenge) && handIn.challenge === cachedOwnId(challenge))
+  );
+}
+
+const cachedOwnId = remembered(({ text }: Challenge): string => customId(text));

@@ -1,0 +1,56 @@
+/** The forms in which names and ids are compared. The strictest is that of a seed. */
+export { exactKey } from '../../../../course/challenges/model/seed.ts';
+
+/** Letters that are no base letter with an accent in Unicode. */
+const PLAIN: Readonly<Record<string, string>> = {
+  ł: 'l',
+  ø: 'o',
+  đ: 'd',
+  ð: 'd',
+  ı: 'i',
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  þ: 'th',
+};
+
+/** The words of a text, with their accents. */
+export function accentedWords(text: string): readonly string[] {
+  return (
+    text
+      .normalize('NFKC')
+      .toLowerCase()
+      .match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
+  );
+}
+
+/** The words of a text, without accents and leading zeros. */
+export function plainWords(text: string): readonly string[] {
+  return accentedWords(withoutAccents(text)).map((word) => word.replace(/^0+(?=\d)/, ''));
+}
+
+export function withoutAccents(text: string): string {
+  return text
+    .normalize('NFKD')
+    .replace(/[\u0300-\u036f]/g, '')
+    .normalize('NFC')
+    .toLowerCase()
+    .replace(/[łøđðıßæœþ]/g, (letter) => PLAIN[letter] ?? letter);
+}
+
+/** True for "Hùng" against "Hưng". To leave accents out, or to add them to a word without any, is none. */
+export function hasOtherAccents(typed: string, listed: string): boolean {
+  const accentsOf = (word: string): readonly string[] =>
+    word.normalize('NFD').match(/[\u0300-\u036f]/g) ?? [];
+  return accentedWords(typed).some((word) => {
+    const alike = accentedWords(listed).filter((other) => withoutAccents(other) === withoutAccents(word));
+    const differs = (own: readonly string[]): boolean =>
+      own.length > 0 && accentsOf(word).some((accent) => !own.includes(accent));
+    return alike.length > 0 && alike.map(accentsOf).every(differs);
+  });
+}
+
+/** "Müller" as it is typed on an English keyboard: "mueller". */
+export function withUmlautsSpelt(text: string): string {
+  return text.normalize('NFD').replace(/([aou])\u0308/gi, '$1e');
+}

@@ -1,0 +1,142 @@
+/**
+ * A course site's export as a table, and the same file with some cells filled and some columns added. All
+ * other cells keep their exact text.
+ */
+import { detectDelimiter } from '../../../../../core/scenario/formats/text-table.ts';
+import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
+import type { ClassList, Student } from '../class/class-list.ts';
+import { type CsvRecord, findExportSeparator, splitRecords } from '../class/records.ts';
+import { exactKey } from '../class/spelling.ts';
+
+export interface Sheet {
+  readonly list: ClassList;
+  /** The separator of the file that we write. A workbook becomes CSV with commas. */
+  readonly separator: string;
+  /** By their first line. */
+  readonly records: ReadonlyMap<number, CsvRecord>;
+  readonly header: CsvRecord;
+  /** Canvas's row "Points Possible". */
+  readonly possible: CsvRecord | undefined;
+}
+
+export interface ColumnEdit {
+  /** The index of the column, or -1 to add it. */
+  readonly at: number;
+  readonly heading: string;
+  /** What a new column has in Canvas's row "Points Possible". */
+  readonly possible: string;
+  readonly cells: ReadonlyMap<Student, string>;
+}
+
+export function readSheet(list: ClassList): Checked<Sheet> {
+  const { text, encoding, headerLine } = list;
+  if (text.includes('moves:hand-in='))
+    return refuse('expected the export of your gradebook (Grades › Export), found a SCORM report');
+  const separator = findExportSeparator(text) ?? detectDelimiter(text.split(/\r\n?|\n/));
+  const read = splitRecords(text, separator ?? ',');
+  const converted = encoding === null ? convertWorkbook(read, list, separator ?? ',') : accept(read);
+  if (!converted.ok) return converted;
+  const all = converted.value;
+  const header = all.find(({ line }) => line === headerLine);
+  if (separator === undefined || header === undefined || header.cells.length < 2)
+    return refuse('expected a gradebook with headings and several columns, found a plain list');
+  return accept({
+    list,
+    separator: encoding === null ? ',' : separator,
+    records: new Map(all.map((record) => [record.line, record])),
+    header,
+    possible: findPointsPossible(all, list),
+  });
+}
+
+/** A workbook marks a cell as text, but CSV cannot. So text that looks like a formula is refused. */
+function convertWorkbook(
+  records: readonly CsvRecord[],
+  { text, original = text }: ClassList,
+  separator: string,
+): Checked<readonly CsvRecord[]> {
+  const rows = splitRecords(original, separator).map(({ raw }) => raw.map(unquoteCell));
+  for (const [row, cells] of rows.entries()) {
+    const at = cells.findIndex(isFormula);
+    if (at >= 0)
+      return refuse(
+        'expected an export as CSV, such as Moodle’s “Plain text file”, found a workbook whose text ' +
+          `${show(cells[at])} in row ${row + 1}, column ${at + 1} would become a formula`,
+      );
+  }
+  return accept(
+    records.map((record, row) => ({ ...record, raw: (rows[row] ?? []).map((cell) => quoteCell(cell, ',')) })),
+  );
+}
+
+function isFormula(cell: string): boolean {
+  return /(^|;)[\s"]*([=@]|[+-][^;]*[(|!+])|^[+-].*[\p{L}*/^&]/u.test(cell) && Number.isNaN(Number(cell));
+}
+
+function unquoteCell(raw: string): string {
+  return /^"(.*)"$/s.exec(raw)?.[1]?.replaceAll('""', '"') ?? raw;
+}
+
+/** In another language, the row is recognised by its place above the students. */
+function findPointsPossible(records: readonly CsvRecord[], list: ClassList): CsvRecord | undefined {
+  const [header, first] = [list.headerLine ?? 0, list.students[0]?.lines[0] ?? 0];
+  const isInPlace = ({ line, cells: [label = '', id = ''] }: CsvRecord): boolean =>
+    list.site === 'Canvas' && line > header && line < first && label !== '' && id === '';
+  return (
+    records.find(({ cells }) =>
+      cells.some((cell) => /^p/i.test(cell) && exactKey(cell) === 'pointspossible'),
+    ) ?? records.findLast(isInPlace)
+  );
+}
+
+export function studentCells({ records }: Sheet, { lines: [line = 0] }: Student): readonly string[] {
+  return records.get(line)?.cells ?? [];
+}
+
+export function writeSheet(sheet: Sheet, edits: readonly ColumnEdit[]): Uint8Array<ArrayBuffer> {
+  const { list, separator, records, header, possible } = sheet;
+  const students = new Map(
+    list.students.flatMap((student) => student.lines.map((line) => [line, student] as const)),
+  );
+  // Brightspace's last column must stay the last.
+  const end = header.cells.length - Number(/End-of-Line/i.test(header.cells.at(-1) ?? ''));
+  const isAllQuoted = header.raw.every((cell) => cell.startsWith('"'));
+  const quote = (cell: string): string => quoteCell(cell, separator, isAllQuoted);
+  const editRecord = (record: CsvRecord): readonly string[] => {
+    const student = students.get(record.line);
+    if (record.line < header.line || (record.raw.length === 1 && student === undefined)) return record.raw;
+    const raw = [...record.raw, ...header.raw.slice(record.raw.length).map(() => '')];
+    const added: string[] = [];
+    for (const edit of edits) {
+      const cell = student && edit.cells.get(student);
+      const label =
+        record === header ? escapeFormula(edit.heading) : record === possible ? edit.possible : '';
+      if (edit.at < 0) added.push(quote(cell ?? label));
+      else if (cell !== undefined) raw[edit.at] = quote(cell);
+    }
+    return raw.toSpliced(end, 0, ...added);
+  };
+  const lines = [...records.values()].map((record) => editRecord(record).join(separator) + record.lineEnding);
+  return encode(lines.join(''), list);
+}
+
+/** A spreadsheet may split a cell at a semicolon, so a formula can begin there too. */
+function escapeFormula(cell: string): string {
+  return cell.replace(/(^|;)([\s"]*[=@+-])/g, "$1'$2");
+}
+
+function quoteCell(cell: string, separator: string, isForced = false): string {
+  return isForced || /["\r\n]/.test(cell) || cell.includes(separator)
+    ? `"${cell.replaceAll('"', '""')}"`
+    : cell;
+}
+
+/** UTF-16 stays. All else becomes UTF-8, with the mark by which Excel knows it unless the export had none. */
+function encode(text: string, { encoding, hasMark }: ClassList): Uint8Array<ArrayBuffer> {
+  const marked = encoding === 'utf-8' && !hasMark ? text : `\ufeff${text}`;
+  if (!encoding?.startsWith('utf-16')) return new Uint8Array(new TextEncoder().encode(marked));
+  const view = new DataView(new ArrayBuffer(2 * marked.length));
+  for (let at = 0; at < marked.length; at++)
+    view.setUint16(2 * at, marked.charCodeAt(at), encoding === 'utf-16le');
+  return new Uint8Array(view.buffer);
+}

@@ -1,0 +1,127 @@
+/** The rows of a class for a gradebook: as CSV, and as Gradescope's results.json. */
+
+import { csvLine } from '../../../../core/scenario/formats/csv.ts';
+import type { Titled } from './assignment.ts';
+import type { MissingPolicy } from './missing/doubts.ts';
+import { findOpenStudents } from './missing/submitters.ts';
+import { type GradeRow, isInDownload, roundPoints } from './row.ts';
+
+const HEADER = 'name,student,id,challenge,title,status,points,liars,moves,at par,equal,remarks,because,file';
+
+const UNKNOWN_NAME =
+  'A submission counts only under the name or email address of your Gradescope account. ' +
+  'Type that email address as your name, play again, and submit the new file.';
+
+export const NO_SCORE_YET = 'Your submission has no score yet, because your teacher has to look at it first.';
+
+const INCOMPLETE_SCORE =
+  'This total is incomplete. Ask your teacher to look at each challenge that has no score yet.';
+
+/**
+ * A listed student has one row for each challenge, because a gradebook would take the last of several.
+ * Without a class list, the sender stands for the student. A cell that a spreadsheet would take for a formula
+ * gets an apostrophe.
+ */
+export function formatCsv(rows: readonly GradeRow[], hasClass: boolean, missing: MissingPolicy): string {
+  const written = rows.filter(
+    ({ outcome, student }) => outcome !== 'ignored' && (outcome !== 'duplicate' || student === null),
+  );
+  const perStudent = written.flatMap(
+    (row) => (row.student && row.team?.map((student) => ({ ...row, student }))) ?? row,
+  );
+  const ids = new Set(rows.map(({ challenge }) => challenge));
+  const openTests = new Map([...ids].map((id) => [id, findOpenStudents(rows, id)]));
+
+  function hasGrade({ status, outcome, points, student, challenge, mayHaveWork }: GradeRow): boolean {
+    if (points > 0) return true;
+    if (mayHaveWork) return false;
+    if (status === 'unreadable') return true;
+    if (status === 'missing') return missing === 'zero';
+    if (status === 'not judged' && outcome !== 'graded') return false;
+    return student === null || !openTests.get(challenge)?.(student);
+  }
+
+  const lines = perStudent.map((row) => {
+    const { name, student, challenge, status, points, score, atPar } = row;
+    const cells = [
+      ...[
+        name,
+        student?.name ?? (hasClass ? null : row.sender),
+        student?.id ?? null,
+        challenge,
+        row.title,
+        status,
+        hasGrade(row) ? roundPoints(points) : null,
+      ],
+      ...[score?.liars ?? null, score?.moves ?? null, score && Number(atPar), row.equal],
+      ...[row.remarks.join('. '), row.because, row.file],
+    ];
+    return csvLine(cells.map((cell) => (typeof cell === 'string' ? plainCell(cell) : cell)));
+  });
+  return `${[HEADER, ...lines].join('\n')}\n`;
+}
+
+/** Where a spreadsheet splits at semicolons, a formula could begin after one. */
+export function plainCell(text: string): string {
+  return onOneLine(text).replace(/;[\s"]*(?=[=+\-@])/g, ";'");
+}
+
+/**
+ * The points for each challenge, by the best hand-in. Version 1 gets none: it ties no seed to a name, and
+ * here no teacher reads a remark. If a total of 0 may not be the student's fault, there is no score.
+ * @param hasClass only hand-ins with a name of the class list count
+ */
+export function formatGradescope(
+  rows: readonly GradeRow[],
+  challenges: readonly Titled[],
+  hasClass: boolean,
+  points = 1,
+) {
+  const counts = ({ student, version }: GradeRow) => version === 2 && (!hasClass || student !== null);
+  const isInDoubt = (row: GradeRow): boolean =>
+    isInDownload(row) && row.mayHaveWork === true && (!hasClass || row.student !== null);
+  const said = ({ file, status, because, remarks, version }: GradeRow) => {
+    if (version === 1) return onOneLine(`${file}: version 1 gets no point. Play the challenge again.`);
+    // The remarks on a missing student are for a teacher who grades a whole class.
+    const reasons = status === 'missing' ? [because] : [because, ...remarks];
+    return onOneLine(`${file && `${file}: `}${status}: ${reasons.join('. ')}.`);
+  };
+  // A file that could not be replayed may be for any challenge that has no other.
+  const listCandidates = (id: string): readonly GradeRow[] => {
+    const own = rows.filter(({ challenge }) => challenge === id);
+    return own.some(isInDownload) ? own : rows.filter(({ challenge }) => challenge === '');
+  };
+  const tests = challenges.map(({ id, title }) => {
+    const own = rows.filter(({ challenge }) => challenge === id);
+    const advice = hasClass && own.some(({ student }) => student === null) ? [UNKNOWN_NAME] : [];
+    const output = [...own.map(said), ...advice].join('\n') || 'No submission was found.';
+    const earned = own.filter(counts).map((row) => points * row.points);
+    const score = roundPoints(Math.max(0, ...earned));
+    return {
+      name: title,
+      score: score === 0 && listCandidates(id).some(isInDoubt) ? undefined : score,
+      max_score: points,
+      output,
+      output_format: 'text',
+    };
+  });
+  const output = rows
+    .filter(({ status, outcome }) => status === 'unreadable' && outcome !== 'ignored')
+    .map(said)
+    .join('\n');
+  const total = roundPoints(tests.reduce((sum, { score = 0 }) => sum + score, 0));
+  if (total === 0 && tests.some(({ score }) => score === undefined)) {
+    // Gradescope might add up the scores of the other tests.
+    const unscored = tests.map((test) => ({ ...test, score: undefined }));
+    return { output: `${NO_SCORE_YET}\n${output}`.trim(), output_format: 'text', tests: unscored };
+  }
+  const isUnknown = challenges.map(({ id }) => listCandidates(id).some((row) => row.hasUnknownRules));
+  const scored = tests.map((test, at) => (isUnknown[at] ? test : { ...test, score: test.score ?? 0 }));
+  const note = scored.some(({ score }) => score === undefined) ? INCOMPLETE_SCORE : '';
+  return { score: total, output: `${note}\n${output}`.trim(), output_format: 'text', tests: scored };
+}
+
+/** Line breaks and changes of the writing direction in a name could make a table show a false grade. */
+export function onOneLine(text: string): string {
+  return text.replace(/[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu, ' ').trim();
+}

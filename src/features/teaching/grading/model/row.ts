@@ -1,0 +1,95 @@
+/** A hand-in with its grade, and a line of the gradebook. */
+
+import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
+import type { Checked } from '../../../../core/scenario/problem.ts';
+import type { Grade } from '../../../course/challenges/model/grade.ts';
+import type { Score } from '../../../course/challenges/model/score.ts';
+import type { Exercise, Titled } from './assignment.ts';
+import type { Student } from './class/class-list.ts';
+import type { Submission } from './sources/submission.ts';
+
+export interface Graded extends Submission {
+  readonly challenge: Exercise | undefined;
+  /** Only when code is graded: the stage or the demands by which it was judged. */
+  readonly task?: Titled;
+  readonly grade: Checked<Grade>;
+  /** The rules that it names are `unknown` to this release, or it fails under them but `solves others`. */
+  readonly rulesMismatch?: 'unknown' | 'solves others';
+}
+
+/** How a file, a row or a link ended. */
+export type RowOutcome = 'graded' | 'duplicate' | 'ignored' | 'needs a look';
+
+export interface GradeRow {
+  readonly file: string;
+  /** Null for a student without a hand-in. */
+  readonly outcome: RowOutcome | null;
+  /** As the site or the form names the sender. */
+  readonly sender: string | null;
+  readonly late: boolean;
+  /** Why it is not known whether it is late. Null if that is known, or if there is no deadline. */
+  readonly lateUnknown: string | null;
+  /** Whose it may be, if it needs a look. */
+  readonly candidates: readonly Student[];
+  /** As the hand-in states it. */
+  readonly name: string;
+  /** The entry of the class list; null without one, and while it is open whose it is. */
+  readonly student: Student | null;
+  /** All members of that student's group, if the group sent it. It counts for each of them. */
+  readonly team?: readonly Student[] | undefined;
+  /** What the sender told a form about a group or a partner. */
+  readonly groupAnswer?: string | undefined;
+  /** Moodle's folder is named after no student of the list, so it may count for others too. */
+  readonly isSenderUnknown?: boolean | undefined;
+  /** It comes from a SCORM report, so its replay replaces the score that the browser sent. */
+  readonly isScorm?: boolean | undefined;
+  /** The students whose work it may have been, if the teacher left it out. */
+  readonly leftOutFor?: readonly Student[] | undefined;
+  /** The student must not get 0: the work may exist, may not be final, or may solve another version. */
+  readonly mayHaveWork?: true | undefined;
+  /** It was played under rules that this release does not have. */
+  readonly hasUnknownRules?: true | undefined;
+  /** The challenge that it was made for, if no submission at all was made for the assignment. */
+  readonly playedInstead?: string | undefined;
+  /** The id and the title of the challenge that was replayed. */
+  readonly challenge: string;
+  readonly title: string;
+  readonly status: 'solved' | 'not solved' | 'not judged' | 'unreadable' | 'missing';
+  readonly solved: boolean;
+  /**
+   * 1 for the best solution of a student and challenge, so that a sum counts each once. A round gives the
+   * share of its decisions that are right.
+   */
+  readonly points: number;
+  readonly because: string;
+  /** The verdict of the page, as the hand-in states it. */
+  readonly claimed: string | null;
+  readonly possible: boolean | null;
+  readonly score: Score | null;
+  readonly atPar: boolean;
+  readonly version: number | null;
+  /** Rows with equal solutions under different names have the same number. */
+  readonly equal: number | null;
+  /** What a teacher should look at. */
+  readonly remarks: readonly string[];
+}
+
+/** The students for whom a row counts. */
+export function studentsOf({ student, team }: GradeRow): readonly Student[] {
+  return team ?? (student === null ? [] : [student]);
+}
+
+/** False for an ignored file, and for the row of a student who submitted nothing. */
+export function isInDownload({ outcome }: GradeRow): boolean {
+  return outcome !== null && outcome !== 'ignored';
+}
+
+/** Points as a table shows them, with at most two decimals. */
+export function roundPoints(points: number): number {
+  return Math.round(100 * points) / 100;
+}
+
+/** The items that share a key, in the order of their first ones. An empty key is shared with nobody. */
+export function listGroups<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] {
+  return [...groupBy(items, keyOf)].flatMap(([key, group]) => (key === '' ? [] : [group]));
+}

@@ -1,0 +1,354 @@
+/**
+ * The grades of a class as rows. Each file, row and link ends as graded, a duplicate, ignored, or in doubt.
+ */
+
+import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
+import { compareScores } from '../../../course/challenges/model/score.ts';
+import { hasOwnSeed } from '../../../course/challenges/model/seed.ts';
+import { isSimilarTitle } from '../../../course/challenges/model/versions.ts';
+import { isRound } from '../../../practice/model/assigned.ts';
+import { type Assignment, isPlayedOn, type Titled } from './assignment.ts';
+import type { ClassList, Student } from './class/class-list.ts';
+import { accentedWords } from './class/spelling.ts';
+import { withLoneFilesInDoubt } from './ignored-files.ts';
+import { judgeLateness } from './lateness.ts';
+import { getMatcher, type Match, NO_MATCH } from './match.ts';
+import { findDoubts, findUnfinished } from './missing/doubts.ts';
+import { describeDoubt } from './missing/words.ts';
+import { withEqualCodeInDoubt, withRemarks } from './remarks.ts';
+import { type Graded, type GradeRow, isInDownload, listGroups, studentsOf } from './row.ts';
+import { senderKey } from './sources/sender.ts';
+import { NO_HAND_IN } from './sources/submission.ts';
+import { type GradedEntry, isCalled, withCopiesInDoubt } from './typed-names.ts';
+
+export interface GradingContext {
+  readonly assignment: Assignment<Titled>;
+  readonly list: ClassList | null;
+  /** By the index of the hand-in: whose it is. Null: it counts for nobody. */
+  readonly decided?: ReadonlyMap<number, Student | null>;
+  /** As `readTime` gives it. What a site dates later is late. */
+  readonly due?: string | undefined;
+}
+
+const EMPTY: GradeRow = {
+  file: '',
+  outcome: null,
+  sender: null,
+  late: false,
+  lateUnknown: null,
+  candidates: [],
+  name: '',
+  student: null,
+  challenge: '',
+  title: '',
+  status: 'missing',
+  solved: false,
+  points: 0,
+  because: 'no submission has this name',
+  claimed: null,
+  possible: null,
+  score: null,
+  atPar: false,
+  version: null,
+  equal: null,
+  remarks: [],
+};
+
+/** One row for each of `all`, in its order, and then one for each hand-in that is missing. */
+export function buildRows(all: readonly Graded[], context: GradingContext): readonly GradeRow[] {
+  const matchOf = context.list === null ? () => NO_MATCH : getMatcher(context.list);
+  const namesakes = findNamesakes(all);
+  const entries = withLoneFilesInDoubt(all, context.list).map((graded, at): GradedEntry => {
+    const [found, decided] = [matchOf(graded), context.decided?.get(at)];
+    const match = decided
+      ? { ...found, student: decided, candidates: [], remarks: ['assigned by you'] }
+      : found;
+    const row = decided === null ? buildLeftOutRow(graded, found, context) : buildRow(graded, match, context);
+    const isDecided = decided && !graded.grade.ok;
+    const author = row.student
+      ? `${studentsOf(row)[0]?.lines}`
+      : (graded.owner ??
+        JSON.stringify([nameKey(graded), namesakes.has(graded) && senderKey(graded.sender)]));
+    return {
+      graded,
+      match,
+      author,
+      row: isDecided ? { ...row, outcome: 'graded', mayHaveWork: undefined } : row,
+    };
+  });
+  const judged = withPoints(withCopiesInDoubt(entries, context.list, context.decided)).map((entry, at) =>
+    context.decided?.has(at) ? entry : withVersionDoubt(entry),
+  );
+  const assigned = flagOtherAssignment(judged, context);
+  const checked = withEqualCodeInDoubt(assigned, context.decided);
+  const relevant = withoutAsides(checked, context.assignment);
+  const remarked = withRemarks(relevant, context.list);
+  const rows = flagUnfinished(remarked, context.list);
+  return [...rows, ...buildMissingRows(rows, context)];
+}
+
+function buildRow(
+  { source, sender, file, challenge, task, grade, rulesMismatch, ignored: reason }: Graded,
+  match: Match,
+  { list, due }: GradingContext,
+): GradeRow {
+  const { student, candidates, isSenderUnknown } = match;
+  const team = student === null || match.team?.includes(student) ? match.team : undefined;
+  const late = judgeLateness(sender, student ?? match.sender ?? null, due);
+  const name = file.ok ? file.value.handIn.name : '';
+  const row = {
+    ...EMPTY,
+    file: source,
+    sender: sender.label ?? null,
+    ...late,
+    name,
+    student,
+    candidates,
+    team,
+    groupAnswer: sender.groupAnswer,
+    isSenderUnknown,
+    isScorm: sender.isScorm || undefined,
+    hasUnknownRules: rulesMismatch === 'unknown' || undefined,
+  };
+  if (reason !== undefined) return markIgnored({ ...row, status: 'unreadable' }, reason);
+  if (task !== undefined) return buildCodeRow(row, task, grade, list !== null);
+  if (!file.ok) return { ...row, outcome: 'needs a look', status: 'unreadable', because: file.problem };
+  if (!grade.ok) {
+    // The file is valid, so the grader may lack its challenge or its release.
+    const mayHaveWork = file.value.version === 2 || undefined;
+    return { ...row, outcome: 'needs a look', status: 'unreadable', because: grade.problem, mayHaveWork };
+  }
+  const { solved, because, score } = grade.value;
+  return {
+    ...row,
+    outcome: list !== null && student === null ? 'needs a look' : 'graded',
+    challenge: challenge?.id ?? '',
+    title: challenge?.title ?? '',
+    status: solved ? 'solved' : 'not solved',
+    solved,
+    because,
+    claimed: file.value.handIn.verdict,
+    possible: file.value.handIn.predictions.possible ?? null,
+    score,
+    atPar:
+      score !== null &&
+      challenge !== undefined &&
+      !isRound(challenge) &&
+      compareScores(score, challenge.par) <= 0,
+    version: file.value.version,
+  };
+}
+
+/** Code states no name, so the row is named after its student, its sender or its file. */
+function buildCodeRow(base: GradeRow, task: Titled, grade: Graded['grade'], hasClass: boolean): GradeRow {
+  const name = base.student?.name ?? base.sender ?? base.file;
+  const row = { ...base, name, challenge: task.id, title: task.title };
+  if (!grade.ok) return { ...row, outcome: 'needs a look', status: 'not judged', because: grade.problem };
+  const { solved, because } = grade.value;
+  const outcome = hasClass && row.student === null ? 'needs a look' : 'graded';
+  return { ...row, outcome, status: solved ? 'solved' : 'not solved', solved, because };
+}
+
+function buildLeftOutRow(
+  graded: Graded,
+  { team, student, candidates }: Match,
+  context: GradingContext,
+): GradeRow {
+  const leftOutFor = team ?? (student === null ? candidates : [student]);
+  return { ...markIgnored(buildRow(graded, NO_MATCH, context), 'you left it out'), leftOutFor };
+}
+
+function markIgnored(row: GradeRow, because: string): GradeRow {
+  return { ...row, outcome: 'ignored', because, candidates: [], mayHaveWork: undefined };
+}
+
+/** Without a class list, the order of the names is all that tells Yang Li from Li Yang. */
+function nameKey({ file }: Graded): string {
+  return file.ok
+    ? accentedWords(file.value.handIn.name.split(',').reverse().join(' '))
+        .join(' ')
+        .replace(/\b0+(?=\d)/g, '')
+    : '';
+}
+
+/** Hand-ins with one name are of different people if the site calls each of their senders so. */
+function findNamesakes(all: readonly Graded[]): ReadonlySet<Graded> {
+  const isCalledSo = (graded: Graded): boolean => isCalled(graded.sender, nameKey(graded));
+  return new Set(
+    listGroups(all, nameKey).flatMap((group) => (group.length > 1 && group.every(isCalledSo) ? group : [])),
+  );
+}
+
+/** One hand-in counts for each author and challenge: a solution, if possible in time, with the best score. */
+function withPoints(entries: readonly GradedEntry[]): readonly GradedEntry[] {
+  const byMerit = ({ row: a, graded: first }: GradedEntry, { row: b, graded: second }: GradedEntry): number =>
+    compareRounds(first, second, Number(a.late) - Number(b.late)) ||
+    Number(b.solved) - Number(a.solved) ||
+    Number(maySolveOtherVersion(second)) - Number(maySolveOtherVersion(first)) ||
+    Number(a.late) - Number(b.late) ||
+    (a.score && b.score
+      ? compareScores(a.score, b.score)
+      : Number(a.score === null) - Number(b.score === null));
+  // A stranger's solution keeps its point under its own name.
+  const competes = ({ row, match }: GradedEntry): boolean =>
+    row.status !== 'unreadable' &&
+    row.outcome !== 'ignored' &&
+    row.candidates.length === 0 &&
+    !match.mayBeCopy;
+  const groups = listGroups(entries.filter(competes), ({ row, author }) => `${row.challenge} ${author}`);
+  const best = new Set(groups.map((group) => group.toSorted(byMerit)[0]));
+  return entries.map((entry) => {
+    const { row } = entry;
+    if (best.has(entry))
+      return { ...entry, row: { ...row, points: shareOf(entry.graded) ?? Number(row.solved) } };
+    return competes(entry) && row.outcome === 'graded'
+      ? { ...entry, row: { ...row, outcome: 'duplicate' } }
+      : entry;
+  });
+}
+
+function shareOf({ grade }: Graded): number | undefined {
+  return grade.ok ? grade.value.share : undefined;
+}
+
+/**
+ * A round shows its keys after the first hand-in. So of several complete ones, the lowest counts. A late one
+ * was not the first if another came in time.
+ */
+function compareRounds(a: Graded, b: Graded, byLateness: number): number {
+  const answered = ({ grade }: Graded): number =>
+    grade.ok && grade.value.share !== undefined ? grade.value.played : 0;
+  if (answered(a) + answered(b) === 0) return 0;
+  return answered(b) - answered(a) || byLateness || (shareOf(a) ?? 0) - (shareOf(b) ?? 0);
+}
+
+/** A renamed act or a changed goal makes an honest solution fail. */
+function maySolveOtherVersion({ file, challenge, grade, sender, rulesMismatch }: Graded): boolean {
+  if (!file.ok || file.value.version !== 2 || challenge === undefined || !grade.ok) return false;
+  if (rulesMismatch === 'unknown') return !grade.value.solved;
+  const { handIn } = file.value;
+  // A round earns points even if it is only partly right.
+  if (isRound(challenge)) return !isPlayedOn(file.value, challenge);
+  const isCopy = challenge.seed === 'by name' && !hasOwnSeed(handIn, challenge.title);
+  // Even a failed attempt would make another package's report replace the scores of this one.
+  const isOtherPackage = sender.isScorm === true && !isSimilarTitle(challenge.title, handIn.title);
+  return (
+    (handIn.verdict === 'solved' || isOtherPackage) &&
+    !grade.value.solved &&
+    !isCopy &&
+    !isPlayedOn(file.value, challenge)
+  );
+}
+
+const OTHER_VERSION = 'It was played on another version of the challenge, so add that file too';
+const NEWER_RELEASE = 'A newer version of Quorumscope may be able to grade it';
+
+function withVersionDoubt(entry: GradedEntry): GradedEntry {
+  const { row, graded } = entry;
+  // Even if it is open whose it is, a failure under unknown rules must not become a 0 in the table.
+  const counts = row.outcome === 'graded' || (row.outcome === 'needs a look' && row.hasUnknownRules);
+  if (!counts || !maySolveOtherVersion(graded)) return entry;
+  const advice = row.hasUnknownRules ? NEWER_RELEASE : OTHER_VERSION;
+  const because = graded.challenge && isRound(graded.challenge) ? row.because : `${row.because}. ${advice}`;
+  return { ...entry, row: { ...row, outcome: 'needs a look', because, mayHaveWork: true } };
+}
+
+/** If nobody has played the assignment, the teacher may have chosen the wrong challenge or download. */
+function flagOtherAssignment(
+  entries: readonly GradedEntry[],
+  { assignment, decided }: GradingContext,
+): readonly GradedEntry[] {
+  const isConfirmed = ({ row, graded }: GradedEntry, at: number): boolean =>
+    row.solved || Boolean(decided?.get(at)) || isForAssignment(graded);
+  if (!assignment.isSet || entries.some(isConfirmed)) return entries;
+  return entries.map((entry) => {
+    const { file, task } = entry.graded;
+    if (!file.ok || task !== undefined || entry.row.outcome === 'ignored') return entry;
+    const { version, handIn } = file.value;
+    const playedInstead = (version === 2 && handIn.title) || handIn.challenge;
+    return { ...entry, row: { ...entry.row, outcome: 'needs a look', mayHaveWork: true, playedInstead } };
+  });
+}
+
+function isForAssignment({ file, challenge }: Graded): boolean {
+  if (!file.ok || challenge === undefined) return false;
+  const { version, handIn } = file.value;
+  return (
+    isPlayedOn(file.value, challenge) || (version === 2 && isSimilarTitle(challenge.title, handIn.title))
+  );
+}
+
+/** Marks each submission without points whose student has more time or a draft. */
+function flagUnfinished(rows: readonly GradeRow[], list: ClassList | null): readonly GradeRow[] {
+  if (list === null) return rows;
+  const failed = rows.filter((row) => isInDownload(row) && row.outcome !== 'duplicate' && row.points === 0);
+  const flagged = new Map<GradeRow, GradeRow>();
+  for (const [id, group] of groupBy(failed, ({ challenge }) => challenge)) {
+    const doubts = findUnfinished(rows, list, { id, title: group[0].title, column: undefined });
+    for (const row of group) {
+      if (row.student === null) continue;
+      const doubt = doubts.get(row.student);
+      if (doubt !== undefined)
+        flagged.set(row, { ...row, mayHaveWork: true, remarks: [...row.remarks, describeDoubt(doubt)] });
+    }
+  }
+  return rows.map((row) => flagged.get(row) ?? row);
+}
+
+/** A comment beside a hand-in needs no look. Nor does any file of a student who has every point. */
+function withoutAsides(
+  entries: readonly GradedEntry[],
+  { challenges, isSet }: Assignment<Titled>,
+): readonly GradedEntry[] {
+  const senderOf = ({ row, graded }: GradedEntry): string =>
+    row.student ? `${row.student.lines}` : senderKey(graded.sender);
+  const asides = new Map<GradedEntry, string>();
+  for (const group of listGroups(entries, senderOf)) {
+    const read = group.filter(({ row }) => row.status !== 'unreadable' && row.outcome !== 'ignored');
+    const hasAll = isSet && read.filter(({ row }) => row.points === 1).length >= challenges.length;
+    for (const entry of group.filter(
+      ({ row }) => row.status === 'unreadable' && row.outcome === 'needs a look',
+    ))
+      if (entry.row.because === NO_HAND_IN && read.length > 0)
+        asides.set(entry, 'a text beside its sender’s submission');
+      else if (hasAll) asides.set(entry, 'unreadable, but its sender has every point');
+  }
+  return entries.map((entry) => {
+    const reason = asides.get(entry);
+    return reason === undefined ? entry : { ...entry, row: markIgnored(entry.row, reason) };
+  });
+}
+
+/** With one challenge, an unreadable file is for that one, and its sender is not missing. */
+function buildMissingRows(
+  rows: readonly GradeRow[],
+  { assignment: { challenges, isSet }, list }: GradingContext,
+): readonly GradeRow[] {
+  if (list === null) return [];
+  return (isSet ? challenges : [{ id: '', title: '' }]).flatMap(({ id: challenge, title }) => {
+    const own = rows.filter(
+      (row) =>
+        row.outcome !== 'ignored' && (challenges.length === 1 || !isSet || row.challenge === challenge),
+    );
+    const present = new Set(own.flatMap(studentsOf));
+    const candidates = new Set(own.flatMap((row) => row.candidates));
+    const doubts = findDoubts(rows, list, { id: challenge, title, column: undefined });
+    return list.students
+      .filter((student) => !present.has(student))
+      .map((student): GradeRow => {
+        const doubt = doubts.get(student);
+        const remarks: string[] = [];
+        if (candidates.has(student)) remarks.push('a submission that needs a look may be this student’s');
+        else if (doubt !== undefined && doubt.kind !== 'open') remarks.push(describeDoubt(doubt));
+        return {
+          ...EMPTY,
+          name: student.name,
+          student,
+          challenge,
+          title,
+          remarks,
+          mayHaveWork: doubt && true,
+        };
+      });
+  });
+}

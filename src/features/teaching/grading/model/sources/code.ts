@@ -1,0 +1,41 @@
+/** Recognises students' code in a download. Only the command line can judge it. */
+import { refuse } from '../../../../../core/scenario/problem.ts';
+import { senderOfPath } from './sender.ts';
+import type { Submission } from './submission.ts';
+
+const IS_CODE = 'expected a submission of a challenge, found code, which needs grade --stage or grade --must';
+
+/** Some editors add ".txt" to the name of a file that they save. */
+export function isScript(path: string): boolean {
+  return /\.m?[jt]s(\.txt)?$/i.test(path) && !/\.d\.m?ts$/i.test(path);
+}
+
+/** Recognises a protocol file under any other name, except for an editor's backup. */
+export function isRenamedScript(path: string, text: string): boolean {
+  return (
+    !/(~|\.(bak|old|orig))$/i.test(path) &&
+    /^\s*(\/[/*]|import\b|protocol ?\()/.test(text) &&
+    /from ['"]quorumscope\/protocol['"]|^protocol ?\(/m.test(text)
+  );
+}
+
+export function createCodeSubmission(source: string, text: string, isZipped: boolean): Submission {
+  return { source, sender: senderOfPath(source), file: refuse(IS_CODE), code: { text, isZipped } };
+}
+
+/** True if there is code, and nothing that could be replayed. */
+export function hasOnlyCode(found: readonly Submission[]): boolean {
+  return found.some(({ code }) => code !== undefined) && !found.some(({ file }) => file.ok);
+}
+
+/** Tells the teacher which command grades this code. The workshop puts the stage into a file's name. */
+export function formatCodeAdvice(found: readonly Submission[]): string {
+  const paths = found.flatMap(({ source, code }) => (code === undefined ? [] : source));
+  const stages = new Set(paths.flatMap((path) => /stage-([1-8]|free)\b[^/]*$/.exec(path)?.[1] ?? []));
+  const stage = stages.size === 1 ? [...stages].join() : 'N';
+  return (
+    'These files are code, so nothing was graded here. Grade them on the command line: ' +
+    `“npx quorumscope grade submissions.zip --stage ${stage} --gradebook export.csv --out graded.csv”. ` +
+    'For the students’ own protocols, use “--must agreement,validity” instead of the stage.'
+  );
+}

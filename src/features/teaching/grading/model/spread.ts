@@ -1,0 +1,40 @@
+/** Which ways a class has found: the hand-ins of a challenge, grouped by their acts. */
+
+import type { Challenge } from '../../../course/challenges/model/challenge.ts';
+import {
+  DELIVER,
+  NEXT_TRY,
+  type PlayerTurn,
+  WAIT,
+} from '../../../course/challenges/model/challenge-state.ts';
+import { isRound } from '../../../practice/model/assigned.ts';
+import { type Graded, listGroups } from './row.ts';
+
+export interface Way {
+  readonly acts: readonly PlayerTurn[];
+  readonly solved: boolean;
+  /** The index of its first hand-in, and how many went this way. */
+  readonly first: number;
+  readonly count: number;
+}
+
+/** Order and timing make no difference. Solutions come first, the most frequent at the top. */
+export function groupSolutions(all: readonly Graded[], challenge: Challenge): readonly Way[] {
+  const ways = all.flatMap((graded, first) => {
+    const turns = graded.challenge === challenge ? replayableGame(graded)?.turns : undefined;
+    if (turns === undefined || !graded.grade.ok) return [];
+    const acts = turns.filter((turn) => ![DELIVER, WAIT, NEXT_TRY].includes(turn));
+    return { acts, solved: graded.grade.value.solved, first };
+  });
+  return listGroups(ways, ({ solved, acts }) => JSON.stringify([solved, acts.toSorted()]))
+    .flatMap(([way, ...rest]) => (way === undefined ? [] : { ...way, count: rest.length + 1 }))
+    .sort((a, b) => Number(b.solved) - Number(a.solved) || b.count - a.count);
+}
+
+/** The game of a hand-in, as far as its turns were possible. Null if it has none to show. */
+export function replayableGame({ file, grade, challenge }: Graded) {
+  if (!grade.ok || !file.ok || file.value.version !== 2 || challenge === undefined) return null;
+  if (isRound(challenge) && grade.value.played === 0) return null;
+  const { name, seed, hints, turns } = file.value.handIn;
+  return { challenge, name, grade: grade.value, seed, hints, turns: turns.slice(0, grade.value.played) };
+}

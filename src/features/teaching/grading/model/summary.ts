@@ -1,0 +1,91 @@
+/** The sentences that sum up a class, for the page and the command line. */
+import { formatCount, groupDigits, joinWithAnd } from '../../../../core/text/names.ts';
+import type { ClassList, Student } from './class/class-list.ts';
+import { latenessNotes } from './lateness.ts';
+import { listSome } from './names.ts';
+import type { Graded, GradeRow, RowOutcome } from './row.ts';
+import type { GradingContext } from './rows.ts';
+import type { Submission } from './sources/submission.ts';
+import { findUnlistedIds, unlistedIdNotes } from './typed-names.ts';
+
+/** "200 submissions: 150 solved (90 at par), 46 not solved, 4 unreadable. 2 are missing." */
+export function formatSummary(all: readonly GradeRow[]): string {
+  const rows = all.filter(({ outcome }) => outcome !== 'ignored');
+  const count = (wanted: GradeRow['status']): number => rows.filter(({ status }) => status === wanted).length;
+  const atPar = rows.filter((row) => row.atPar).length;
+  const partly = rows.filter(({ solved, points }) => !solved && points > 0).length;
+  const others = {
+    'partly right': partly,
+    'not solved': count('not solved') - partly,
+    'not judged': count('not judged'),
+    unreadable: count('unreadable'),
+  };
+  const parts = [
+    `${groupDigits(count('solved'))} solved${atPar > 0 ? ` (${groupDigits(atPar)} at par)` : ''}`,
+    ...Object.entries(others).flatMap(([words, number]) =>
+      number > 0 ? `${groupDigits(number)} ${words}` : [],
+    ),
+  ];
+  const missing = count('missing') > 0 ? ` ${formatCount(count('missing'), 'is', 'are')} missing.` : '';
+  return `${formatCount(rows.length - count('missing'), 'submission')}: ${parts.join(', ')}.${missing}`;
+}
+
+/** "206 files, rows and links: 190 graded, 6 duplicates, 6 ignored, 4 need a look." */
+export function formatInputCounts(rows: readonly GradeRow[]): string {
+  const count = (wanted: RowOutcome | null): number =>
+    rows.filter(({ outcome }) => outcome === wanted).length;
+  const parts = [
+    `${groupDigits(count('graded'))} graded`,
+    formatCount(count('duplicate'), 'duplicate'),
+    `${groupDigits(count('ignored'))} ignored`,
+    `${formatCount(count('needs a look'), 'needs', 'need')} a look`,
+  ];
+  return `${itemsWords(rows.length - count(null))}: ${parts.join(', ')}.`;
+}
+
+export function itemsWords(count: number): string {
+  return formatCount(count, 'file, row or link', 'files, rows and links');
+}
+
+/** "2 students from Canvas. Names are read from “Student”, and ids from “ID” and “SIS Login ID”." */
+export function classListWords({ students, site, headings, columns, encoding }: ClassList): string {
+  const quoteHeadings = (indexes: readonly number[]): string =>
+    joinWithAnd(indexes.map((at) => `“${headings[at] ?? `column ${at + 1}`}”`)) || 'no column';
+  const guessed = encoding === null || encoding.startsWith('utf') ? '' : ` The file was read as ${encoding}.`;
+  const names = quoteHeadings(columns.names.map(({ at }) => at));
+  const from = site === null ? '' : ` from ${site}`;
+  const used = `Names are read from ${names}, and ids from ${quoteHeadings(columns.ids)}.`;
+  return `${formatCount(students.length, 'student')}${from}. ${used}${guessed}`;
+}
+
+export function studentWords({ name, id, ids, lines }: Student): string {
+  const key = id || (ids[0] ?? `line ${lines[0]}`);
+  return key === name ? name : `${name} (${key})`;
+}
+
+/** Null if every hand-in has found its challenge. */
+export function unknownChallengeWords(all: readonly Graded[]): string | null {
+  return all.some(({ file, challenge, task }) => file.ok && (challenge ?? task) === undefined)
+    ? 'Some submissions are for an unknown challenge. Add the file of that challenge or its course.'
+    : null;
+}
+
+function warnAboutAssignment(rows: readonly GradeRow[]): readonly string[] {
+  const titles = new Set(rows.flatMap(({ playedInstead }) => (playedInstead ? `“${playedInstead}”` : [])));
+  if (titles.size === 0) return [];
+  return [`Warning: Check the assignment, because all submissions were made for ${listSome([...titles])}.`];
+}
+
+/** What concerns the whole class is said once, instead of in a remark on every student. */
+export function classNotes(
+  found: readonly Submission[],
+  rows: readonly GradeRow[],
+  { list, due }: Pick<GradingContext, 'list' | 'due'>,
+): readonly string[] {
+  const senders = found.map(({ sender }) => sender);
+  return [
+    ...warnAboutAssignment(rows),
+    ...unlistedIdNotes(findUnlistedIds(senders, rows, list)),
+    ...latenessNotes(senders, rows, due),
+  ];
+}

@@ -1,0 +1,85 @@
+/**
+ * Grades a submission by the text that it was played on. Older submissions do not name their rules, so
+ * each released text is tried until one reproduces the game. All texts come from the grader.
+ */
+import type { Checked } from '../../../../core/scenario/problem.ts';
+import type { Challenge } from '../../../course/challenges/model/challenge.ts';
+import type { Grade } from '../../../course/challenges/model/grade.ts';
+import type { HandIn, ReleasedHandIn } from '../../../course/challenges/model/hand-in.ts';
+import { likeliestFirst, rulesId } from '../../../course/challenges/model/versions.ts';
+import { isRound } from '../../../practice/model/assigned.ts';
+import type { Exercise } from '../model/assignment.ts';
+import type { Graded } from '../model/row.ts';
+
+export interface Replayer {
+  judge(file: HandIn | ReleasedHandIn, exercise: Exercise | undefined): Promise<Checked<Grade>>;
+  loadEarlierTexts(challenge: Challenge): readonly Challenge[] | Promise<readonly Challenge[]>;
+  /** A submission may name the rules of a built-in challenge that was not assigned. */
+  readonly builtIn?: readonly Challenge[];
+}
+
+type Replayed = Pick<Graded, 'challenge' | 'grade' | 'rulesMismatch'>;
+
+export async function replaySubmission(
+  file: HandIn | ReleasedHandIn,
+  current: Exercise | undefined,
+  replayer: Replayer,
+): Promise<Replayed> {
+  if (file.version === 2 && current !== undefined && !isRound(current))
+    return replayChallenge(file, current, replayer);
+  const grade = await replayer.judge(file, current);
+  // The judge refuses a challenge that it lacks, and a round whose situations it cannot draw.
+  const isUnknown = !grade.ok && file.version === 2 && (await namesUnknownRules(file, replayer));
+  return { challenge: current, grade, ...(isUnknown && { rulesMismatch: 'unknown' }) };
+}
+
+async function replayChallenge(file: HandIn, current: Challenge, replayer: Replayer): Promise<Replayed> {
+  const { rules, roundVersion } = file.handIn;
+  const texts = likeliestFirst(current, await replayer.loadEarlierTexts(current), rules);
+  const replayed = await replayOnTexts(file, texts, replayer);
+  const named = texts.filter((text) => rulesId(text) === rules);
+  if (named.length === 0) {
+    // The digest of a round stands for its situations, so no challenge has it.
+    const isUnknown = roundVersion === undefined && (await namesUnknownRules(file, replayer));
+    return isUnknown ? { ...replayed, rulesMismatch: 'unknown' } : replayed;
+  }
+  if (!isSolved(replayed) || named.some((text) => text === replayed.challenge)) return replayed;
+  const onNamedRules = await replayOnTexts(file, named, replayer);
+  return isSolved(onNamedRules) ? replayed : { ...replayed, rulesMismatch: 'solves others' };
+}
+
+/** If no text gives the verdict that the submission states, the one that accepts most of its turns counts. */
+async function replayOnTexts(
+  file: HandIn,
+  texts: readonly Challenge[],
+  { judge }: Replayer,
+): Promise<Replayed> {
+  const { title, turns, verdict } = file.handIn;
+  const tried: Replayed[] = [];
+  for (const challenge of texts.toSorted((a, b) => Number(b.title === title) - Number(a.title === title))) {
+    const grade = await judge(file, challenge);
+    if (grade.ok && grade.value.played === turns.length && grade.value.solved === (verdict === 'solved'))
+      return { challenge, grade };
+    tried.push({ challenge, grade });
+  }
+  return tried.reduce((best, next) => (countPlayed(next) > countPlayed(best) ? next : best));
+}
+
+function countPlayed({ grade }: Replayed): number {
+  return grade.ok ? grade.value.played : -1;
+}
+
+function isSolved({ grade }: Replayed): boolean {
+  return grade.ok && grade.value.solved;
+}
+
+async function namesUnknownRules(
+  { handIn }: HandIn,
+  { builtIn = [], loadEarlierTexts }: Replayer,
+): Promise<boolean> {
+  if (handIn.rules === undefined) return false;
+  const played = builtIn.find(({ id }) => id === handIn.challenge);
+  if (played === undefined) return true;
+  const texts = [played, ...(await loadEarlierTexts(played))];
+  return texts.every((text) => rulesId(text) !== handIn.rules);
+}

@@ -1,0 +1,157 @@
+/** The screen for grading: it takes hand-ins, an assignment and a class list, and shows what came of them. */
+
+import { type ReactNode, useEffect, useMemo } from 'react';
+import { ToolCard, ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
+import { redirect } from '../../../../app/routes/mistake.ts';
+import { useHash, usePath } from '../../../../app/routes/use-route.ts';
+import { Alert } from '../../../../app/widgets/alert.tsx';
+import { Button } from '../../../../app/widgets/button.tsx';
+import { FileButton } from '../../../../app/widgets/fields/file-button.tsx';
+import { formatCount, groupDigits } from '../../../../core/text/names.ts';
+import { challenges } from '../../../course/challenges/ui/built-in.ts';
+import { isRound } from '../../../practice/model/assigned.ts';
+import { readClassList } from '../model/class/class-list.ts';
+import { typedWords } from '../model/class/encodings.ts';
+import { EXAMPLE_CHALLENGE, EXAMPLE_LIST, exampleClass } from '../model/example.ts';
+import { replayableGame } from '../model/spread.ts';
+import { itemsWords } from '../model/summary.ts';
+import { ClassListPanel } from './class-list-panel.tsx';
+import { type DroppedFile, useDrop } from './drop.ts';
+import { type Inputs, NO_INPUTS } from './inputs.ts';
+import { HomeworkKey, Replay, RoundReplay } from './replay.tsx';
+import { Results } from './results.tsx';
+import { GRADE } from './table.tsx';
+import { type GradingProgress, useGrading } from './use-grading.ts';
+import './grade.css';
+
+export function GradeScreen() {
+  const hash = useHash();
+  usePath(['example', 'hand-in', 'key', 'show']);
+  const { inputs, progress, all, add, change } = useGrading();
+  const isOver = useDrop(add);
+  const list = useMemo(
+    () => inputs.list && readClassList(inputs.list.file, inputs.list.choices, typedWords(inputs.found)),
+    [inputs.list, inputs.found],
+  );
+  const query = new URLSearchParams(hash.split('?')[1]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an address is taken once.
+  useEffect(() => {
+    if (!query.has('example') && !query.has('hand-in')) return;
+    if (query.has('example')) change(example);
+    else add([{ path: 'link', file: new Blob([hash]) }]);
+    // The address would keep a student's name in the browser's history.
+    redirect(GRADE);
+  }, [hash]);
+  if (query.has('key')) return <HomeworkKey key={hash} homework={query.get('key')} />;
+  const shown = all?.[Number(query.get('show') ?? Number.NaN)];
+  const replay = shown && replayableGame(shown);
+  if (replay) {
+    const { challenge } = replay;
+    if (isRound(challenge)) return <RoundReplay key={hash} {...replay} assigned={challenge} />;
+    return <Replay key={hash} {...replay} challenge={challenge} />;
+  }
+  return (
+    <ToolScreen
+      title="Grade submissions"
+      says="The page replays each student’s moves and fills in your gradebook. Nothing leaves this computer."
+      isBusy={progress !== null || all === null}
+    >
+      <div className="grading-drop surface box" data-over={isOver}>
+        <Invitation inputs={inputs} add={add} forget={() => change(() => NO_INPUTS)} />
+        {list !== null && <ClassListPanel name={inputs.list?.name ?? ''} list={list} change={change} />}
+      </div>
+      {inputs.problems.length > 0 && <Alert text={inputs.problems.join(' ')} />}
+      {progress !== null && <ProgressBar {...progress} total={inputs.found.length} />}
+      {all !== null && all.length > 0 && list?.ok !== false && (
+        <Results all={all} inputs={inputs} list={list?.value ?? null} change={change} />
+      )}
+      {inputs.found.length === 0 && <NeededFiles />}
+    </ToolScreen>
+  );
+}
+
+function NeededFiles(): ReactNode {
+  return (
+    <div className="cards large">
+      <ToolCard figure="submissions" title="The submissions">
+        <p>Add your students’ files, the zip from your course site, or a table of their links.</p>
+      </ToolCard>
+      <ToolCard figure="file" title="Your challenge, if you wrote one">
+        <p>Add the file of your own challenge or course. Built-in challenges do not need a file.</p>
+      </ToolCard>
+      <ToolCard figure="gradebook" title="Your gradebook, if you want it filled in">
+        <p>Add its export, a grading worksheet or a class list, and you get it back with the points.</p>
+      </ToolCard>
+    </div>
+  );
+}
+
+interface InvitationProps {
+  readonly inputs: Inputs;
+  readonly add: (files: readonly DroppedFile[]) => void;
+  readonly forget: () => void;
+}
+
+function Invitation({ inputs, add, forget }: InvitationProps) {
+  const { challenges: set, isSet } = inputs.assignment;
+  return (
+    <div className="index-head">
+      <div>
+        <h2>Drop your files here</h2>
+        <p className="muted">You can add the submissions, your challenge and your gradebook in any order.</p>
+      </div>
+      <div className="actions">
+        <FileButton
+          label="Choose files"
+          {...((inputs.list === null || inputs.found.length === 0) && { look: 'primary' })}
+          multiple
+          aria-label="Submissions, assignment or class list"
+          onPick={(...files) => add(files.map((file) => ({ path: file.name, file })))}
+        />
+        {inputs === NO_INPUTS ? (
+          <a className="button" href={`${GRADE}?example`}>
+            Try an example class
+          </a>
+        ) : (
+          <Button onClick={forget}>Clear all</Button>
+        )}
+        {isSet && (
+          <span className="pill">
+            Assignment: {set.length === 1 ? `“${set[0]?.title}”` : formatCount(set.length, 'challenge')}
+          </span>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function ProgressBar({ task, done, total, toggle }: GradingProgress & { readonly total: number }) {
+  const words = {
+    reading: `Reading: ${itemsWords(done)} …`,
+    replaying: `Replaying: ${groupDigits(done)} of ${groupDigits(total)} …`,
+    stopped:
+      `Stopped after ${groupDigits(done)} of ${groupDigits(total)}. ` +
+      `The grades appear once all submissions have been replayed.`,
+  };
+  return (
+    <div className="surface">
+      <div className="empty-state box">
+        <progress aria-label="Replayed" value={task === 'reading' ? undefined : done} max={total || 1} />
+        <p className="muted">{words[task]}</p>
+        <Button onClick={toggle}>{task === 'stopped' ? 'Continue' : 'Stop'}</Button>
+      </div>
+    </div>
+  );
+}
+
+function example(): Inputs {
+  const assignment = { challenges: challenges.filter(({ id }) => id === EXAMPLE_CHALLENGE), isSet: true };
+  const list = { name: 'example.csv', file: new TextEncoder().encode(EXAMPLE_LIST), choices: {} };
+  return {
+    ...NO_INPUTS,
+    found: assignment.challenges.flatMap(exampleClass),
+    assignment,
+    list,
+    isExample: true,
+  };
+}

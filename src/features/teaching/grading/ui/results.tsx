@@ -1,0 +1,106 @@
+/**
+ * The grades of a class: the sums, what needs a look, the files to save, the ways, and a row for each
+ * hand-in.
+ */
+
+import { Check, X } from 'lucide-react';
+import { useMemo } from 'react';
+import { wholeSentence } from '../../../../core/text/names.ts';
+import type { Challenge } from '../../../course/challenges/model/challenge.ts';
+import { scoreWords } from '../../../course/challenges/model/score.ts';
+import { isRound } from '../../../practice/model/assigned.ts';
+import type { ClassList } from '../model/class/class-list.ts';
+import { resolveDecisions } from '../model/decisions.ts';
+import type { Graded } from '../model/row.ts';
+import { buildRows } from '../model/rows.ts';
+import { groupSolutions } from '../model/spread.ts';
+import { formatInputCounts, formatSummary, unknownChallengeWords } from '../model/summary.ts';
+import { Doubts } from './doubts.tsx';
+import { GradebookPanel } from './gradebook-panel.tsx';
+import type { Inputs } from './inputs.ts';
+import { Save } from './save.tsx';
+import { GRADE, Table, useFirst } from './table.tsx';
+import type { ChangeInputs } from './use-grading.ts';
+
+/** The number shown until the user asks for all. */
+const FIRST_WAYS = 8;
+
+interface ResultsProps {
+  readonly all: readonly Graded[];
+  readonly inputs: Inputs;
+  readonly list: ClassList | null;
+  readonly change: ChangeInputs;
+}
+
+export function Results({ all, inputs, list, change }: ResultsProps) {
+  const { assignment, decisions, due } = inputs;
+  const resolved = useMemo(
+    () => resolveDecisions(decisions, all, list?.students ?? []),
+    [decisions, all, list],
+  );
+  const rows = useMemo(
+    () => buildRows(all, { assignment, list, decided: resolved.students, due }),
+    [all, assignment, list, resolved, due],
+  );
+  const unknown = unknownChallengeWords(all);
+  const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
+  return (
+    <>
+      <section className="surface box">
+        <h2 aria-live="polite">{formatSummary(rows)}</h2>
+        <p className="muted">{formatInputCounts(rows)}</p>
+        <Save rows={rows} inputs={inputs} list={list} change={change} />
+      </section>
+      {unknown !== null && <p className="problem">{unknown}</p>}
+      {resolved.problems.length > 0 && (
+        <p className="problem">{resolved.problems.slice(0, 5).map(wholeSentence).join(' ')}</p>
+      )}
+      <Doubts all={all} rows={rows} list={list} resolved={resolved} change={change} />
+
+      {list !== null && <GradebookPanel rows={rows} inputs={inputs} list={list} change={change} />}
+      {played.map(
+        (challenge) =>
+          !isRound(challenge) && (
+            <Distribution key={`${challenge.id} ${challenge.text}`} all={all} challenge={challenge} />
+          ),
+      )}
+      <Table all={all} rows={rows} hasSeveral={played.length > 1} />
+    </>
+  );
+}
+
+function Distribution({
+  all,
+  challenge,
+}: {
+  readonly all: readonly Graded[];
+  readonly challenge: Challenge;
+}) {
+  const ways = useMemo(() => groupSolutions(all, challenge), [all, challenge]);
+  const [shown, more] = useFirst(ways, FIRST_WAYS, 'variant');
+  const max = Math.max(...ways.map(({ count }) => count));
+  if (ways.length === 0) return null;
+  return (
+    <section className="grading-spread surface box">
+      <h3>
+        How the class played “{challenge.title}”{' '}
+        <small className="pill">Par: {scoreWords(challenge.par)}</small>
+      </h3>
+      <ul>
+        {shown.map(({ acts, solved, first, count }) => {
+          const Mark = solved ? Check : X;
+          return (
+            <li key={first} data-solved={solved}>
+              <span className="grading-bar flex-line">
+                <b>{count}</b> <i style={{ width: `${(80 * count) / max}%` }} />
+              </span>
+              <Mark size={16} role="img" aria-label={solved ? 'solved:' : 'not solved:'} />
+              <a href={`${GRADE}?show=${first}`}>{acts.join(' · ') || 'No moves were counted'}</a>
+            </li>
+          );
+        })}
+      </ul>
+      {more}
+    </section>
+  );
+}

@@ -1,0 +1,134 @@
+/** `quiz`: writes exam questions with computed keys, for paper or for a course site. */
+import { randomInt } from 'node:crypto';
+import { type Arguments, wholeNumber } from '../../../../cli/arguments.ts';
+import { badInput, type Cli, exit, formatWriteError } from '../../../../cli/cli.ts';
+import type { Command } from '../../../../cli/command.ts';
+import { accept, type Checked, formatList, refuse, show } from '../../../../core/scenario/problem.ts';
+import { formatCount } from '../../../../core/text/names.ts';
+import { MAX_QUESTIONS, QUESTION_KINDS, type QuizRequest } from '../../../practice/model/quiz.ts';
+import { drawQuiz } from '../../../practice/service/quiz.ts';
+import {
+  DEFAULT_COUNT,
+  DRAWN_SEEDS,
+  isLocalHost,
+  MAX_TITLE_LENGTH,
+  QUIZ_FORMATS,
+  type QuizFormat,
+  quizFileName,
+} from '../model/formats.ts';
+import { buildSheet } from '../model/sheet.ts';
+
+/** Where `quorumscope` serves the page. */
+const LOCAL_PAGE = 'http://127.0.0.1:4173/';
+const FORMAT_IDS = formatList(QUIZ_FORMATS.map(({ id }) => id));
+
+export const quiz: Command = {
+  name: 'quiz',
+  summary: 'Generate exam questions with an answer key.',
+  help: 'Each question stands alone, and each answer comes with a real run or an argument.',
+  example: 'quiz --protocol pbft --format moodle --out quiz.xml',
+  exitCodes: {
+    0: 'The quiz was written.',
+    1: 'The quiz was written, but has fewer questions than you asked for.',
+  },
+  flags: {
+    '--protocol': {
+      value: 'ID',
+      isRequired: true,
+      isId: true,
+      isPositional: true,
+      help: 'The id of a protocol that has practice rounds, such as pbft.',
+    },
+    '--count': {
+      value: 'N',
+      help: `Number of questions, from 1 to ${MAX_QUESTIONS}.`,
+      default: DEFAULT_COUNT,
+    },
+    '--kind': {
+      value: 'NAME',
+      isId: true,
+      help: `Ask only one kind of question: ${formatList(QUESTION_KINDS)}.`,
+      default: 'a mix',
+    },
+    '--format': {
+      value: 'NAME',
+      isId: true,
+      help: 'File format: html (for printing), moodle, or qti (for Canvas).',
+      default: 'html',
+    },
+    '--seed': {
+      value: 'N',
+      help: 'Random seed. The same seed gives the same questions in the same version of Quorumscope.',
+      default: 'a random seed, which is printed',
+    },
+    '--title': {
+      value: 'TEXT',
+      help: `Title of the quiz, with at most ${MAX_TITLE_LENGTH} characters.`,
+      default: 'the name of the protocol, followed by "quiz"',
+    },
+    '--page': {
+      value: 'URL',
+      help: 'Address of your copy of the page, for the links in the feedback.',
+      default: LOCAL_PAGE,
+    },
+    '--out': {
+      value: 'FILE',
+      help: 'The file to write.',
+      default: 'a name made of the protocol and the seed; for html, a hash replaces the seed',
+    },
+  },
+  run: writeQuiz,
+};
+
+async function writeQuiz(cli: Cli, given: Arguments): Promise<number> {
+  const settings = parseSettings(given);
+  if (!settings.ok) return badInput(cli, settings.problem);
+  const { format, title, page, ...request } = settings.value;
+  const drawn = await drawQuiz(request);
+  if (!drawn.ok) return badInput(cli, drawn.problem);
+  const { seed, questions, shortfall } = drawn.value;
+  const sheet = buildSheet(drawn.value, page.origin + page.pathname, title);
+  const out = given.value('--out') ?? quizFileName(drawn.value, sheet, format);
+  const written = cli.writeText(out, format.write(sheet));
+  if (!written.ok) return badInput(cli, formatWriteError(written.problem, out));
+  cli.out(`wrote ${out}: ${formatCount(questions.length, 'question')}, seed ${seed}\n`);
+  if (isLocalHost(page.hostname))
+    cli.err(`The feedback links to ${page.origin}. For links that students can open, give --page URL.\n`);
+  if (shortfall === undefined) return exit.asExpected;
+  cli.err(`${shortfall}\n`);
+  return exit.notAsExpected;
+}
+
+interface Settings extends QuizRequest {
+  readonly format: QuizFormat;
+  readonly title: string;
+  readonly page: URL;
+}
+
+function parseSettings(given: Arguments): Checked<Settings> {
+  const [count, seed] = [wholeNumber(given, '--count'), wholeNumber(given, '--seed')];
+  if (!count.ok) return count;
+  if (!seed.ok) return seed;
+  const name = given.value('--format') ?? 'html';
+  const format = QUIZ_FORMATS.find(({ id }) => id === name);
+  if (format === undefined) return refuse(`expected one of ${FORMAT_IDS}, found ${show(name)}, at --format`);
+  const wanted = given.value('--kind');
+  const kind = QUESTION_KINDS.find((known) => known === wanted);
+  if (typeof wanted === 'string' && kind === undefined)
+    return refuse(`expected one of ${formatList(QUESTION_KINDS)}, found ${show(wanted)}, at --kind`);
+  const title = given.value('--title') ?? '';
+  if (title.length > MAX_TITLE_LENGTH)
+    return refuse(`expected at most ${MAX_TITLE_LENGTH} characters, found ${title.length}, at --title`);
+  const page = given.value('--page') ?? LOCAL_PAGE;
+  if (!/^https?:\/\//i.test(page) || !URL.canParse(page))
+    return refuse(`expected an address that begins with https:// or http://, found ${show(page)}, at --page`);
+  return accept({
+    protocol: given.value('--protocol') ?? '',
+    count: count.value ?? DEFAULT_COUNT,
+    seed: seed.value ?? randomInt(DRAWN_SEEDS),
+    kind,
+    format,
+    title,
+    page: new URL(page),
+  });
+}

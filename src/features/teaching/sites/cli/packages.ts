@@ -1,0 +1,111 @@
+/** `scorm FILE` and `zip`: the built page as a package for a course site, or for a closed network. */
+
+import { basename, join } from 'node:path';
+import type { Flag } from '../../../../cli/arguments.ts';
+import { badInput, type Cli, exit, formatWriteError } from '../../../../cli/cli.ts';
+import type { Command } from '../../../../cli/command.ts';
+import { normaliseId, offerIds } from '../../../../core/scenario/ids.ts';
+import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
+import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
+import { inOrder, readChallenge } from '../../../course/challenges/model/challenge.ts';
+import { beginGame } from '../../../course/challenges/service/begin.ts';
+import { courseFiles } from '../../../course/cli/course-text.ts';
+import { playLesson } from '../../../course/lessons/service/play.ts';
+import { orderLessons } from '../../../course/path/model/path.ts';
+import { toProblem } from '../../../course/script/model/mistake.ts';
+import { listAssignedRounds } from '../../../practice/model/assigned-list.ts';
+import { listPractice } from '../../../practice/service/protocols.ts';
+import { builtInMaterial, type Material, readCustom } from '../model/material.ts';
+import { LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
+import { listSiteSettings } from '../model/settings.ts';
+
+const DEFAULT_ZIP = 'quorumscope.zip';
+const outFlag: Flag = { value: 'FILE', help: 'The zip file to write.' };
+
+export const scorm: Command = {
+  name: 'scorm',
+  positional: 'FILE',
+  summary: 'Write a SCORM 1.2 package for a course site.',
+  help:
+    'FILE is a lesson, challenge or course file. It can also be the id of a built-in lesson, ' +
+    'challenge or round, a unit such as unit-quorums, or "all".',
+  example: 'scorm unit-quorums',
+  exitCodes: { 0: 'The package was written.' },
+  flags: { '--out': { ...outFlag, default: 'NAME-scorm.zip, named after the input' } },
+  async run(cli, given) {
+    const [file = ''] = given.positionals;
+    const material = await loadMaterial(cli, file);
+    if (!material.ok) return badInput(cli, material.problem);
+    const { id, isBuiltIn } = material.value;
+    const name = isBuiltIn ? id : basename(file).replace(/(\.(lesson|challenge|course))?\.txt$/i, '');
+    const out = given.value('--out') ?? `${name}-scorm.zip`;
+    const code = await write(cli, out, (page) => scormZip(page, material.value));
+    if (code === exit.asExpected)
+      for (const setting of listSiteSettings(material.value.kind))
+        cli.out(`In Moodle, set “${setting.name}” to “${setting.value}”. ${setting.reason}\n`);
+    return code;
+  },
+};
+
+export const zip: Command = {
+  name: 'zip',
+  summary: 'Write the whole page as a zip file.',
+  help: 'Unpack it on a web server, for example in a network without access to the internet.',
+  example: 'zip --out site.zip',
+  exitCodes: { 0: 'The zip file was written.' },
+  flags: { '--out': { ...outFlag, default: DEFAULT_ZIP } },
+  run: (cli, given) => write(cli, given.value('--out') ?? DEFAULT_ZIP, (page) => accept(pageZip(page))),
+};
+
+async function loadMaterial(cli: Cli, file: string): Promise<Checked<Material>> {
+  const root = cli.root ?? '.';
+  const path = orderLessons(courseFiles(root, 'lesson'));
+  const rounds = listAssignedRounds(await listPractice());
+  const builtIn = builtInMaterial(path, inOrder(courseFiles(root, 'challenge'), path), rounds);
+  const text = cli.readText(file, LINK_LIMITS.bytes);
+  if (text.ok)
+    return playMaterial(text.value, builtIn).then(accept, (error) =>
+      refuse(`${toProblem(error).problem} of ${file}`),
+    );
+  const named = builtIn.find(({ id }) => id === normaliseId(file));
+  if (named !== undefined) return accept(named);
+  const offered = offerIds(
+    builtIn.map(({ id }) => id),
+    file,
+  );
+  return refuse(`expected a file or a built-in id (${offered}), ${text.problem}, at ${file}`);
+}
+
+/** Throws the first mistake. */
+async function playMaterial(whole: string, builtIn: readonly Material[]): Promise<Material> {
+  const { material, files } = readCustom(whole, builtIn);
+  for (const { kind, text } of files)
+    if (kind === 'challenge') await beginGame(readChallenge({ id: '', text }));
+    else for await (const _step of playLesson(text, {}));
+  return material;
+}
+
+async function write(cli: Cli, out: string, make: (page: PageFiles) => Checked<Uint8Array>): Promise<number> {
+  const page = readPage(cli, (await cli.builtPage?.()) ?? 'dist');
+  const bytes = page.ok ? make(page.value) : page;
+  if (!bytes.ok) return badInput(cli, bytes.problem);
+  const written = cli.writeText(out, bytes.value);
+  if (!written.ok) return badInput(cli, formatWriteError(written.problem, out));
+  cli.out(`wrote ${out}, ${(bytes.value.length / 1e6).toFixed(1)} MB\n`);
+  return exit.asExpected;
+}
+
+/** The largest file of the page has a few megabytes. */
+const MAX_BYTES = 16_777_216;
+
+function readPage(cli: Cli, folder: string): Checked<PageFiles> {
+  const list = cli.readText(join(folder, LIST), MAX_BYTES);
+  const files = new Map<string, Uint8Array>();
+  for (const path of [...Object.keys(list.ok ? JSON.parse(list.value) : {}), LIST]) {
+    const bytes = cli.readBytes(join(folder, path), MAX_BYTES);
+    if (!bytes.ok) return refuse(`expected the built page, ${bytes.problem}, at ${join(folder, path)}`);
+    // The copy frees the buffer, which is as large as the limit.
+    files.set(path, new Uint8Array(bytes.value));
+  }
+  return accept(files);
+}

@@ -1,0 +1,104 @@
+/** What a teacher can assign: a round of practice, or a built-in or own lesson, challenge or course. */
+
+import type { Challenge } from '../../../course/challenges/model/challenge.ts';
+import { listChapters } from '../../../course/path/model/chapters.ts';
+import { paddedText, readCourse } from '../../../course/path/model/course.ts';
+import { arrangeLessons } from '../../../course/path/model/curriculum.ts';
+import {
+  type CustomKind,
+  customId,
+  forStudents,
+  type ItemKind,
+  kindOfText,
+} from '../../../course/path/model/custom-file.ts';
+import type { CourseFile, LessonOutline } from '../../../course/path/model/path.ts';
+import { readLanguage, readScript } from '../../../course/script/model/lines.ts';
+import { unknownItemError } from '../../../course/script/model/mistake.ts';
+import type { AssignedRound } from '../../../practice/model/assigned.ts';
+
+export const CHAPTER_PREFIX = 'lecture-';
+
+export interface Material extends CourseFile {
+  /** A round has no file, so its text is empty. */
+  readonly kind: CustomKind | 'round';
+  readonly title: string;
+  readonly isBuiltIn: boolean;
+}
+
+/** Each unit, the whole course as `all`, each chapter, and then each lesson, challenge and round. */
+export function builtInMaterial(
+  path: readonly LessonOutline[],
+  challenges: readonly Challenge[],
+  rounds: readonly AssignedRound[] = [],
+): readonly Material[] {
+  const linesOf = (lessons: readonly { readonly id: string }[]): readonly string[] => [
+    ...lessons.map(({ id }) => `=== lesson: ${id}`),
+    ...challenges
+      .filter(({ lesson }) => lessons.some(({ id }) => id === lesson))
+      .map(({ id }) => `=== challenge: ${id}`),
+  ];
+  const units = arrangeLessons(path).map(({ id, title, lessons }) => ({
+    id: `unit-${id}`,
+    title,
+    lines: linesOf(lessons),
+  }));
+  const all = { id: 'all', title: 'The whole course', lines: units.flatMap(({ lines }) => lines) };
+  const chapters = listChapters(path).map(({ id, title, lessons }) => ({
+    id: `${CHAPTER_PREFIX}${id}`,
+    title: `Lecture ${id}: ${title}`,
+    lines: linesOf(lessons),
+  }));
+  const courses = [...units, all, ...chapters].map(({ id, title, lines }) => ({
+    id,
+    title,
+    text: [`# ${title}`, 'licence: CC BY 4.0', '', ...lines, ''].join('\n'),
+  }));
+  const as =
+    (kind: Material['kind']) =>
+    ({ id, title, text }: Omit<Material, 'kind' | 'isBuiltIn'>) => ({
+      id,
+      title,
+      text,
+      kind,
+      isBuiltIn: true,
+    });
+  return [
+    ...courses.map(as('course')),
+    ...arrangeLessons(path).flatMap(({ lessons }) => lessons.map(as('lesson'))),
+    ...challenges.map(as('challenge')),
+    ...rounds.map((round) => as('round')({ ...round, text: '' })),
+  ];
+}
+
+export interface CustomMaterial {
+  readonly material: Material;
+  /** The caller plays them, so that no mistake waits for a class. Empty lines keep the lines' numbers. */
+  readonly files: readonly { readonly kind: ItemKind; readonly text: string }[];
+}
+
+/** Reads a teacher's file. Throws a `Mistake`. */
+export function readCustom(text: string, builtIn: readonly Material[]): CustomMaterial {
+  const [id, kind] = [customId(text), kindOfText(text) ?? 'lesson'];
+  const { title, items } =
+    kind === 'course'
+      ? readCourse(text)
+      : { title: readScript(text).head.text, items: [{ kind, id, text, line: 0 }] };
+  const files = items.flatMap((item) => {
+    if (item.text !== null) return { kind: item.kind, text: paddedText(item.text, item.line) };
+    const ofKind = builtIn.filter((material) => material.kind === item.kind);
+    if (ofKind.some((material) => material.id === item.id)) return [];
+    throw unknownItemError(item, ofKind);
+  });
+  return { material: { id, kind, title, text, isBuiltIn: false }, files };
+}
+
+/** The students' copy. One lesson or challenge becomes a course of one, so that it leads to no other. */
+export function asCourse({ id, kind, title, text, isBuiltIn }: Material): string {
+  // A package names a round by its id.
+  if (kind === 'round') return id;
+  if (kind === 'course') return forStudents(text);
+  if (isBuiltIn) return `# ${title}\n=== ${kind}: ${id}\n`;
+  const language = readLanguage(readScript(text).head);
+  const head = language ? `# ${title}\nlanguage: ${language}` : `# ${title}`;
+  return `${head}\n=== ${kind}\n${forStudents(text)}`;
+}

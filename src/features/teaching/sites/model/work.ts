@@ -1,0 +1,203 @@
+/**
+ * A student's work in a package: its score, and the text that a course site keeps in `cmi.suspend_data`. The
+ * text has a word for each lesson and each solved challenge, and then the hand-ins as `grade` finds them:
+ * `election:srw-r split-the-vote:solved edition=4 hand-in=3.…`. It has nothing that a CSV would have to
+ * quote.
+ */
+
+import { EDITION } from '../../../../core/scenario/edition.ts';
+import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
+import { handInHash, handInsInLinks } from '../../../course/challenges/model/hand-in-link.ts';
+import { type CourseFile, readOptionalSteps, readStepIds } from '../../../course/path/model/path.ts';
+import { type LessonProgress, OUTCOMES, type StepOutcomes } from '../../../course/path/model/progress.ts';
+import {
+  ADDED_IN_EDITION,
+  isBuiltInLesson,
+  releasedSteps,
+} from '../../../course/path/model/released-steps.ts';
+import { readScript } from '../../../course/script/model/lines.ts';
+
+/** SCORM 1.2 gives `cmi.suspend_data` this many characters. */
+export const ROOM = 4_096;
+
+export interface Work {
+  readonly lessons: LessonProgress;
+  readonly solved: readonly string[];
+  /** For each challenge the best game that solves it, or else the last try. */
+  readonly handIns: readonly HandIn[];
+  /** The edition in which it was begun, if that is an earlier one. Edition 3 did not write its number. */
+  readonly edition?: number;
+  /** The last edition in which such work was continued. Editions up to 6 did not write this. */
+  readonly continued?: number;
+  /** The work on files that the package no longer has. `words` are by id. */
+  readonly earlier?: {
+    readonly words: Readonly<Record<string, string>>;
+    readonly handIns: readonly HandIn[];
+  };
+}
+
+/** Null for an optional step, which does not count. */
+type Asks = boolean | null;
+
+/** A lesson or a challenge of the package. */
+export interface PackagePart {
+  readonly id: string;
+  /** For each step of a lesson, in the order of their ids, whether it asks. Null for a challenge. */
+  readonly asks: readonly Asks[] | null;
+}
+
+export function stepsWithQuestions({ text }: CourseFile): readonly Asks[] {
+  const { sections } = readScript(text);
+  const ids = readStepIds(sections);
+  const asks = sections.map(({ lines }) => lines.some(({ key }) => key === 'ask' || key === 'task'));
+  const optional = readOptionalSteps(sections);
+  const indices = ids.map((_, at) => ids.indexOf(at + 1));
+  return indices.map((index) => (optional[index] ? null : asks[index] === true));
+}
+
+/** From the least to the best. */
+const STATUSES = ['incomplete', 'completed', 'passed'] as const;
+
+export interface ScormResult {
+  /** From 0 to 100. */
+  readonly score: number;
+  readonly status: (typeof STATUSES)[number];
+}
+
+/**
+ * Work is scored on the course in which it was begun, and on those in which it may have been continued. The
+ * best result counts. So an upgrade alone changes no result.
+ */
+export function computeResult(parts: readonly PackagePart[], work: Work): ScormResult {
+  const results = listEditions(work).map((edition) => scoreParts(asReleased(parts, edition), work));
+  const best = STATUSES.findLast((status) => results.some((result) => result.status === status));
+  return { score: Math.max(...results.map(({ score }) => score)), status: best ?? 'incomplete' };
+}
+
+/** Work that names no later edition may have been continued up to edition 6. */
+export function listEditions({ edition = EDITION, continued }: Work): readonly number[] {
+  if (continued === undefined) return [edition, Math.max(edition, 6)];
+  const later = Array.from({ length: EDITION - 6 }, (_, at) => 7 + at);
+  return [edition, ...later.filter((other) => other > edition && other <= continued)];
+}
+
+function asReleased(parts: readonly PackagePart[], edition: number): readonly PackagePart[] {
+  const released = parts.flatMap((part) => {
+    if ((ADDED_IN_EDITION.get(part.id) ?? 0) > edition) return [];
+    const steps = releasedSteps(part.id, edition);
+    if (steps === undefined) return part;
+    return { ...part, asks: [...steps].map((step) => (step === '-' ? null : step === '?')) };
+  });
+  // A teacher may have replaced the whole package.
+  return released.length > 0 ? released : parts;
+}
+
+function hasBuiltInLesson(parts: readonly PackagePart[]): boolean {
+  return parts.some(({ id }) => isBuiltInLesson(id));
+}
+
+/** All parts weigh the same. A lesson gives the share of its questions that were answered right. */
+function scoreParts(parts: readonly PackagePart[], { lessons, solved }: Work): ScormResult {
+  const all = parts.map(({ id, asks }) => {
+    if (asks === null) return { isDone: solved.includes(id), share: Number(solved.includes(id)) };
+    const outcomes = asks.map((_, at) => lessons[id]?.[at + 1]);
+    const answers = outcomes.filter((_, at) => asks[at]);
+    const isDone = outcomes.every((outcome, at) => outcome !== undefined || asks[at] === null);
+    const right = answers.filter((answer) => answer === 'right').length;
+    return { isDone, share: answers.length === 0 ? Number(isDone) : right / answers.length };
+  });
+  const share = all.reduce((sum, part) => sum + part.share, 0) / all.length;
+  // Only faultless work gets 100.
+  const score = share === 1 ? 100 : Math.min(99, Math.round(100 * share));
+  return {
+    score,
+    status: all.some(({ isDone }) => !isDone) ? 'incomplete' : share === 1 ? 'passed' : 'completed',
+  };
+}
+
+export interface SerialisedWork {
+  readonly text: string;
+  /** The challenges whose hand-in found no room. */
+  readonly leftOut: readonly string[];
+}
+
+/** What the score needs always comes first. Solutions follow, then earlier ones, then tries. */
+export function serialiseWork(
+  parts: readonly PackagePart[],
+  { lessons, solved, handIns, earlier, edition = EDITION, continued }: Work,
+): SerialisedWork {
+  const words = parts.flatMap(({ id, asks }) => {
+    if (asks === null) return solved.includes(id) ? `${id}:solved` : [];
+    return lessons[id] ? `${id}:${asks.map((_, at) => lessons[id]?.[at + 1]?.[0] ?? '-').join('')}` : [];
+  });
+  words.push(...Object.entries(earlier?.words ?? {}).map((word) => word.join(':')));
+  if (words.length > 0 && hasBuiltInLesson(parts) && edition > 3) words.push(`edition=${edition}`);
+  if (continued !== undefined) words.push(`continued=${continued}`);
+  const links = [...handIns, ...(earlier?.handIns ?? [])]
+    .map((entry) => {
+      const [id, link] = [entry.handIn.challenge, handInHash(entry).replace(/^.*\?/, '')];
+      const group = solved.includes(id) ? 0 : earlier?.words[id] === 'solved' ? 1 : 2;
+      return { id, link, rank: link.length + group * ROOM };
+    })
+    .sort((a, b) => a.rank - b.rank);
+  let text = words.join(' ').slice(0, ROOM);
+  const leftOut: string[] = [];
+  for (const { id, link } of links) {
+    const longer = `${text} ${link}`.trim();
+    if (longer.length <= ROOM) text = longer;
+    else if (parts.some((part) => part.id === id)) leftOut.push(id);
+  }
+  return { text, leftOut };
+}
+
+/** Skips what is damaged, and hand-ins with another name. */
+export function parseWork(text: string, parts: readonly PackagePart[], student: string): Work {
+  const said = new Map(
+    [...text.matchAll(/(?:^| )([a-z0-9-]+):([a-z-]+)/g)].map(([, id, word]) => [id, word]),
+  );
+  const lessons = parts.flatMap(({ id, asks }) =>
+    asks && said.has(id) ? [[id, parseSteps(said.get(id))]] : [],
+  );
+  const isPart = (id: string | undefined): boolean => parts.some((part) => part.id === id);
+  const all = handInsInLinks(text)
+    .flatMap((result) => (result.ok && result.value.version === 2 ? result.value : []))
+    .filter(({ handIn }) => handIn.name === student);
+  const words = [...said].filter(([id]) => !isPart(id));
+  // Up to edition 6, a package wrote its edition only if it had a lesson of edition 3.
+  const unwritten = parts.some(({ id }) => releasedSteps(id, 3) !== undefined) ? 3 : 6;
+  const edition = Number(/ edition=(\d+)/.exec(text)?.[1] ?? unwritten);
+  const continued = / continued=(\d+)/.exec(text)?.[1];
+  const earlier = {
+    words: Object.fromEntries(words),
+    handIns: all.filter(({ handIn }) => !isPart(handIn.challenge)),
+  };
+  return {
+    lessons: Object.fromEntries(lessons),
+    solved: parts.flatMap(({ id }) => (said.get(id) === 'solved' ? id : [])),
+    handIns: all.filter(({ handIn }) => isPart(handIn.challenge)),
+    ...(said.size > 0 && hasBuiltInLesson(parts) && edition < EDITION && { edition }),
+    ...(continued !== undefined && { continued: Number(continued) }),
+    ...(words.length + earlier.handIns.length > 0 && { earlier }),
+  };
+}
+
+export function parseSteps(letters = ''): StepOutcomes {
+  const outcomes = [...letters].map((letter, at) => [
+    at + 1,
+    OUTCOMES.find((outcome) => outcome[0] === letter),
+  ]);
+  return Object.fromEntries(outcomes.filter(([, outcome]) => outcome !== undefined));
+}
+
+/** A game takes the place of the kept one, unless that solves the challenge and this one is not better. */
+export function withGame(work: Work, game: HandIn, isBest: boolean): Work {
+  const { challenge, verdict, turns } = game.handIn;
+  const others = work.handIns.filter(({ handIn }) => handIn.challenge !== challenge);
+  const isKept = others.length < work.handIns.length;
+  if (work.solved.includes(challenge) && (verdict !== 'solved' || (isKept && !isBest))) return work;
+  return {
+    ...work,
+    solved: verdict === 'solved' ? [...new Set([...work.solved, challenge])] : work.solved,
+    handIns: turns.length + game.handIn.hints === 0 ? others : [...others, game],
+  };
+}

@@ -1,0 +1,179 @@
+/** The three ways to a class: a link, a package for a course site, and the page for a server of one's own. */
+
+import { type ReactElement, useId, useState } from 'react';
+import * as v from 'valibot';
+import { ToolCard } from '../../../../app/parts/teach/tool-screen.tsx';
+import { useEntryState } from '../../../../app/routes/kept.ts';
+import { routes } from '../../../../app/routes/routes.ts';
+import { Button } from '../../../../app/widgets/button.tsx';
+import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
+import { download, fileName } from '../../../../app/widgets/download.ts';
+import { NumberEntry } from '../../../../app/widgets/fields/number-entry.tsx';
+import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
+import { wholeSentence } from '../../../../core/text/names.ts';
+import { challenges } from '../../../course/challenges/ui/built-in.ts';
+import { forStudents } from '../../../course/path/model/custom-file.ts';
+import { hashOfFile } from '../../../course/path/model/file-link.ts';
+import { assignedHash } from '../../../practice/ui/route.ts';
+import type { Material } from '../model/material.ts';
+import { isInScorm, LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
+import { listSiteSettings } from '../model/settings.ts';
+
+const SEEDS = { min: 0, max: 2 ** 32 - 1, decimals: 0 };
+
+export function AsLink({ material }: { readonly material: Material }) {
+  const { id, kind, text } = material;
+  const [seed, setSeed] = useEntryState(`seed of ${id}`, v.nullable(v.number()), 42);
+  const [said, say] = useState('');
+  const field = useId();
+  const hasSeeds = challenges.some((challenge) => challenge.id === id && challenge.seed === 'any');
+  const hash = materialHash(material, hasSeeds ? (seed ?? undefined) : undefined);
+  const copy = async (link: string) =>
+    say((await copyText(link)) ? 'The link has been copied.' : COPY_REFUSED);
+  return (
+    <ToolCard figure="link" title="As a link">
+      <p>
+        Students do not need an account.{' '}
+        {kind === 'round'
+          ? 'Each student makes six decisions in a run of their own, and sees the answers after submitting.'
+          : 'Their progress stays in their browser, and they send you their solution to each challenge.'}
+      </p>
+      {hasSeeds && (
+        <div className="actions">
+          <label htmlFor={field}>Seed</label>{' '}
+          <NumberEntry id={field} range={SEEDS} value={seed} size={10} onChange={setSeed} />
+        </div>
+      )}
+      {hash !== null && (
+        <div className="actions">
+          <Button look="primary" onClick={() => copy(new URL(hash, location.href).href)}>
+            Copy the link
+          </Button>
+          <a className="button" href={hash}>
+            Open it as a student
+          </a>
+        </div>
+      )}
+      {kind !== 'round' && (
+        <a
+          className="link"
+          href={`data:text/plain;charset=utf-8,${encodeURIComponent(text)}`}
+          download={`${id}.${kind}.txt`}
+        >
+          Download its file to edit it
+        </a>
+      )}
+      <p role="status">{said}</p>
+    </ToolCard>
+  );
+}
+
+function materialHash({ id, kind, text, isBuiltIn }: Material, seed: number | undefined): string | null {
+  if (kind === 'round') return assignedHash(id);
+  if (!isBuiltIn || kind === 'course') return hashOfFile(forStudents(text), kind);
+  if (kind === 'lesson') return routes.lesson.hash({ lesson: id });
+  return routes.challenge.hash({ id, seed, homework: 1 });
+}
+
+export function AsScorm({ material }: { readonly material: Material }) {
+  const { id, kind, title, isBuiltIn } = material;
+  return (
+    <ToolCard figure="grades" title="For a course site">
+      <p>
+        Upload the package as SCORM 1.2. The site stores each student’s score and progress, and the moves of
+        about ten challenges.
+      </p>
+      <SaveZip
+        label="Save the SCORM package"
+        name={`${fileName(isBuiltIn ? id : title, 'scorm')}.zip`}
+        needs={isInScorm}
+        make={(page) => scormZip(page, material)}
+      />
+      <p className="hint">
+        <strong>A student can forge the score that a browser reports.</strong> If the grade matters, export
+        the site’s data and <a href="#/teach/grade">grade the moves again</a>.
+      </p>
+      <code className="inset">npx quorumscope scorm {isBuiltIn ? id : `mine.${kind}.txt`}</code>
+    </ToolCard>
+  );
+}
+
+export function SiteSettings({ kind }: Pick<Material, 'kind'>): ReactElement {
+  return (
+    <section className="surface box">
+      <h2>Settings to change when you add the package to Moodle</h2>
+      <dl className="cards large">
+        {listSiteSettings(kind).map(({ name, value, reason }) => (
+          <div key={name} className="inset">
+            <dt>
+              {name}: <strong>{value}</strong>
+            </dt>
+            <dd className="muted">{reason}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+export function WholePage() {
+  return (
+    <ToolCard figure="site" title="For a closed network">
+      <p>
+        One zip contains the whole page with all its lessons and labs. You can unpack it on any web server,
+        and it never contacts another host.
+      </p>
+      <SaveZip label="Save the page as a zip" name="quorumscope.zip" make={(page) => accept(pageZip(page))} />
+      <code className="inset">npx quorumscope zip</code>
+    </ToolCard>
+  );
+}
+
+interface SaveZipProps {
+  readonly label: string;
+  readonly name: string;
+  readonly needs?: (path: string) => boolean;
+  readonly make: (page: PageFiles) => Checked<Uint8Array<ArrayBuffer>>;
+}
+
+const PACKING = 'Packing …';
+
+function SaveZip({ label, name, needs = () => true, make }: SaveZipProps) {
+  const [said, say] = useState('');
+  const save = async () => {
+    if (said === PACKING) return;
+    say(PACKING);
+    const page = await pageFiles(needs);
+    const zip = page.ok ? make(page.value) : page;
+    if (!zip.ok) return say(wholeSentence(zip.problem));
+    download(name, new Blob([zip.value], { type: 'application/zip' }), '');
+    say(`The size of ${name} is ${(zip.value.length / 1e6).toFixed(1)} MB.`);
+  };
+  return (
+    <div className="actions">
+      <Button onClick={save}>{label}</Button>
+      <p role="status">{said}</p>
+    </div>
+  );
+}
+
+/**
+ * Fetches the files of this page from its own server. Each must have the digest that the build has listed.
+ */
+async function pageFiles(needs: (path: string) => boolean): Promise<Checked<PageFiles>> {
+  try {
+    const list = await fetchBytes(LIST, '');
+    const digests: Readonly<Record<string, string>> = JSON.parse(new TextDecoder().decode(list));
+    const files = Object.entries(digests)
+      .filter(([path]) => needs(path))
+      .map(async ([path, digest]) => [path, await fetchBytes(path, digest)] as const);
+    return accept(new Map([...(await Promise.all(files)), [LIST, list]]));
+  } catch {
+    return refuse('some files of this page are missing or changed on the server, so use the command below');
+  }
+}
+
+async function fetchBytes(path: string, integrity: string): Promise<Uint8Array> {
+  const answer = await fetch(`./${path}`, { integrity, cache: 'no-cache' });
+  return new Uint8Array(await answer.arrayBuffer());
+}

@@ -1,0 +1,99 @@
+/** A teacher makes a challenge in the sandbox, and a student solves it from the link of a course. */
+import { expect, type Page } from '@playwright/test';
+import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
+import { judgement, pressTurns, waitUntilIdle } from '../../../../../test/e2e/support/course.ts';
+import { journey, test } from '../../../../../test/e2e/support/journey.ts';
+import { openPage } from '../../../../../test/e2e/support/open.ts';
+import { button, crash, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
+
+const TASK = '让客户端一直等待。<b>';
+
+const file = (page: Page) => page.getByRole('textbox', { name: 'The file' });
+const preview = (page: Page) => page.frameLocator('iframe');
+const finding = (page: Page) => page.locator('[data-finding]');
+
+async function replace(page: Page, old: RegExp, text: string): Promise<void> {
+  await file(page).fill((await file(page).inputValue()).replace(old, text));
+}
+
+test(
+  'writing',
+  journey({
+    'two crashes in the sandbox become a challenge': async (page) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await openPage(page, '#/pbft/proving-ground');
+      await crash(page, 1);
+      await crash(page, 2);
+      await button(page, 'Teach with it').click();
+      await page.getByRole('button', { name: /^Make a challenge/ }).click();
+      await expect(file(page)).toHaveValue(/par: 2 moves[\s\S]*move: R2: Crash/);
+      await replace(page, /^task: .*/m, `task: ${TASK}`);
+      await expect(preview(page).getByRole('heading', { level: 1 })).toHaveText(TASK);
+      await expect(file(page)).toBeFocused();
+      await expectNoAxeViolations(page.locator('.write-file'));
+    },
+    'a button inserts a rule, one Undo takes it back, and a wrong par is corrected': async (page) => {
+      await button(page, 'Rule').click();
+      await page.getByRole('button', { name: /^The par/ }).click();
+      await page.keyboard.insertText('many');
+      await expect(finding(page)).toHaveAttribute('data-finding', 'mistake');
+      await page.keyboard.press('ControlOrMeta+z');
+      await expect(file(page)).toHaveValue(/par: 2 moves/);
+      await replace(page, /2 moves/, '5 moves');
+      await button(page, 'Correct it').click();
+      await expect(finding(page)).toHaveCount(0);
+    },
+    'moves in the preview become the solution, and the draft outlasts a reload': async (page) => {
+      await page.reload();
+      for (const replica of [0, 3]) {
+        await expect(preview(page).locator('main')).toHaveAttribute('data-busy', 'false');
+        await preview(page).locator(`[data-replica="${replica}"]`).press('Enter');
+        await preview(page).getByRole('button', { name: 'Crash', exact: true }).click();
+      }
+      for (let waits = 0; waits < 5; waits++) {
+        await expect(preview(page).locator('main')).toHaveAttribute('data-busy', 'false');
+        await preview(page).getByRole('button', { name: /^Wait/ }).click();
+      }
+      await button(page, 'Keep my moves as the solution').click();
+      expect(await textOf(await savedBy(button(page, 'Save the file')))).toMatch(
+        /等待[\s\S]*move: R3: Crash/,
+      );
+    },
+    'seeds that change nothing get a warning, also those of a class list': async (page) => {
+      await replace(page, /^task:/m, 'seed: by name\ntask:');
+      await expect(finding(page)).toHaveAttribute('data-finding', 'seed');
+      await button(page, 'Try the seeds').click();
+      const buffer = Buffer.from('Name,ID\nAda Day,1001\nBob Roy,1002\n');
+      await page.getByLabel('Class list').setInputFiles({ name: 'class.csv', mimeType: 'text/csv', buffer });
+      await expect(page.getByRole('dialog')).toContainText('4 of 4 seeds');
+      const empty = { name: 'empty.csv', mimeType: 'text/csv', buffer: Buffer.from('') };
+      await page.getByLabel('Class list').setInputFiles(empty);
+      await expect(page.getByRole('alert')).toContainText('empty.csv');
+      await expect(page.locator('[data-finding="same for all"]')).toBeVisible();
+      await expectNoAxeViolations(page.getByRole('dialog'));
+      await page.keyboard.press('Escape');
+      await replace(page, /^seed: .*\n/m, '');
+      await expect(finding(page)).toHaveCount(0);
+    },
+    'a course takes the draft, and its link leads a student through it': async (page) => {
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+      await page.goto('./#/write?example=course');
+      await expect(file(page)).toHaveValue(/^===/m);
+      await file(page).fill('# Week 1\ntext: Welcome.');
+      await button(page, 'Lesson or challenge').click();
+      await page.getByRole('button', { name: /^My challenge/ }).click();
+      await expect(page.locator('main')).toHaveAttribute('data-busy', 'false');
+      await button(page, 'Copy the students’ link').click();
+      await expect(page.getByText('Copied.')).toBeVisible();
+      await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+      await expect(page.getByRole('heading', { name: '0 of 1 done' })).toBeVisible();
+      await expectNoAxeViolations(page);
+      await page.getByRole('link', { name: 'Start' }).click();
+      await waitUntilIdle(page);
+      await pressTurns(page, ['R1: Crash', 'R2: Crash', ...Array(5).fill('Wait')]);
+      await expect(judgement(page)).toHaveAttribute('data-outcome', 'solved');
+      await button(page, 'To the course').click();
+      await expect(page.getByRole('heading', { name: '1 of 1 done' })).toBeVisible();
+    },
+  }),
+);

@@ -1,4 +1,0 @@
-/** One cut of the network under several protocols: consistent, or available? */
-import type { Lab } from '../lab.ts';
-
-export const cut: Lab = { id: 'cut', order: 30 };

@@ -1,4 +1,0 @@
-/** Replicas in cities, and what the distances between them cost a payment. */
-import type { Lab } from '../lab.ts';
-
-export const map: Lab = { id: 'map', order: 40 };
