@@ -1,6 +1,6 @@
 /**
- * A lab is one folder and one line in registry.ts. Its `index.ts` is pure and exports a {@link Lab}. Each
- * program finds the part that only it can run by the file's name, so no bundle carries the others:
+ * A feature is one folder and one line in registry.ts. Its `index.ts` is pure and exports a {@link Feature}.
+ * Each program finds the part that only it can run by the file's name, so no bundle carries the others:
  * `ui/index.ts` is for the page, `service.ts` for the engine's worker, `cli/command.ts` for the command line.
  */
 
@@ -8,12 +8,14 @@ import type { LedgerModule } from '../core/ledger/module.ts';
 import type { Questions } from '../core/scenario/questions.ts';
 import type { ScenarioSource } from '../core/scenario/schema.ts';
 
-export interface Lab {
-  /** The name of its folder. Its page is at `#/ID`. */
+export interface Feature {
+  /** The name of its folder. A lab's page is at `#/ID`. */
   readonly id: string;
+  /** A lab is in the list of labs. No other feature imports it, so it can be removed alone. */
+  readonly isLab?: true;
   /** Each further page is at `#/PATH`, and takes the addresses below it. Its `ui/index.ts` has the pages. */
   readonly paths?: readonly string[];
-  /** The catalogue and the ledger list the labs by this number, the smallest first. */
+  /** The catalogue and the ledger list the features by this number, the smallest first. */
   readonly order: number;
   /** What it adds to the catalogue. */
   readonly scenarios?: readonly ScenarioSource[];
@@ -23,7 +25,7 @@ export interface Lab {
   readonly featured?: readonly string[];
   /** True if its `cli/command.ts` exports a `command` for the command line. */
   readonly hasCommand?: true;
-  /** What it adds to the ledger. The module has the lab's id. */
+  /** What it adds to the ledger. The module has the feature's id. */
   readonly ledger?: LedgerModule;
   /** True if its `narrator.ts` explains the runs that use its ledger module (src/session/run/narrator.ts). */
   readonly hasNarrator?: true;

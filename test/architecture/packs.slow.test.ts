@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { fromRoot, ROOT } from '../../scripts/run.mjs';
 import { packs } from '../../src/assembly/protocols.ts';
 import { courseFiles } from '../../src/features/course/cli/course-text.ts';
-import { labs } from '../../src/registry/features.ts';
+import { features, labs } from '../../src/registry/features.ts';
 import { targetOf } from './rules/imports.ts';
 import { allSources, literalText, type Source, sourceOf, walk } from './source.ts';
 
@@ -83,7 +83,7 @@ test('the core names no protocol, also none that lessons need', () => {
 });
 
 test.each([
-  ['features', 'src/registry/registry.ts', ofLabs],
+  ['features', 'src/registry/registry.ts', features.map(({ id }) => ({ path: `src/features/${id}` }))],
   ['protocols', 'src/protocols/registry.ts', ofProtocols],
 ])('the registry of %s has one line for each folder', (kind, registry, registered) => {
   const entries = readdirSync(fromRoot(`src/${kind}`), { withFileTypes: true });

@@ -1,4 +1,4 @@
 /** The page of the search for attacks. The search itself is in src/explore/attack. */
-import type { Lab } from '../../registry/feature.ts';
+import type { Feature } from '../../registry/feature.ts';
 
-export const attack: Lab = { id: 'attack', order: 60 };
+export const attack: Feature = { id: 'attack', order: 60, isLab: true };

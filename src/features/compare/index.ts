@@ -1,10 +1,11 @@
 /** Several protocols under the same conditions: in a race, under a steady load, and all in one table. */
-import type { Lab } from '../../registry/feature.ts';
+import type { Feature } from '../../registry/feature.ts';
 
-export const compare: Lab = {
+export const compare: Feature = {
   id: 'compare',
   paths: ['throughput', 'choose'],
   order: 45,
+  isLab: true,
   hasCommand: true,
   figures: ['protocols', 'throughput', 'connections'],
 };

@@ -1,4 +1,4 @@
 /** One cut of the network under several protocols: consistent, or available? */
-import type { Lab } from '../../registry/feature.ts';
+import type { Feature } from '../../registry/feature.ts';
 
-export const cut: Lab = { id: 'cut', order: 30 };
+export const cut: Feature = { id: 'cut', order: 30, isLab: true };

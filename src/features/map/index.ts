@@ -1,4 +1,4 @@
 /** Replicas in cities, and what the distances between them cost a payment. */
-import type { Lab } from '../../registry/feature.ts';
+import type { Feature } from '../../registry/feature.ts';
 
-export const map: Lab = { id: 'map', order: 40 };
+export const map: Feature = { id: 'map', order: 40, isLab: true };

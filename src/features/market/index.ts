@@ -1,14 +1,15 @@
 /** A market for options and contracts on the replicated ledger. */
-import type { Lab } from '../../registry/feature.ts';
+import type { Feature } from '../../registry/feature.ts';
 import { marketModule } from './model/ledger.ts';
 import { applicationBugs, twoBrowsers } from './scenarios/application-bugs.ts';
 import { tradingDay } from './scenarios/trading-day.ts';
 import { haltedMarket, lyingOracles } from './scenarios/wrong-prices.ts';
 
-export const market: Lab = {
+export const market: Feature = {
   id: 'market',
   paths: ['contracts', 'collateral'],
   order: 10,
+  isLab: true,
   ledger: marketModule,
   hasNarrator: true,
   hasPhrases: true,

@@ -1,4 +1,4 @@
 /** Races between miners: how many blocks make a payment safe? */
-import type { Lab } from '../../registry/feature.ts';
+import type { Feature } from '../../registry/feature.ts';
 
-export const mining: Lab = { id: 'mining', order: 50 };
+export const mining: Feature = { id: 'mining', order: 50, isLab: true };

@@ -1,10 +1,11 @@
 /** A rollup on the replicated ledger: who can lie about it, and what that costs. */
 
-import type { Lab } from '../../registry/feature.ts';
+import type { Feature } from '../../registry/feature.ts';
 import { rollupModule } from './model/ledger.ts';
-export const rollup: Lab = {
+export const rollup: Feature = {
   id: 'rollup',
   order: 20,
+  isLab: true,
   ledger: rollupModule,
   hasCommand: true,
   hasPhrases: true,
