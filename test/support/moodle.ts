@@ -15,6 +15,22 @@ export function gradesIn(file: Uint8Array | string, heading = 'Grade'): string {
   return rows.map((cells) => cells[header.indexOf(heading)] || '_').join(' ');
 }
 
+/** The same for a gradebook after the import of a saved file, which may lack its unchanged rows. */
+export function gradesAfterImport(
+  book: Uint8Array | string,
+  saved: Uint8Array | string,
+  heading = 'Grade',
+): string {
+  const toRecords = ([header, ...rows]: string[][]) =>
+    rows.map((cells) => Object.fromEntries(header.map((key, at) => [key, cells[at]])));
+  const written = toRecords(parseCsv(saved));
+  const isSameStudent = (old, row) =>
+    Object.keys(row).every((key) => key === heading || !(key in old) || old[key] === row[key]);
+  return toRecords(parseCsv(book))
+    .map((old) => (written.find((row) => isSameStudent(old, row)) ?? old)[heading] || '_')
+    .join(' ');
+}
+
 export const ASSIGNMENT = 'Assignment: Depose the leader (Real)';
 export const EIGHT_SOLVERS = '100 100 100 100 100 100 100 100 0 0';
 

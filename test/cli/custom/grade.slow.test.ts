@@ -112,7 +112,7 @@ it('a name cannot become a formula, and more files give no more points', () => {
   const unjudged = toRow('=1+1\n.ts', refuse('expected more'));
   const failed = { ...unjudged, status: 'failed' };
   const passed = { ...failed, passed: true };
-  expect(formatCsv([unjudged]).split('\n')[1]).toMatch(/^"'=1\+1 .ts",not judged,,/);
+  expect(formatCsv([unjudged], 1).split('\n')[1]).toMatch(/^"'=1\+1 .ts",not judged,,/);
   expect(
     [
       [passed, passed],

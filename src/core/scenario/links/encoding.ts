@@ -11,7 +11,7 @@ import { linkWords, moreLinkWords } from './dictionary.ts';
 import { LINK_LIMITS } from './limits.ts';
 
 /** The kind that is written. Older kinds can be read too. */
-const LINK_KIND = 3;
+export const LINK_KIND = 3;
 
 /** The session is inside an object, because a link can contain null. */
 export type DecodedLink =

@@ -52,7 +52,8 @@ it('knows the rules of a built-in challenge that was not assigned', async () => 
   const a = await createHandIn('stop-progress');
   const b = await createHandIn('pay-twice', { name: 'Bo', turns: [], verdict: 'not solved' });
   const [, row] = JSON.parse(await grade({ a, b }, '--json'));
-  expect(row).toMatchObject({ outcome: 'graded', points: 0 });
+  expect(row).toMatchObject({ outcome: 'needs a look', playedInstead: challenge('pay-twice').title });
+  expect(row).not.toHaveProperty('hasUnknownRules');
 });
 
 it.each([

@@ -178,3 +178,13 @@ it('on the page, no student’s file takes the place of the assignment or the cl
     problems: [expect.stringContaining('list.csv')],
   });
 });
+
+it.each([
+  ['Ada Lovelace\nRenée van Dyke\n', 'names.txt'],
+  ['ada lovelace\nben ito', 'names.txt'],
+  ['Dear Professor,\nSorry it is late\nAda', undefined],
+  ['Thanks', undefined],
+])('on the page, the text %j is the class list %s', async (text, name) => {
+  const { list, found } = await withFiles(NO_INPUTS, [{ path: 'names.txt', file: new Blob([text]) }], null);
+  expect([list?.name, found.length]).toEqual([name, name ? 0 : 1]);
+});

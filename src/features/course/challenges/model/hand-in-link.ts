@@ -1,8 +1,8 @@
 /** A hand-in as a link. It lies after the `#`, which a browser sends to no server. */
-import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
+import { encodeLink, LINK_KIND } from '../../../../core/scenario/links/encoding.ts';
 import { decodePieces } from '../../../../core/scenario/links/pieces.ts';
 import { type Checked, refuse } from '../../../../core/scenario/problem.ts';
-import { checkHandIn, type HandIn, type ReleasedHandIn } from './hand-in.ts';
+import { checkHandIn, type HandIn, type HandInFile, type ReleasedHandIn } from './hand-in.ts';
 
 const LINK = /hand-in=(\d{1,3})\.([\w-]*)/g;
 
@@ -23,7 +23,9 @@ export function decodeHandIn(
   kind: number,
   pieces: Iterable<string>,
   spellings?: (joined: string) => readonly string[],
-): Checked<HandIn | ReleasedHandIn> {
+): HandInFile {
+  if (kind > LINK_KIND)
+    return { ...refuse(`expected a link of kind ${LINK_KIND} or less, found ${kind}`), newer: { name: '' } };
   const decoded = decodePieces(kind, pieces, MAX_BYTES, spellings);
   if (decoded === null)
     return refuse('expected the link of a submission, found one that is cut off or changed');

@@ -64,15 +64,33 @@ const current = object({
 export type ReleasedHandIn = v.InferOutput<typeof released>;
 export type HandIn = v.InferOutput<typeof current>;
 
-export function parseHandIn(text: string): Checked<HandIn | ReleasedHandIn> {
+/** `newer` marks a refused file that a later release may have written, and holds the name in it, if any. */
+export type HandInFile = Checked<HandIn | ReleasedHandIn> & { readonly newer?: { readonly name: string } };
+
+export function parseHandIn(text: string): HandInFile {
   const json = readJson(text, limits.scenarioCharacters);
   return json.ok ? checkHandIn(json.value.value) : json;
 }
 
 /** A hand-in given as data. */
-export function checkHandIn(value: unknown): Checked<HandIn | ReleasedHandIn> {
+export function checkHandIn(value: unknown): HandInFile {
   const plain = findNonPlainDataError(value);
   if (plain !== null) return refuse(formatProblem(plain));
   const checked = check(v.is(v.object({ version: two }), value) ? current : released, value);
-  return 'fault' in checked ? refuse(formatProblem(checked.fault)) : accept(checked.value);
+  if (!('fault' in checked)) return accept(checked.value);
+  return { ...refuse(formatProblem(checked.fault)), ...findNewer(value) };
+}
+
+const anyRelease = v.object({
+  version: orQuoted(v.number()),
+  handIn: v.object({ name: v.fallback(shared.name, '') }),
+});
+
+/** A later release has a higher version, or keys that this one does not know. */
+function findNewer(value: unknown): Pick<HandInFile, 'newer'> {
+  const outline = v.safeParse(anyRelease, value);
+  if (!outline.success) return {};
+  const { version, handIn } = outline.output;
+  const hasUnknownKey = v.safeParse(current, value).issues?.some(({ expected }) => expected === 'never');
+  return version > 2 || (version === 2 && hasUnknownKey) ? { newer: handIn } : {};
 }

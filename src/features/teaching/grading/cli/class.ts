@@ -1,8 +1,7 @@
 /** What `grade` knows of the class: its list, the teacher's decisions and the deadline. */
-import { resolve } from 'node:path';
+
 import type { Arguments, Flag } from '../../../../cli/arguments.ts';
 import type { Cli } from '../../../../cli/cli.ts';
-import { identifyFile } from '../../../../cli/files.ts';
 import { readNumber } from '../../../../core/scenario/formats/numbers.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../../../core/scenario/problem.ts';
 import { type ClassList, readClassList } from '../model/class/class-list.ts';
@@ -18,7 +17,7 @@ import type { Submission } from '../model/sources/submission.ts';
 import { readTime } from '../model/sources/time.ts';
 import { classListWords } from '../model/summary.ts';
 import { isWorkbook, readWorkbook } from '../service/workbook.ts';
-import { inFile, OWN_FILES, readUpTo } from './inputs.ts';
+import { inFile, isInput, readUpTo } from './inputs.ts';
 
 export const classFlags: Readonly<Record<string, Flag>> = {
   '--class': {
@@ -31,7 +30,10 @@ export const classFlags: Readonly<Record<string, Flag>> = {
     value: 'FILE',
     help: 'Preview the new grades for this export or worksheet from your course site.',
   },
-  '--out': { value: 'FILE', help: 'Save a copy of the gradebook or class list with the new grades.' },
+  '--out': {
+    value: 'FILE',
+    help: 'Save the new grades for your course site, or in a copy of your class list.',
+  },
   '--column': {
     value: 'NAME',
     isRepeatable: true,
@@ -44,11 +46,11 @@ export const classFlags: Readonly<Record<string, Flag>> = {
     value: 'keep|zero',
     isId: true,
     help: 'Whether students without a submission keep their grade or get 0.',
-    default: 'zero',
+    default: 'keep',
   },
   '--points': {
     value: 'N',
-    help: 'Points for a solution, in the gradebook or in Gradescope.',
+    help: 'Points for a solution, in every export.',
     default: "the column's maximum if the gradebook states one, otherwise 1",
   },
   '--name-columns': {
@@ -99,7 +101,7 @@ export async function readClass(
     return refuse(`expected a time such as "2026-10-01 23:59", found ${show(time)}, at --due`);
   const points = number === null ? accept(undefined) : readNumber(number, POINTS);
   if (!points.ok) return refuse(`${points.problem}, at --points`);
-  const missing = given.value('--missing') ?? 'zero';
+  const missing = given.value('--missing') ?? 'keep';
   if (missing !== 'keep' && missing !== 'zero')
     return refuse(`expected keep or zero, found ${show(missing)}, at --missing`);
   const path = given.value('--class') ?? given.value('--gradebook');
@@ -132,7 +134,7 @@ export async function readClass(
 const NEEDS: Readonly<Record<string, readonly string[]>> = {
   '--column': ['--out', '--gradebook'],
   '--out': ['--gradebook', '--class'],
-  '--points': ['--out', '--gradebook', '--gradescope'],
+  '--points': ['--out', '--gradebook', '--csv', '--json', '--gradescope'],
   '--missing': ['--class', '--gradebook'],
   '--name-columns': ['--class', '--gradebook'],
   '--id-columns': ['--class', '--gradebook'],
@@ -146,13 +148,7 @@ function flagProblem(given: Arguments): string | null {
     Object.entries(NEEDS).find(([name, others]) => given.has(name) && !others.some(given.has)) ?? [];
   if (needs !== undefined) return `expected ${needs.join(' or ')} beside ${flag}, found nothing`;
   const out = given.value('--out');
-  const identify = (path: string): string => identifyFile(path) ?? resolve(path);
-  if (
-    out !== null &&
-    [...OWN_FILES.flatMap(given.values), ...given.positionals].some(
-      (path) => identify(path) === identify(out),
-    )
-  )
+  if (out !== null && isInput(given, out))
     return `expected a new file, found one that is read, at --out ${out}`;
   if (/\.(xlsx|ods)$/i.test(out ?? ''))
     return `expected a name that ends in .csv, because the result is CSV, found ${show(out)}, at --out`;

@@ -5,6 +5,7 @@ import { badInput, type Cli, exit, warn } from '../../../../cli/cli.ts';
 import type { Command } from '../../../../cli/command.ts';
 import { trialVariable } from '../../../../cli/custom/load.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
+import { createPointsOf } from '../model/gradebook/gradebook.ts';
 import { onOneLine } from '../model/reports.ts';
 import { buildRows } from '../model/rows.ts';
 import { classNotes, unknownChallengeWords } from '../model/summary.ts';
@@ -13,7 +14,7 @@ import { classFlags, readClass } from './class.ts';
 import { createCodeJudge, protocolFlags, searchFlagNames } from './code/judge.ts';
 import { serveProtocol } from './code/protocol.ts';
 import { serveStage } from './code/stage.ts';
-import { checkGradebook, writeGradebook } from './gradebook.ts';
+import { checkGradebook, planGradebook, writeGradebook } from './gradebook.ts';
 import { inFile, readItems } from './inputs.ts';
 import { createChallengeJudge, type Judge, NO_CODE_ASSIGNMENT } from './judge.ts';
 import { printFiles, printRows } from './output.ts';
@@ -83,7 +84,7 @@ async function gradeDownload(
   if (!found.ok) return badInput(cli, onOneLine(found.problem));
   const ofClass = await readClass(cli, given, found.value);
   if (!ofClass.ok) return badInput(cli, onOneLine(ofClass.problem));
-  const context = { ...ofClass.value, assignment: judge.assignment };
+  const context = { ...ofClass.value, assignment: judge.findAssignment(found.value) };
   // Code takes minutes to judge, so a mistake in the gradebook is reported first.
   const mistake = CODE_MODES.some(given.has) ? checkGradebook(given, found.value, context) : null;
   if (mistake !== null) return badInput(cli, onOneLine(mistake));
@@ -94,7 +95,9 @@ async function gradeDownload(
   for (const reason of new Set(mismatches))
     warn(cli, `Some code has no grade, because the assignment may be at fault: ${reason}.`);
   const rows = buildRows(all, context);
-  const notes = writeGradebook(cli, given, rows, context);
+  const gradebook = planGradebook(given, rows, context);
+  const notes = writeGradebook(cli, given, gradebook, rows, context);
+  const pointsOf = createPointsOf(gradebook, context.points);
   const unknown = unknownChallengeWords(all);
   const advice = unknown === null ? [] : [`${unknown} Use --challenge or --course.`];
   const trials = new Map(all.flatMap(({ source, trial }) => (trial ? [[source, trial]] : [])));
@@ -105,7 +108,7 @@ async function gradeDownload(
     ...(notes.ok ? notes.value : []),
     ...advice,
   ];
-  (isByFile ? printFiles : printRows)(cli, format, rows, context, lines, trials);
+  (isByFile ? printFiles : printRows)(cli, format, rows, { ...context, pointsOf }, lines, trials);
   const open = rows.filter(({ outcome }) => outcome === 'needs a look');
   const problems = [
     ...open.flatMap(({ status, because, file }) => (status === 'unreadable' ? inFile(because, file) : [])),

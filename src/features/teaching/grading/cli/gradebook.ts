@@ -12,6 +12,7 @@ import { formatCount } from '../../../../core/text/names.ts';
 import type { Titled } from '../model/assignment.ts';
 import type { ClassList, Student } from '../model/class/class-list.ts';
 import { type ColumnChoices, findTitledColumns, NEW_COLUMN } from '../model/gradebook/column.ts';
+import { fileSuffix } from '../model/gradebook/files.ts';
 import { buildGradebook, type Gradebook, listItems } from '../model/gradebook/gradebook.ts';
 import { type ColumnPreview, countChanges, describeChange, listMissing } from '../model/gradebook/preview.ts';
 import { describeRefusal } from '../model/gradebook/question.ts';
@@ -23,11 +24,13 @@ import { buildRows, type GradingContext } from '../model/rows.ts';
 import type { Submission } from '../model/sources/submission.ts';
 import { studentWords } from '../model/summary.ts';
 import type { ClassContext } from './class.ts';
+import { isInput } from './inputs.ts';
 
 const MAX_BACKUPS = 999;
 const CELL_WIDTH = 60;
 
 const REMEDIES = {
+  challenge: 'name the assignment with --challenge or --course',
   column: 'choose the column to fill with --column',
   'column or new': 'choose the column to fill with --column, or add one with --column new',
   points: 'set the points for a solution with --points',
@@ -69,20 +72,29 @@ export function checkGradebook(
   return gradebook.ok ? null : `${path}: ${gradebook.problem}`;
 }
 
+/** Null if the flags ask for no gradebook. */
+export function planGradebook(
+  given: Arguments,
+  rows: readonly GradeRow[],
+  context: Context,
+): Checked<Gradebook> | null {
+  const isWanted = given.has('--out') || given.has('--gradebook');
+  return isWanted && context.list !== null ? fillGradebook(rows, context.list, context) : null;
+}
+
 /** Returns the lines of the preview. Without `--out`, it writes nothing. */
 export function writeGradebook(
   cli: Cli,
   given: Arguments,
+  gradebook: Checked<Gradebook> | null,
   rows: readonly GradeRow[],
   context: Context,
 ): Checked<readonly string[]> {
-  const out = given.value('--out');
-  if (context.list === null || (out === null && !given.has('--gradebook')))
-    return accept(warnAboutTable(given, rows, context));
-  const gradebook = fillGradebook(rows, context.list, context);
+  if (gradebook === null) return accept(warnAboutTable(given, rows, context));
   if (!gradebook.ok)
     return refuse(`${given.value('--gradebook') ?? given.value('--class')}: ${gradebook.problem}`);
-  const { bytes, columns, warnings, nextStep } = gradebook.value;
+  const { files, columns, warnings, nextStep } = gradebook.value;
+  const out = given.value('--out');
   const preview = [
     ...columns.flatMap(formatPreview),
     '',
@@ -90,12 +102,26 @@ export function writeGradebook(
     ...warnAboutMissing(listMissing(columns), context, columns[0]?.scale.format(0)),
   ];
   if (out === null) return accept([...preview, 'Nothing was saved. Add --out FILE to save these grades.']);
-  const backup = backUp(cli, out, bytes);
-  if (!backup.ok) return refuse(formatWriteError(backup.problem, out));
-  const written = cli.writeText(out, bytes);
-  if (!written.ok) return refuse(formatWriteError(written.problem, out));
+  const paths = files.map((_, index) => out.replace(/(\.\w+)?$/, `${fileSuffix(index)}$1`));
+  const taken = paths.find((path) => isInput(given, path));
+  if (taken !== undefined) return refuse(`expected a new file, found one that is read, at ${taken}`);
+  const saved: string[] = [];
+  for (const [index, { bytes }] of files.entries()) {
+    const sentence = saveFile(cli, paths[index] ?? out, bytes);
+    if (!sentence.ok) return sentence;
+    saved.push(sentence.value);
+  }
+  return accept([...preview, [...saved, nextStep].join(' ')]);
+}
+
+/** Returns a sentence that says what was saved. */
+function saveFile(cli: Cli, path: string, bytes: Uint8Array): Checked<string> {
+  const backup = backUp(cli, path, bytes);
+  if (!backup.ok) return refuse(formatWriteError(backup.problem, path));
+  const written = cli.writeText(path, bytes);
+  if (!written.ok) return refuse(formatWriteError(written.problem, path));
   const kept = backup.value === null ? '' : `, and kept the earlier file as ${backup.value}`;
-  return accept([...preview, `Saved ${out}${kept}. ${nextStep}`]);
+  return accept(`Saved ${path}${kept}.`);
 }
 
 /** Says who gets 0 in the table of grades, and whose points stay empty whatever the teacher chooses. */
@@ -116,8 +142,8 @@ function warnAboutMissing(students: readonly Student[], { missing }: Context, ze
   const verb = students.length === 1 ? 'gets' : 'get';
   const names = listSome(students.map(studentWords), Infinity);
   return missing === 'keep'
-    ? [`${subject} ${verb} no new grade: ${names}.`]
-    : [`Warning: ${subject} ${verb} ${zero}: ${names}. Add --missing keep to prevent that.`];
+    ? [`${subject} ${verb} no new grade: ${names}. Add --missing zero to give them ${zero}.`]
+    : [`${subject} ${verb} ${zero}: ${names}.`];
 }
 
 function formatPreview(column: ColumnPreview): readonly string[] {

@@ -3,6 +3,7 @@
 import { join, resolve } from 'node:path';
 import type { Arguments } from '../../../../cli/arguments.ts';
 import type { Cli } from '../../../../cli/cli.ts';
+import { identifyFile } from '../../../../cli/files.ts';
 import { normaliseId, offerIds } from '../../../../core/scenario/ids.ts';
 import { accept, type Checked, refuse, show } from '../../../../core/scenario/problem.ts';
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
@@ -58,7 +59,14 @@ export async function loadAssignment(
 }
 
 /** The flags whose files are the teacher's own. */
-export const OWN_FILES = ['--challenge', '--course', '--stage', '--class', '--gradebook', '--decisions'];
+const OWN_FILES = ['--challenge', '--course', '--stage', '--class', '--gradebook', '--decisions'];
+
+/** True if `grade` reads this file, under whatever name. */
+export function isInput(given: Arguments, path: string): boolean {
+  const identify = (file: string): string => identifyFile(file) ?? resolve(file);
+  const inputs = [...OWN_FILES.flatMap(given.values), ...given.positionals];
+  return inputs.some((input) => identify(input) === identify(path));
+}
 
 export function isMissingPath(cli: Cli, path: string): boolean {
   return !hasLink(path) && cli.readBytes(path, 0).cause === 'missing' && !cli.listFolder(path);

@@ -7,7 +7,7 @@ import { accept, type Checked, refuse } from '../../../../core/scenario/problem.
 import { groupDigits } from '../../../../core/text/names.ts';
 import { type Challenge, inOrder, readChallenge } from '../../../course/challenges/model/challenge.ts';
 import { courseFiles, readEarlierTexts } from '../../../course/cli/course-text.ts';
-import { type Assignment, challengeFor, type Titled } from '../model/assignment.ts';
+import { type Assignment, challengeFor, inferAssignment, type Titled } from '../model/assignment.ts';
 import type { Graded } from '../model/row.ts';
 import { hasOnlyCode } from '../model/sources/code.ts';
 import type { Submission } from '../model/sources/submission.ts';
@@ -17,7 +17,7 @@ import type { ProtocolRow } from './code/protocol-rows.ts';
 import { isMissingPath, loadAssignment } from './inputs.ts';
 
 export interface Judge {
-  readonly assignment: Assignment<Titled>;
+  findAssignment(found: readonly Submission[]): Assignment<Titled>;
   /** Decides which files of the download are submissions for this assignment. */
   select(found: readonly Submission[]): Checked<readonly Submission[]>;
   /** Returns one result for each submission, in the same order. */
@@ -39,7 +39,9 @@ export async function createChallengeJudge(cli: Cli, given: Arguments): Promise<
   // In a class, a wrong path needs a look and gives nobody 0.
   if (given.has('--gradescope') && given.positionals.every((path) => isMissingPath(cli, path)))
     return refuse(`expected a submission or a folder, found none, at ${given.positionals[0]}`);
-  const assignment = loaded.value;
+  const hasClass = ['--class', '--gradebook'].some(given.has);
+  const findAssignment = (found: readonly Submission[]): Assignment =>
+    hasClass ? inferAssignment(loaded.value, found) : loaded.value;
   const replayer: Replayer = {
     judge: judgeExercise,
     builtIn,
@@ -48,13 +50,14 @@ export async function createChallengeJudge(cli: Cli, given: Arguments): Promise<
     ),
   };
   return accept({
-    assignment,
+    findAssignment,
     select(found) {
       // In Gradescope, a student chooses the path, and no teacher reads a remark.
       if (given.has('--gradescope')) return accept(found.map((item) => ({ ...item, sender: { texts: [] } })));
-      return !assignment.isSet && hasOnlyCode(found) ? refuse(NO_CODE_ASSIGNMENT) : accept(found);
+      return !loaded.value.isSet && hasOnlyCode(found) ? refuse(NO_CODE_ASSIGNMENT) : accept(found);
     },
     async judgeAll(submissions) {
+      const assignment = findAssignment(submissions);
       const all: Graded[] = [];
       const progress = createProgress(cli);
       for (const item of submissions) {

@@ -4,7 +4,7 @@ import type { Cli } from '../../../../cli/cli.ts';
 import { formatColumns } from '../../../../cli/columns.ts';
 import type { Student } from '../model/class/class-list.ts';
 import { formatCsv, formatGradescope, onOneLine } from '../model/reports.ts';
-import type { GradeRow } from '../model/row.ts';
+import { earnedPoints, type GradeRow, type PointsOf } from '../model/row.ts';
 import type { GradingContext } from '../model/rows.ts';
 import { formatInputCounts, formatSummary, studentWords } from '../model/summary.ts';
 import type { ClassContext } from './class.ts';
@@ -17,12 +17,14 @@ const MAX_CANDIDATES = 5;
 /** The results of code, by file. Empty for challenges. */
 type Trials = ReadonlyMap<string, protocolRows.ProtocolRow>;
 
+type Context = GradingContext & ClassContext & { readonly pointsOf: PointsOf };
+
 /** @param notes sentences on the class list and the gradebook */
 export function printRows(
   cli: Cli,
   format: string | undefined,
   rows: readonly GradeRow[],
-  { assignment, list, points, missing }: GradingContext & ClassContext,
+  { assignment, list, pointsOf, missing }: Context,
   notes: readonly string[],
   trials: Trials,
 ): void {
@@ -44,10 +46,14 @@ export function printRows(
     ].filter(({ length }) => length > 0);
     cli.out(`${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`);
   } else if (format === '--gradescope')
-    cli.out(formatJson(formatGradescope(rows, assignment.challenges, list !== null, points)));
+    cli.out(formatJson(formatGradescope(rows, assignment.challenges, list !== null, pointsOf)));
   else {
-    const withTrial = (row: GradeRow): object => ({ ...trials.get(row.file), ...toJsonRow(row) });
-    cli.out(format === '--csv' ? formatCsv(rows, list !== null, missing) : formatJson(read.map(withTrial)));
+    const withTrial = (row: GradeRow): object => ({ ...trials.get(row.file), ...toJsonRow(row, pointsOf) });
+    cli.out(
+      format === '--csv'
+        ? formatCsv(rows, list !== null, missing, pointsOf)
+        : formatJson(read.map(withTrial)),
+    );
     for (const line of [...exceptions, ...sums]) cli.err(`${line}\n`);
   }
 }
@@ -57,10 +63,11 @@ export function printFiles(
   cli: Cli,
   format: string | undefined,
   rows: readonly GradeRow[],
-  { points }: ClassContext,
+  { assignment, pointsOf }: Context,
   notes: readonly string[],
   trials: Trials,
 ): void {
+  const points = pointsOf(assignment.challenges[0]?.id ?? '');
   const files = rows.flatMap(({ file, outcome, sender, late, remarks }) => {
     const trial = trials.get(file);
     return trial === undefined || outcome === 'ignored' ? [] : { ...trial, sender, late, remarks };
@@ -71,7 +78,7 @@ export function printFiles(
     return;
   }
   if (format === '--json') cli.out(formatJson(files));
-  else cli.out(format === '--csv' ? protocolRows.formatCsv(files) : protocolRows.formatText(files));
+  else cli.out(format === '--csv' ? protocolRows.formatCsv(files, points) : protocolRows.formatText(files));
   const lines = files.flatMap(({ file, remarks }) => remarks.map((remark) => `${file}: ${remark}`));
   for (const line of [...lines, ...notes]) cli.err(`${onOneLine(line)}\n`);
 }
@@ -88,10 +95,11 @@ function describeException(row: GradeRow, hasList: boolean): readonly string[] {
   return [`Needs a look: ${file}: “${name}” ${whose}`];
 }
 
-function toJsonRow(row: GradeRow): object {
+function toJsonRow(row: GradeRow, pointsOf: PointsOf): object {
   const entry = ({ name, ids }: Student): object => ({ name, ids });
   return {
     ...row,
+    points: earnedPoints(row, pointsOf),
     student: row.student && entry(row.student),
     candidates: row.candidates.map(entry),
     team: row.team?.map(entry),

@@ -1,14 +1,17 @@
 /** The challenges that were set, and the one that a hand-in is played against. */
 
+import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
 import { remembered } from '../../../../core/kernel/maps/remembered.ts';
 import { type Challenge, readChallenge } from '../../../course/challenges/model/challenge.ts';
 import type { HandIn, ReleasedHandIn } from '../../../course/challenges/model/hand-in.ts';
 import { RELEASED_IDS } from '../../../course/challenges/model/released-ids.ts';
+import { exactKey } from '../../../course/challenges/model/seed.ts';
 import { haveSameRules, isSimilarTitle } from '../../../course/challenges/model/versions.ts';
 import { paddedText, readCourse } from '../../../course/path/model/course.ts';
 import { customId, kindOfText } from '../../../course/path/model/custom-file.ts';
 import { expectedError, unknownItemError } from '../../../course/script/model/mistake.ts';
 import { type AssignedRound, isRound } from '../../../practice/model/assigned.ts';
+import type { Submission } from './sources/submission.ts';
 
 /** Grading treats a round of practice as one more challenge. */
 export type Exercise = Challenge | AssignedRound;
@@ -22,6 +25,8 @@ export interface Assignment<Item extends Titled = Exercise> {
   readonly versions?: readonly Challenge[];
   /** False: nothing was set, and any built-in challenge counts. */
   readonly isSet: boolean;
+  /** Nothing was set, and the submissions do not show what was. */
+  readonly isUnclear?: true;
 }
 
 export function isAssignment(text: string): boolean {
@@ -76,6 +81,31 @@ export function joinAssignments(before: Assignment, added: Assignment): Assignme
     versions.push(...(original ? texts : texts.slice(0, -1)).map((text) => ({ ...text, id })));
   }
   return { challenges, versions, isSet: true };
+}
+
+/** The ids of the challenges that were played, each with the share of the students who played it. */
+export function countPlayers(found: readonly Submission[]): ReadonlyMap<string, number> {
+  const handIns = found.flatMap(({ file }) => (file.ok ? file.value.handIn : []));
+  const countNames = (games: typeof handIns): number => new Set(games.map(({ name }) => exactKey(name))).size;
+  const total = countNames(handIns);
+  const byChallenge = groupBy(handIns, ({ challenge }) => challenge);
+  return new Map([...byChallenge].map(([id, games]) => [id, countNames(games) / total]));
+}
+
+/**
+ * If nothing was set and several challenges were played, those of most students count as the assignment.
+ * Otherwise one student's wrong file would add a column to the gradebook.
+ * @param chosen the ids that the teacher has named instead
+ */
+export function inferAssignment(
+  given: Assignment,
+  found: readonly Submission[],
+  chosen?: readonly string[],
+): Assignment {
+  const shares = countPlayers(found);
+  if (given.isSet || shares.size < 2) return given;
+  const challenges = given.challenges.filter(({ id }) => chosen?.includes(id) ?? (shares.get(id) ?? 0) > 0.5);
+  return challenges.length > 0 ? { challenges, isSet: true } : { ...given, isUnclear: true };
 }
 
 /**

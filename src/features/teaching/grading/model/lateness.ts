@@ -22,6 +22,8 @@ const unknown = (reason: string): Lateness => ({ late: false, lateUnknown: reaso
 /** @param due as `readTime` returns it */
 export function judgeLateness(sender: Sender, student: Student | null, due: string | undefined): Lateness {
   if (sender.isLate || student?.isLate) return known(true);
+  // Moodle's status has already compared the time with this student's own deadline.
+  if (student?.hasExtension) return known(false);
   const submitted = [student?.submitted ?? ''].filter((text) => !isEmptyCell(text));
   if (due === undefined)
     return submitted.length > 0 && student?.isLate === undefined ? unknown(NO_STATUS) : known(false);

@@ -10,6 +10,7 @@ import { type Finder, getFinder, isSimilar } from './class/finder.ts';
 import { findSenders, findSendersByName, findTeam, isUnknownFolder } from './class/senders.ts';
 import type { Graded } from './row.ts';
 import type { Sender } from './sources/sender.ts';
+import { typedName } from './sources/submission.ts';
 
 export interface Match {
   /** Null if the teacher has to decide, and without a class list. */
@@ -43,9 +44,11 @@ function createMatcher(list: ClassList): Matcher {
     ),
   );
   const matchSenders = (graded: Graded, senders: readonly Student[] | null): Match => {
-    if (!graded.file.ok) return senders?.length === 1 ? createMatch(senders) : doubtful(senders ?? []);
+    const name = typedName(graded.file);
+    if (!graded.file.ok && name === '')
+      return senders?.length === 1 ? createMatch(senders) : doubtful(senders ?? []);
     const sender = senders?.length === 1 ? senders[0] : undefined;
-    const match = { ...matchStudent(graded.file.value.handIn.name, senders, graded.sender, finder), sender };
+    const match = { ...matchStudent(name, senders, graded.sender, finder), sender };
     const owner = ownerOf(graded);
     if (owner === undefined || owner.student === match.student) return match;
     const candidates = [...(match.student ? [match.student] : match.candidates), owner.student];
@@ -55,7 +58,7 @@ function createMatcher(list: ClassList): Matcher {
     const { sender, file } = graded;
     const team = findTeam(sender, list);
     if (team !== undefined) {
-      const typed = file.ok ? file.value.handIn.name : '';
+      const typed = typedName(file);
       const named = [...finder.find(typed), ...finder.similar(typed)];
       const members = [...named.filter((student) => team.includes(student)), ...team];
       return { ...matchSenders(graded, members.slice(0, 1)), team };

@@ -45,10 +45,15 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
       match.seedOwner ?? ownerOf(graded),
     ];
     const remarks = [
-      row.version === 2 && row.claimed === 'solved' && !row.solved && 'claims to be solved',
+      row.version === 2 &&
+        row.claimed === 'solved' &&
+        !row.solved &&
+        !row.playedInstead &&
+        'claims to be solved',
       row.version === 1 && 'made by an earlier release',
       graded.rulesMismatch !== undefined && RULES_REMARKS[graded.rulesMismatch],
-      ...replayRemarks(graded),
+      ...(row.playedInstead ? [] : replayRemarks(graded)),
+      !graded.file.ok && graded.file.newer !== undefined && 'it may come from a newer version of Quorumscope',
       owner !== undefined && `has the seed of ${owner}`,
       copy !== undefined && `the same ${graded.task ? 'code' : 'moves'} as ${copy.others}`,
       row.team !== undefined && `group work of ${joinWithAnd(row.team.map(({ name }) => name))}`,

@@ -3,8 +3,8 @@
 import { csvLine } from '../../../../core/scenario/formats/csv.ts';
 import type { Titled } from './assignment.ts';
 import type { MissingPolicy } from './missing/doubts.ts';
-import { findOpenStudents } from './missing/submitters.ts';
-import { type GradeRow, isInDownload, roundPoints } from './row.ts';
+import { findOpenStudents, listSubmissions } from './missing/submitters.ts';
+import { earnedPoints, type GradeRow, type PointsOf, roundPoints } from './row.ts';
 
 const HEADER = 'name,student,id,challenge,title,status,points,liars,moves,at par,equal,remarks,because,file';
 
@@ -22,7 +22,12 @@ const INCOMPLETE_SCORE =
  * Without a class list, the sender stands for the student. A cell that a spreadsheet would take for a formula
  * gets an apostrophe.
  */
-export function formatCsv(rows: readonly GradeRow[], hasClass: boolean, missing: MissingPolicy): string {
+export function formatCsv(
+  rows: readonly GradeRow[],
+  hasClass: boolean,
+  missing: MissingPolicy,
+  pointsOf: PointsOf,
+): string {
   const written = rows.filter(
     ({ outcome, student }) => outcome !== 'ignored' && (outcome !== 'duplicate' || student === null),
   );
@@ -33,16 +38,16 @@ export function formatCsv(rows: readonly GradeRow[], hasClass: boolean, missing:
   const openTests = new Map([...ids].map((id) => [id, findOpenStudents(rows, id)]));
 
   function hasGrade({ status, outcome, points, student, challenge, mayHaveWork }: GradeRow): boolean {
+    // The solution of somebody who is not in the class list keeps its points under its own name.
+    if (outcome === 'needs a look') return points > 0 && student === null;
     if (points > 0) return true;
     if (mayHaveWork) return false;
-    if (status === 'unreadable') return true;
     if (status === 'missing') return missing === 'zero';
-    if (status === 'not judged' && outcome !== 'graded') return false;
     return student === null || !openTests.get(challenge)?.(student);
   }
 
   const lines = perStudent.map((row) => {
-    const { name, student, challenge, status, points, score, atPar } = row;
+    const { name, student, challenge, status, score, atPar } = row;
     const cells = [
       ...[
         name,
@@ -51,7 +56,7 @@ export function formatCsv(rows: readonly GradeRow[], hasClass: boolean, missing:
         challenge,
         row.title,
         status,
-        hasGrade(row) ? roundPoints(points) : null,
+        hasGrade(row) ? earnedPoints(row, pointsOf) : null,
       ],
       ...[score?.liars ?? null, score?.moves ?? null, score && Number(atPar), row.equal],
       ...[row.remarks.join('. '), row.because, row.file],
@@ -75,32 +80,27 @@ export function formatGradescope(
   rows: readonly GradeRow[],
   challenges: readonly Titled[],
   hasClass: boolean,
-  points = 1,
+  pointsOf: PointsOf,
 ) {
   const counts = ({ student, version }: GradeRow) => version === 2 && (!hasClass || student !== null);
   const isInDoubt = (row: GradeRow): boolean =>
-    isInDownload(row) && row.mayHaveWork === true && (!hasClass || row.student !== null);
+    row.mayHaveWork === true && (!hasClass || row.student !== null || row.status === 'unreadable');
   const said = ({ file, status, because, remarks, version }: GradeRow) => {
     if (version === 1) return onOneLine(`${file}: version 1 gets no point. Play the challenge again.`);
     // The remarks on a missing student are for a teacher who grades a whole class.
     const reasons = status === 'missing' ? [because] : [because, ...remarks];
     return onOneLine(`${file && `${file}: `}${status}: ${reasons.join('. ')}.`);
   };
-  // A file that could not be replayed may be for any challenge that has no other.
-  const listCandidates = (id: string): readonly GradeRow[] => {
-    const own = rows.filter(({ challenge }) => challenge === id);
-    return own.some(isInDownload) ? own : rows.filter(({ challenge }) => challenge === '');
-  };
   const tests = challenges.map(({ id, title }) => {
     const own = rows.filter(({ challenge }) => challenge === id);
     const advice = hasClass && own.some(({ student }) => student === null) ? [UNKNOWN_NAME] : [];
     const output = [...own.map(said), ...advice].join('\n') || 'No submission was found.';
-    const earned = own.filter(counts).map((row) => points * row.points);
-    const score = roundPoints(Math.max(0, ...earned));
+    const earned = own.filter(counts).map((row) => earnedPoints(row, pointsOf));
+    const score = Math.max(0, ...earned);
     return {
       name: title,
-      score: score === 0 && listCandidates(id).some(isInDoubt) ? undefined : score,
-      max_score: points,
+      score: score === 0 && listSubmissions(rows, id).some(isInDoubt) ? undefined : score,
+      max_score: pointsOf(id),
       output,
       output_format: 'text',
     };
@@ -110,15 +110,14 @@ export function formatGradescope(
     .map(said)
     .join('\n');
   const total = roundPoints(tests.reduce((sum, { score = 0 }) => sum + score, 0));
-  if (total === 0 && tests.some(({ score }) => score === undefined)) {
+  const isIncomplete = tests.some(({ score }) => score === undefined);
+  if (total === 0 && isIncomplete) {
     // Gradescope might add up the scores of the other tests.
     const unscored = tests.map((test) => ({ ...test, score: undefined }));
     return { output: `${NO_SCORE_YET}\n${output}`.trim(), output_format: 'text', tests: unscored };
   }
-  const isUnknown = challenges.map(({ id }) => listCandidates(id).some((row) => row.hasUnknownRules));
-  const scored = tests.map((test, at) => (isUnknown[at] ? test : { ...test, score: test.score ?? 0 }));
-  const note = scored.some(({ score }) => score === undefined) ? INCOMPLETE_SCORE : '';
-  return { score: total, output: `${note}\n${output}`.trim(), output_format: 'text', tests: scored };
+  const note = isIncomplete ? INCOMPLETE_SCORE : '';
+  return { score: total, output: `${note}\n${output}`.trim(), output_format: 'text', tests };
 }
 
 /** Line breaks and changes of the writing direction in a name could make a table show a false grade. */

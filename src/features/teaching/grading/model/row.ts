@@ -47,9 +47,9 @@ export interface GradeRow {
   readonly leftOutFor?: readonly Student[] | undefined;
   /** The student must not get 0: the work may exist, may not be final, or may solve another version. */
   readonly mayHaveWork?: true | undefined;
-  /** It was played under rules that this release does not have. */
+  /** It has rules or a format that this release does not know. */
   readonly hasUnknownRules?: true | undefined;
-  /** The challenge that it was made for, if no submission at all was made for the assignment. */
+  /** The challenge that it was made for, if that is not the assignment. */
   readonly playedInstead?: string | undefined;
   /** The id and the title of the challenge that was replayed. */
   readonly challenge: string;
@@ -82,6 +82,19 @@ export function studentsOf({ student, team }: GradeRow): readonly Student[] {
 /** False for an ignored file, and for the row of a student who submitted nothing. */
 export function isInDownload({ outcome }: GradeRow): boolean {
   return outcome !== null && outcome !== 'ignored';
+}
+
+/** The points for a solution, by the id of its exercise. */
+export type PointsOf = (id: string) => number;
+
+export function earnedPoints({ points, challenge }: GradeRow, pointsOf: PointsOf): number {
+  return roundPoints(points * pointsOf(challenge));
+}
+
+/** True if the teacher may have chosen the wrong assignment or download. */
+export function areAllForOtherChallenges(rows: readonly GradeRow[]): boolean {
+  const played = rows.filter((row) => isInDownload(row) && (row.challenge !== '' || row.playedInstead));
+  return played.length > 0 && played.every(({ playedInstead }) => playedInstead !== undefined);
 }
 
 /** Points as a table shows them, with at most two decimals. */

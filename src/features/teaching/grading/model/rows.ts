@@ -18,7 +18,7 @@ import { describeDoubt } from './missing/words.ts';
 import { withEqualCodeInDoubt, withRemarks } from './remarks.ts';
 import { type Graded, type GradeRow, isInDownload, listGroups, studentsOf } from './row.ts';
 import { senderKey } from './sources/sender.ts';
-import { NO_HAND_IN } from './sources/submission.ts';
+import { NO_HAND_IN, typedName } from './sources/submission.ts';
 import { type GradedEntry, isCalled, withCopiesInDoubt } from './typed-names.ts';
 
 export interface GradingContext {
@@ -79,7 +79,7 @@ export function buildRows(all: readonly Graded[], context: GradingContext): read
   const judged = withPoints(withCopiesInDoubt(entries, context.list, context.decided)).map((entry, at) =>
     context.decided?.has(at) ? entry : withVersionDoubt(entry),
   );
-  const assigned = flagOtherAssignment(judged, context);
+  const assigned = flagOtherChallenges(judged, context);
   const checked = withEqualCodeInDoubt(assigned, context.decided);
   const relevant = withoutAsides(checked, context.assignment);
   const remarked = withRemarks(relevant, context.list);
@@ -95,7 +95,7 @@ function buildRow(
   const { student, candidates, isSenderUnknown } = match;
   const team = student === null || match.team?.includes(student) ? match.team : undefined;
   const late = judgeLateness(sender, student ?? match.sender ?? null, due);
-  const name = file.ok ? file.value.handIn.name : '';
+  const name = typedName(file);
   const row = {
     ...EMPTY,
     file: source,
@@ -112,7 +112,10 @@ function buildRow(
   };
   if (reason !== undefined) return markIgnored({ ...row, status: 'unreadable' }, reason);
   if (task !== undefined) return buildCodeRow(row, task, grade, list !== null);
-  if (!file.ok) return { ...row, outcome: 'needs a look', status: 'unreadable', because: file.problem };
+  if (!file.ok) {
+    const doubt = file.newer && ({ mayHaveWork: true, hasUnknownRules: true } as const);
+    return { ...row, ...doubt, outcome: 'needs a look', status: 'unreadable', because: file.problem };
+  }
   if (!grade.ok) {
     // The file is valid, so the grader may lack its challenge or its release.
     const mayHaveWork = file.value.version === 2 || undefined;
@@ -253,20 +256,23 @@ function withVersionDoubt(entry: GradedEntry): GradedEntry {
   return { ...entry, row: { ...row, outcome: 'needs a look', because, mayHaveWork: true } };
 }
 
-/** If nobody has played the assignment, the teacher may have chosen the wrong challenge or download. */
-function flagOtherAssignment(
+/** A file for another challenge is no failure of this one. It needs no look if its author has points. */
+function flagOtherChallenges(
   entries: readonly GradedEntry[],
   { assignment, decided }: GradingContext,
 ): readonly GradedEntry[] {
-  const isConfirmed = ({ row, graded }: GradedEntry, at: number): boolean =>
-    row.solved || Boolean(decided?.get(at)) || isForAssignment(graded);
-  if (!assignment.isSet || entries.some(isConfirmed)) return entries;
-  return entries.map((entry) => {
-    const { file, task } = entry.graded;
-    if (!file.ok || task !== undefined || entry.row.outcome === 'ignored') return entry;
-    const { version, handIn } = file.value;
+  if (!assignment.isSet) return entries;
+  const keyOf = ({ row, author }: GradedEntry): string => `${row.challenge} ${author}`;
+  const successful = new Set(entries.filter(({ row }) => row.points > 0).map(keyOf));
+  return entries.map((entry, at) => {
+    const { row, graded } = entry;
+    const isSettled = row.solved || decided?.has(at) || successful.has(keyOf(entry));
+    if (!graded.file.ok || graded.task || row.outcome === 'ignored' || isSettled || isForAssignment(graded))
+      return entry;
+    const { version, handIn } = graded.file.value;
     const playedInstead = (version === 2 && handIn.title) || handIn.challenge;
-    return { ...entry, row: { ...entry.row, outcome: 'needs a look', mayHaveWork: true, playedInstead } };
+    const because = `expected a submission for the assignment, found one for “${playedInstead}”`;
+    return { ...entry, row: { ...row, outcome: 'needs a look', mayHaveWork: true, playedInstead, because } };
   });
 }
 

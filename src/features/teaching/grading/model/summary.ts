@@ -3,7 +3,7 @@ import { formatCount, groupDigits, joinWithAnd } from '../../../../core/text/nam
 import type { ClassList, Student } from './class/class-list.ts';
 import { latenessNotes } from './lateness.ts';
 import { listSome } from './names.ts';
-import type { Graded, GradeRow, RowOutcome } from './row.ts';
+import { areAllForOtherChallenges, type Graded, type GradeRow, type RowOutcome } from './row.ts';
 import type { GradingContext } from './rows.ts';
 import type { Submission } from './sources/submission.ts';
 import { findUnlistedIds, unlistedIdNotes } from './typed-names.ts';
@@ -66,13 +66,13 @@ export function studentWords({ name, id, ids, lines }: Student): string {
 /** Null if every hand-in has found its challenge. */
 export function unknownChallengeWords(all: readonly Graded[]): string | null {
   return all.some(({ file, challenge, task }) => file.ok && (challenge ?? task) === undefined)
-    ? 'Some submissions are for an unknown challenge. Add the file of that challenge or its course.'
+    ? 'Some submissions are for another challenge. If you assigned it, add its file or its course.'
     : null;
 }
 
 function warnAboutAssignment(rows: readonly GradeRow[]): readonly string[] {
+  if (!areAllForOtherChallenges(rows)) return [];
   const titles = new Set(rows.flatMap(({ playedInstead }) => (playedInstead ? `“${playedInstead}”` : [])));
-  if (titles.size === 0) return [];
   return [`Warning: Check the assignment, because all submissions were made for ${listSome([...titles])}.`];
 }
 

@@ -35,11 +35,13 @@ export function Doubts({ all, rows, list, resolved, change }: DoubtsProps) {
     change((before) => ({
       ...before,
       decisions: [...before.decisions, decisionFor(graded, student, getFinder(students))],
+      isUnsaved: true,
     }));
   const undo = (at: number) => () =>
     change((before) => ({
       ...before,
       decisions: before.decisions.filter((decision) => decision !== resolved.decisions.get(at)),
+      isUnsaved: true,
     }));
   return (
     <section className="grading-doubts surface box" aria-label="Needs a look">

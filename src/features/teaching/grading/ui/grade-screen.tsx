@@ -15,9 +15,10 @@ import { typedWords } from '../model/class/encodings.ts';
 import { EXAMPLE_CHALLENGE, EXAMPLE_LIST, exampleClass } from '../model/example.ts';
 import { replayableGame } from '../model/spread.ts';
 import { itemsWords } from '../model/summary.ts';
+import { AssignedChoice } from './assigned-choice.tsx';
 import { ClassListPanel } from './class-list-panel.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
-import { type Inputs, NO_INPUTS } from './inputs.ts';
+import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
 import { HomeworkKey, Replay, RoundReplay } from './replay.tsx';
 import { Results } from './results.tsx';
 import { GRADE } from './table.tsx';
@@ -27,7 +28,7 @@ import './grade.css';
 export function GradeScreen() {
   const hash = useHash();
   usePath(['example', 'hand-in', 'key', 'show']);
-  const { inputs, progress, all, add, change } = useGrading();
+  const { inputs, assignment, progress, all, add, change } = useGrading();
   const isOver = useDrop(add);
   const list = useMemo(
     () => inputs.list && readClassList(inputs.list.file, inputs.list.choices, typedWords(inputs.found)),
@@ -37,7 +38,7 @@ export function GradeScreen() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: an address is taken once.
   useEffect(() => {
     if (!query.has('example') && !query.has('hand-in')) return;
-    if (query.has('example')) change(example);
+    if (query.has('example')) change(replaceWith(example()));
     else add([{ path: 'link', file: new Blob([hash]) }]);
     // The address would keep a student's name in the browser's history.
     redirect(GRADE);
@@ -57,17 +58,32 @@ export function GradeScreen() {
       isBusy={progress !== null || all === null}
     >
       <div className="grading-drop surface box" data-over={isOver}>
-        <Invitation inputs={inputs} add={add} forget={() => change(() => NO_INPUTS)} />
+        <Invitation inputs={inputs} add={add} forget={() => change(replaceWith(NO_INPUTS))} />
         {list !== null && <ClassListPanel name={inputs.list?.name ?? ''} list={list} change={change} />}
+        {!inputs.assignment.isSet && (
+          <AssignedChoice inputs={inputs} assignment={assignment} change={change} />
+        )}
       </div>
       {inputs.problems.length > 0 && <Alert text={inputs.problems.join(' ')} />}
       {progress !== null && <ProgressBar {...progress} total={inputs.found.length} />}
       {all !== null && all.length > 0 && list?.ok !== false && (
-        <Results all={all} inputs={inputs} list={list?.value ?? null} change={change} />
+        <Results
+          all={all}
+          inputs={inputs}
+          assignment={assignment}
+          list={list?.value ?? null}
+          change={change}
+        />
       )}
       {inputs.found.length === 0 && <NeededFiles />}
     </ToolScreen>
   );
+}
+
+const DISCARD = 'You have not saved your decisions about these submissions. Discard them?';
+
+function replaceWith(next: Inputs): (before: Inputs) => Inputs {
+  return (before) => (hasUnsavedDecisions(before) && !confirm(DISCARD) ? before : next);
 }
 
 function NeededFiles(): ReactNode {

@@ -1,5 +1,5 @@
 /** The gradebook before it is saved: its column, its maximum, and each student's old and new grade. */
-import { type ReactNode, useId, useMemo } from 'react';
+import { type ReactNode, useId } from 'react';
 import { Alert } from '../../../../app/widgets/alert.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { download } from '../../../../app/widgets/download.ts';
@@ -12,7 +12,8 @@ import type { Titled } from '../model/assignment.ts';
 import type { ClassList, Student } from '../model/class/class-list.ts';
 import type { GradeChange } from '../model/gradebook/changes.ts';
 import { listGradeColumns, NEW_COLUMN } from '../model/gradebook/column.ts';
-import { buildGradebook, type Gradebook, listItems, POINTS } from '../model/gradebook/gradebook.ts';
+import { fileSuffix, type GradebookFile } from '../model/gradebook/files.ts';
+import { type Gradebook, POINTS } from '../model/gradebook/gradebook.ts';
 import {
   type ColumnPreview,
   countChanges,
@@ -20,7 +21,7 @@ import {
   isChanged,
   listMissing,
 } from '../model/gradebook/preview.ts';
-import { describeRefusal } from '../model/gradebook/question.ts';
+import { type Asked, describeRefusal } from '../model/gradebook/question.ts';
 import type { MissingPolicy } from '../model/missing/doubts.ts';
 import { listMissingInRows } from '../model/missing/submitters.ts';
 import { listSome } from '../model/names.ts';
@@ -35,6 +36,7 @@ import type { ChangeInputs } from './use-grading.ts';
 const FIRST_STUDENTS = 30;
 
 const REMEDIES = {
+  challenge: 'add the file of your challenge, or tick it under “What did you assign?”',
   column: 'choose the column under “Column to fill”',
   'column or new': 'choose a column or “Add a new column” under “Column to fill”',
   points: 'fill in “Points for a solution”',
@@ -46,18 +48,19 @@ interface ChoicesProps {
   readonly change: ChangeInputs;
 }
 
-export function GradebookPanel(props: ChoicesProps & { readonly rows: readonly GradeRow[] }): ReactNode {
-  const { rows, inputs, list, change } = props;
-  const { assignment, points } = inputs;
-  const chosen = inputs.list?.columns;
+interface PanelProps extends ChoicesProps {
+  readonly gradebook: Asked<Gradebook>;
+  readonly items: readonly Titled[];
+  readonly rows: readonly GradeRow[];
+}
+
+export function GradebookPanel({ gradebook, items, rows, ...props }: PanelProps): ReactNode {
+  const { inputs, list, change } = props;
   const missing = inputs.list?.missing ?? 'keep';
-  const gradebook = useMemo(
-    () => buildGradebook(rows, list, assignment, { points, columns: chosen, missing }),
-    [rows, list, assignment, points, chosen, missing],
-  );
-  const save = ({ bytes, extension }: Gradebook): void =>
-    download(`${inputs.list?.name.replace(/\.\w+$/, '')}-graded.${extension}`, new Blob([bytes]), '');
-  const items = listItems(rows, assignment);
+  const save = ({ bytes }: GradebookFile, index: number, extension: string): void => {
+    const stem = inputs.list?.name.replace(/\.\w+$/, '');
+    download(`${stem}-graded${fileSuffix(index)}.${extension}`, new Blob([bytes]), '');
+  };
   const { columns = [], warnings = [] } = gradebook.ok ? gradebook.value : {};
   return (
     <section className="gradebook teach-split" aria-label="Gradebook">
@@ -81,9 +84,16 @@ export function GradebookPanel(props: ChoicesProps & { readonly rows: readonly G
         ))}
         {gradebook.ok && (
           <>
-            <Button look="primary" onClick={() => save(gradebook.value)}>
-              Save the gradebook{list.site && ` for ${list.site}`}
-            </Button>
+            {gradebook.value.files.map((file, index) => (
+              <Button
+                key={file.title ?? ''}
+                look="primary"
+                onClick={() => save(file, index, gradebook.value.extension)}
+              >
+                Save {file.title ? `“${file.title}”` : 'the gradebook'}
+                {list.site && ` for ${list.site}`}
+              </Button>
+            ))}
             <p className="hint">{gradebook.value.nextStep} Your original file stays as it is.</p>
           </>
         )}

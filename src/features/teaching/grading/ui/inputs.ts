@@ -25,6 +25,8 @@ import type { DroppedFile } from './drop.ts';
 export interface Inputs {
   readonly found: readonly Submission[];
   readonly assignment: Assignment;
+  /** Without an assignment: the ids of the built-in challenges that the teacher has ticked. */
+  readonly assigned?: readonly string[];
   readonly list: {
     readonly name: string;
     readonly file: ClassFile;
@@ -34,6 +36,8 @@ export interface Inputs {
     readonly missing?: MissingPolicy;
   } | null;
   readonly decisions: readonly Decision[];
+  /** The teacher has made or undone a decision since they were last saved. */
+  readonly isUnsaved?: boolean;
   readonly due?: string | undefined;
   readonly points?: number | undefined;
   /** Why files of the last drop were not taken. */
@@ -49,6 +53,10 @@ export const NO_INPUTS: Inputs = {
   decisions: [],
   problems: [],
 };
+
+export function hasUnsavedDecisions({ decisions, isUnsaved = false, isExample }: Inputs): boolean {
+  return isUnsaved && decisions.length > 0 && !isExample;
+}
 
 /** Called after each file, row and link. False stops the reading. */
 export type OnRead = (count: number) => boolean | Promise<boolean>;
@@ -114,8 +122,19 @@ async function withCustomFile(
       ? { ...inputs, decisions: [...inputs.decisions, ...read.value] }
       : withProblem(inputs, path, read);
   }
-  const list = /\.txt$/i.test(path) ? readClassList(bytes) : null;
-  return list === null || (list.ok && list.value.headerLine !== null) ? withList(inputs, path, bytes) : null;
+  return /\.txt$/i.test(path) && !isListOfStudents(bytes) ? null : withList(inputs, path, bytes);
+}
+
+/** A line that begins with a capital and ends in a word without one is a sentence rather than a name. */
+const SENTENCE = /^\p{Lu}.* \p{Ll}\S*$/u;
+
+/** Tells a class list in a text file from a student's comment. */
+function isListOfStudents(bytes: Uint8Array): boolean {
+  const list = readClassList(bytes);
+  if (!list.ok) return false;
+  const { headerLine, students } = list.value;
+  const sentences = students.filter(({ name }) => SENTENCE.test(name));
+  return headerLine !== null || (students.length > 1 && sentences.length <= students.length / 5);
 }
 
 /** A site's export may have any name, and Moodle copies the links that students paste into its worksheet. */

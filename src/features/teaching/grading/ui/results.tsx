@@ -9,8 +9,10 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
 import { scoreWords } from '../../../course/challenges/model/score.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
+import type { Assignment } from '../model/assignment.ts';
 import type { ClassList } from '../model/class/class-list.ts';
 import { resolveDecisions } from '../model/decisions.ts';
+import { buildGradebook, createPointsOf, listItems } from '../model/gradebook/gradebook.ts';
 import type { Graded } from '../model/row.ts';
 import { buildRows } from '../model/rows.ts';
 import { groupSolutions } from '../model/spread.ts';
@@ -28,12 +30,14 @@ const FIRST_WAYS = 8;
 interface ResultsProps {
   readonly all: readonly Graded[];
   readonly inputs: Inputs;
+  readonly assignment: Assignment;
   readonly list: ClassList | null;
   readonly change: ChangeInputs;
 }
 
-export function Results({ all, inputs, list, change }: ResultsProps) {
-  const { assignment, decisions, due } = inputs;
+export function Results({ all, inputs, assignment, list, change }: ResultsProps) {
+  const { decisions, due, points } = inputs;
+  const { columns, missing } = inputs.list ?? {};
   const resolved = useMemo(
     () => resolveDecisions(decisions, all, list?.students ?? []),
     [decisions, all, list],
@@ -42,6 +46,10 @@ export function Results({ all, inputs, list, change }: ResultsProps) {
     () => buildRows(all, { assignment, list, decided: resolved.students, due }),
     [all, assignment, list, resolved, due],
   );
+  const gradebook = useMemo(
+    () => list && buildGradebook(rows, list, assignment, { points, columns, missing }),
+    [rows, list, assignment, points, columns, missing],
+  );
   const unknown = unknownChallengeWords(all);
   const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
   return (
@@ -49,7 +57,13 @@ export function Results({ all, inputs, list, change }: ResultsProps) {
       <section className="surface box">
         <h2 aria-live="polite">{formatSummary(rows)}</h2>
         <p className="muted">{formatInputCounts(rows)}</p>
-        <Save rows={rows} inputs={inputs} list={list} change={change} />
+        <Save
+          rows={rows}
+          pointsOf={createPointsOf(gradebook, points)}
+          inputs={inputs}
+          list={list}
+          change={change}
+        />
       </section>
       {unknown !== null && <p className="problem">{unknown}</p>}
       {resolved.problems.length > 0 && (
@@ -57,7 +71,16 @@ export function Results({ all, inputs, list, change }: ResultsProps) {
       )}
       <Doubts all={all} rows={rows} list={list} resolved={resolved} change={change} />
 
-      {list !== null && <GradebookPanel rows={rows} inputs={inputs} list={list} change={change} />}
+      {list !== null && gradebook !== null && (
+        <GradebookPanel
+          gradebook={gradebook}
+          items={listItems(rows, assignment)}
+          rows={rows}
+          inputs={inputs}
+          list={list}
+          change={change}
+        />
+      )}
       {played.map(
         (challenge) =>
           !isRound(challenge) && (

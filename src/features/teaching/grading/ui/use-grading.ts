@@ -1,18 +1,18 @@
 /** Reads the dropped files and grades each hand-in by replay. Files and grades stay until the page closes. */
 
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
 import { refuse } from '../../../../core/scenario/problem.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { challenges as builtIn } from '../../../course/challenges/ui/built-in.ts';
 import { loadEarlierTexts } from '../../../course/challenges/ui/earlier.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
-import { type Assignment, challengeFor, type Exercise } from '../model/assignment.ts';
+import { type Assignment, challengeFor, type Exercise, inferAssignment } from '../model/assignment.ts';
 import type { Graded } from '../model/row.ts';
 import type { Submission } from '../model/sources/submission.ts';
 import { type Replayer, replaySubmission } from '../service/replay.ts';
 import type { DroppedFile } from './drop.ts';
-import { type Inputs, NO_INPUTS, withFiles } from './inputs.ts';
+import { hasUnsavedDecisions, type Inputs, NO_INPUTS, withFiles } from './inputs.ts';
 
 let latestInputs: Promise<Inputs> = Promise.resolve(NO_INPUTS);
 const grades = new WeakMap<
@@ -38,13 +38,20 @@ export function useGrading() {
   const [inputs, setInputs] = useState(NO_INPUTS);
   const [read, setRead] = useState<number | null>(null);
   const isReading = useRef(false);
-  const { all, progress, goOn: resume } = useReplays(engine, inputs);
+  const { found, assignment: given, assigned } = inputs;
+  const mayInfer = inputs.list !== null || assigned !== undefined;
+  const assignment = useMemo(
+    () => (mayInfer ? inferAssignment(given, found, assigned) : given),
+    [mayInfer, given, found, assigned],
+  );
+  const { all, progress, goOn: resume } = useReplays(engine, found, assignment);
   useEffect(() => void latestInputs.then(setInputs), []);
   /** Changes are queued, so that files dropped during another change are not lost. */
   const change: ChangeInputs = (next) => {
     latestInputs = latestInputs.then(async (before) =>
       Promise.resolve(next(before)).catch(() => ({ ...before, problems: [NOT_READ] })),
     );
+    void latestInputs.then(guardDecisions);
     void latestInputs.then(setInputs);
   };
   const onRead = async (count: number): Promise<boolean> => {
@@ -70,7 +77,17 @@ export function useGrading() {
   };
   const reading: GradingProgress | null =
     read === null ? null : { task: 'reading', done: read, toggle: stopReading };
-  return { inputs, all, progress: reading ?? progress, add, change };
+  return { inputs, assignment, all, progress: reading ?? progress, add, change };
+}
+
+/** The inputs outlast this screen, so the question is also asked if the user leaves from another one. */
+function guardDecisions(inputs: Inputs): void {
+  if (hasUnsavedDecisions(inputs)) addEventListener('beforeunload', askBeforeLeaving);
+  else removeEventListener('beforeunload', askBeforeLeaving);
+}
+
+function askBeforeLeaving(event: Event): void {
+  event.preventDefault();
 }
 
 /** A timer would wait a second or more while the tab is hidden. */
@@ -85,7 +102,7 @@ function nextTask(): Promise<unknown> {
 type Replayed = Pick<Inputs, 'found' | 'assignment'> & { readonly all: readonly Graded[] };
 
 /** `all` is null until every hand-in is replayed, so tables and exports never show partial results. */
-function useReplays(engine: EngineApi, { found, assignment }: Inputs) {
+function useReplays(engine: EngineApi, found: readonly Submission[], assignment: Assignment) {
   const [done, setDone] = useState(0);
   const [isStopped, setStopped] = useState(false);
   const [result, setResult] = useState<Replayed | null>(null);

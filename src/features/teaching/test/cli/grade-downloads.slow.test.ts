@@ -11,7 +11,10 @@ const OVERVIEW = [
 ];
 
 async function run(files: object) {
-  const { code, rows } = await grade({ 'z.zip': zipOf(files), list }, 'z.zip', '--class', 'list', '--csv');
+  const { code, rows } = await grade(
+    { 'z.zip': zipOf(files), list },
+    ...'z.zip --class list --csv --missing zero'.split(' '),
+  );
   return [code, rows.map(({ status, points }) => `${status} ${points}`).join()];
 }
 

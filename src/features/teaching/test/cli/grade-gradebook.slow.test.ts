@@ -1,4 +1,4 @@
-/** `grade --gradebook`: each site's export comes back with the points, and with all else as it was. */
+/** `grade --gradebook`: each site gets a file with the new points, in the form of its export. */
 import { expect, it } from 'vitest';
 import { QUIET, solvedHandIn } from '../../../../../test/support/custom-challenge.ts';
 import { type Files, workbookOf, zipOf } from '../../../../../test/support/files.ts';
@@ -13,6 +13,8 @@ async function written(book: Files[string], files: Files, ...args: string[]): Pr
     'book',
     '--out',
     'out',
+    '--missing',
+    'zero',
     ...args,
   );
   return Buffer.from(store.get('out'));
@@ -20,23 +22,30 @@ async function written(book: Files[string], files: Files, ...args: string[]): Pr
 
 const lines = (...rows: string[]) => `${rows.join('\r\n')}\r\n`;
 
-it('Canvas gets a new assignment, and marks of lateness that its import passes over', async () => {
-  const rows = [
-    ['Student,ID,SIS Login ID,Section,Quiz (7),Final Score', ',No quorum left,No quorum left late'],
-    [',,,,Manual Posting,', ',,'],
-    ['    Points Possible,,,,10.00,(read only)', ',5,(read only)'],
-    ['"Okafor, Ada",311,007,A,-1.50,90', ',5,late'],
-    ['"Ito, Ben",312,bito,A,,', ',5,'],
-    ['"Roy, Cy",313,croy,A,EX,', ',0,'],
-    ['"Student, Test",9,t,A,,', ',,'],
-  ];
+it('Canvas gets a new assignment, and no other', async () => {
+  const book = lines(
+    'Student,ID,SIS Login ID,Section,Quiz (7),Final Score',
+    ',,,,Manual Posting,',
+    '    Points Possible,,,,10.00,(read only)',
+    '"Okafor, Ada",311,007,A,-1.50,90',
+    '"Ito, Ben",312,bito,A,,',
+    '"Roy, Cy",313,croy,A,EX,',
+    '"Student, Test",9,t,A,,',
+  );
   const files = {
     'okaforada_LATE_311_1_a.json': handIn('Ada Okafor'),
     'itoben_LATE_312_2_a.json': handIn('Ben Ito'),
     'itoben_312_3_a.json': handIn('Ben Ito'),
   };
-  const out = await written(lines(...rows.map(([before]) => before)), files, '--points', '5');
-  expect(out.toString()).toBe(lines(...rows.map((parts) => parts.join(''))));
+  expect((await written(book, files, '--points', '5')).toString()).toBe(
+    lines(
+      'Student,ID,SIS Login ID,Section,No quorum left',
+      '    Points Possible,,,,5',
+      '"Okafor, Ada",311,007,A,5',
+      '"Ito, Ben",312,bito,A,5',
+      '"Roy, Cy",313,croy,A,0',
+    ),
+  );
 });
 
 it('Blackboard’s text with tabs stays UTF-16, and a deadline marks what came later', async () => {
@@ -123,7 +132,7 @@ it('a workbook without ids keeps its cells, and a decision finds its student by 
   const files = { book, a: handIn('Ben'), d: lines('file,student', 'a,line 4') };
   const { store } = await grade(files, 'a', '--gradebook', 'book', '--decisions', 'd', '--out', 'out');
   expect(Buffer.from(store.get('out')).toString()).toBe(
-    '\ufeffName,Feedback,No quorum left\nAda," <b>\n""ok"" ",\nBen,-,0\nBen, x ,1',
+    '\ufeffName,Feedback,No quorum left\nAda," <b>\n""ok"" ",\nBen,-,\nBen, x ,1',
   );
 });
 
@@ -152,7 +161,10 @@ it.each([
 ])('a student who sent only %s keeps the old grade', async (path) => {
   const book = (ada, cy) => lines('Name,ID,No quorum left', `Ada,7001,${ada}`, 'Ben,7002,', `Cy,7003,${cy}`);
   const z = zipOf({ 'Ada/a.json': handIn('Ada'), 'Ada/.DS_Store': 'x', '.DS_Store': 'x', [path]: 'x' });
-  const { err, store } = await grade({ z, book: book('', '') }, 'z', '--gradebook', 'book', '--out', 'out');
+  const { err, store } = await grade(
+    { z, book: book('', '') },
+    ...'z --gradebook book --out out --missing zero'.split(' '),
+  );
   expect(Buffer.from(store.get('out')).toString()).toBe(book(1, 0));
   expect(err.trim().split('\n')).toEqual([expect.stringContaining(path)]);
 });
@@ -200,8 +212,10 @@ it.each([
   ['"7,5"', 'N/A', '"7,5"'],
 ])('with a maximum of %s, the grade %s stays and a solution gets %s', async (maximum, old, full) => {
   const header = ['Student,ID,SIS Login ID,Section,NO QUORUM LEFT (7)', `Points Possible,,,,${maximum}`];
-  const book = (cell: string) => lines(...header, `Ada,311,ada,A,${cell}`, `Ben,312,ben,A,${old}`);
-  expect((await written(book(''), { a: handIn('Ada') })).toString()).toBe(book(full));
+  const book = lines(...header, 'Ada,311,ada,A,', `Ben,312,ben,A,${old}`);
+  expect((await written(book, { a: handIn('Ada') })).toString()).toBe(
+    lines(...header, `Ada,311,ada,A,${full}`),
+  );
 });
 
 it.each(['ten', '1,000'])('the unclear maximum %s is named, and nothing is saved', async (maximum) => {

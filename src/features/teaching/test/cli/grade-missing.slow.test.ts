@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { zipOf } from '../../../../../test/support/files.ts';
 import { grade, handIn, linkOf, TITLE } from '../../../../../test/support/grading.ts';
-import { gradesIn, parseCsv } from '../../../../../test/support/moodle.ts';
+import { gradesAfterImport, gradesIn, parseCsv } from '../../../../../test/support/moodle.ts';
 
 const NAMES = ['Ann Field', 'Lars Berg', 'Noor Haddad', 'Dora Kovács'];
 const LOGINS = ['af1', 'lb2', 'nh3', 'dk4'];
@@ -58,19 +58,21 @@ async function run(files: object, book: string, ...args: string[]) {
     'book',
     '--out',
     'o',
+    ...(args.includes('--missing') ? [] : ['--missing', 'zero']),
     ...args,
   );
   const saved = result.store.get('o');
   const heading = parseCsv(book)[0].find((cell) => cell.startsWith(TITLE)) ?? 'Grade';
-  return { ...result, grades: saved && gradesIn(saved, heading) };
+  return { ...result, grades: saved && gradesAfterImport(book, saved, heading) };
 }
 
-it('gives 0 by default and names those students, unless the teacher keeps their cells', async () => {
+it('names the students who get 0, or whose cells stay', async () => {
   const { grades, out } = await run(ANN_AND_LARS, ownList());
   expect(grades).toBe('1 1 0 0');
-  expect(out).toMatch(/^Warning: .*Noor Haddad.*Dora Kovács.*--missing keep/m);
+  expect(out).toMatch(/^2 students .*Noor Haddad.*Dora Kovács/m);
   const kept = await run({ ...ANN_AND_LARS, 'c.json': handIn(NOOR, false) }, ownList(), '--missing', 'keep');
   expect(kept.grades).toBe('1 1 0 _');
+  expect(kept.out).toMatch(/Dora Kovács.*--missing zero/);
 });
 
 it.each([
@@ -220,7 +222,10 @@ it('gives 0 for an unreadable file that the teacher has decided about, even with
 it('a file that the teacher gives to another student is no sign of group work', async () => {
   const z = zipOf({ 'berglars_501_1_a.json': handIn(ANN) });
   const files = { z, book: canvas(), d: 'file,student\nberglars_501_1_a.json,500' };
-  const { store } = await grade(files, ...'z --gradebook book --out o --decisions d'.split(' '));
+  const { store } = await grade(
+    files,
+    ...'z --gradebook book --out o --decisions d --missing zero'.split(' '),
+  );
   expect(gradesIn(store.get('o'), `${TITLE} (8)`)).toBe('1 0 0 0');
 });
 

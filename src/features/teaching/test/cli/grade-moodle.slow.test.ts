@@ -8,6 +8,7 @@ import { zipOf } from '../../../../../test/support/files.ts';
 import { gradeFiles } from '../../../../../test/support/grading.ts';
 import {
   ASSIGNMENT,
+  gradesAfterImport,
   gradesIn,
   MOODLE_CASES,
   moodleFile,
@@ -34,9 +35,13 @@ async function run(download, book, ...args) {
     'book',
     '--out',
     'o',
+    '--missing',
+    'zero',
     ...flags,
   );
-  return { ...result, saved: result.store.get('o') };
+  const saved = result.store.get('o');
+  const before = book === 'export.xlsx' ? load('export.csv') : load(book);
+  return { ...result, saved, gradesOf: (heading) => gradesAfterImport(before, saved, heading) };
 }
 
 function renamed(zip, from, to) {
@@ -122,7 +127,7 @@ it('lists every member of a group, including the default group', async () => {
     '--csv',
   );
   expect(gradesIn(saved)).toBe('100 100 100 _ 100 _ 100 100 100 100');
-  expect(rows.map(({ points }) => points).join('')).toBe('11111111');
+  expect(rows.map(({ points }) => points).filter(Boolean)).toEqual(Array(8).fill('100'));
 });
 
 it('grades groups under anonymous marking, without English headings', async () => {
@@ -133,19 +138,19 @@ it('grades groups under anonymous marking, without English headings', async () =
 });
 
 it('gives no 0 to possible teammates if the export has no groups', async () => {
-  const { saved, out } = await run('teams.zip', 'export.csv', '--points', '100');
-  expect(gradesIn(saved, ASSIGNMENT)).toBe('- 100 - - - - 100 - - 100');
+  const { gradesOf, out } = await run('teams.zip', 'export.csv', '--points', '100');
+  expect(gradesOf(ASSIGNMENT)).toBe('- 100 - - - - 100 - - 100');
   expect(out).toMatch(/^Warning: .*Team B.*worksheet/m);
 });
 
 it('a SCORM report replaces the package’s scores, but lowers no grade of another activity', async () => {
   const forged = edited('round-export.csv', 'package: Lesson', 'package: Depose the leader');
   const replayed = await run('scorm-report.txt', forged, '--points', '100');
-  const scores = gradesIn(replayed.saved, 'SCORM package: Depose the leader (Real)');
+  const scores = replayed.gradesOf('SCORM package: Depose the leader (Real)');
   expect(scores).toBe('0 100.00 0.00 0.00 100.00 0 0 0 0 0');
   expect(replayed.out).toContain('Lars Berg (100.00 → 0)');
   const { saved } = await run('scorm-report.txt', 'round-export.csv', '--points', '100');
-  expect(parseCsv(saved)).toEqual(parseCsv(moodleFile('round-export.csv')));
+  expect(parseCsv(saved)).toHaveLength(1);
 });
 
 it.each([
@@ -154,7 +159,7 @@ it.each([
   ['scorm-report.txt', 'stop-progress'],
 ])('%s lowers no score if it is graded as %s by mistake', async (report, exercise) => {
   const heading = 'SCORM package: Be a replica: PBFT as follower (Real)';
-  const { saved } = await run(
+  const { gradesOf } = await run(
     report,
     'round-export.csv',
     '--challenge',
@@ -164,7 +169,7 @@ it.each([
     '--points',
     '100',
   );
-  expect(gradesIn(saved, heading)).toContain('67.00');
+  expect(gradesOf(heading)).toContain('67.00');
 });
 
 it('names the report to choose if a SCORM report has no responses', async () => {
@@ -182,7 +187,7 @@ it.each([
 
 it('gives 0 for a copy that the teacher leaves out', async () => {
   const d = 'file,student\nNoor Haddad_50_assignsubmission_file/hand-in-own-1.json,nobody';
-  const args = 'z --challenge c --gradebook book --out o --decisions d'.split(' ');
+  const args = 'z --challenge c --gradebook book --out o --decisions d --missing zero'.split(' ');
   const { store } = await gradeFiles({ ...filesOf('copied.zip', 'copied-sheet.csv'), d }, ...args);
   expect(gradesIn(store.get('o'))).toBe('100 0 0 100 0 0 0 0 0 0');
 });

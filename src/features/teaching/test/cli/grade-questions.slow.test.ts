@@ -1,7 +1,7 @@
 /** `grade --gradebook` asks for the column or the points, and writes no file that the site would ignore. */
 import { expect, it } from 'vitest';
 import { grade, handIn, TITLE } from '../../../../../test/support/grading.ts';
-import { parseCsv } from '../../../../../test/support/moodle.ts';
+import { gradesIn, parseCsv } from '../../../../../test/support/moodle.ts';
 
 const canvas = (heading: string, cell = '', possible = '10') =>
   `Student,ID,SIS Login ID,Section,${heading}\nPoints Possible,,,,${possible}\nAda,311,ada,A,${cell}`;
@@ -29,8 +29,14 @@ it.each([
   const { code, err, saved } = await run(book);
   expect([code, saved]).toEqual([2, undefined]);
   for (const part of [heading, '--column new']) expect(err).toContain(part);
-  expect((await run(book, '--column', heading, '--points', '7')).saved.slice(-1)).toEqual(['7']);
-  expect((await run(book, '--column', 'new', '--points', '7')).saved.slice(-2)).toEqual(['', '7']);
+  for (const [answer, filled] of [
+    [heading, heading],
+    ['new', TITLE],
+  ]) {
+    const flags = ['--gradebook', 'book', '--out', 'o', '--column', answer, '--points', '7'];
+    const { store } = await grade({ a: handIn('Ada'), book }, 'a', ...flags);
+    expect(gradesIn(store.get('o'), filled)).toMatch(/7$/);
+  }
 });
 
 it.each([canvas('Quiz (7)', '8'), list('Notes'), list('Course total (Real)')])(

@@ -21,8 +21,8 @@ it('each name has its own situations, and each right decision gives a sixth of t
   const flags = ['--csv', '--gradebook', 'book', '--out', 'out', '--points', '12'];
   const { rows, store } = await gradeRound(files, 'a', link, ...flags);
   expect(rows.slice(0, 2)).toMatchObject([
-    { name: 'Ada', status: 'solved', points: '1' },
-    { name: 'Ben', status: 'not solved', points: '0.67' },
+    { name: 'Ada', status: 'solved', points: '12' },
+    { name: 'Ben', status: 'not solved', points: '8' },
   ]);
   expect(rows[1].because).toContain(rounds.Ben.decisions[5].rule.title);
   expect(Buffer.from(store.get('out')).toString()).toMatch(/Ada,1,,12\nBen,2,,8\n/);

@@ -76,7 +76,7 @@ it('takes a zip to the gradebook, where a copy and code that was not judged get 
     .trim()
     .split('\n')
     .map((line) => line.split(',')[2]);
-  expect(cells).toEqual(['Lab', '20', '0', '', '', '20', '', '0']);
+  expect(cells).toEqual(['Lab', '20', '0', '', '', '20', '', '']);
   expect([code, err]).toEqual([1, expect.stringContaining('6 files')]);
   expect(JSON.parse(out)).toMatchObject([
     { late: true, remarks: ['late'] },

@@ -58,7 +58,7 @@ it('an exact name wins over one without accents or order, and a loose one is not
     list,
     Object.fromEntries(typed.map((name, at) => [`${at}.json`, handIn(name)])),
   );
-  expect(points).toEqual([...names.map((_, at) => `700${at} solved 1`), ' solved 0']);
+  expect(points).toEqual([...names.map((_, at) => `700${at} solved 1`), ' solved ']);
   expect([code, err]).toEqual([1, expect.stringMatching(/4\.json.*7000.*7001/)]);
 });
 
@@ -120,14 +120,14 @@ describe('a submission of Ben', () => {
     ['7002', ['7002 solved 1', '7001 missing 0'], 1],
     ['Ada Okafor', ['7001 solved 1', '7002 missing 0'], 1],
     ['nobody', ['7001 missing 0', '7002 missing 0'], 1],
-    ['7003', [' solved 0', '7001 missing ', '7002 missing '], 2],
+    ['7003', [' solved ', '7001 missing ', '7002 missing '], 2],
   ])('follows the decision %s', async (student, points, code) => {
     const files = {
       TWO,
       z: zipOf({ [path]: handIn('Ada Okafor') }),
       d: `Student;File;Note\n${student};${path};seen`,
     };
-    const result = await grade(files, 'z', '--class', 'TWO', '--decisions', 'd', '--csv');
+    const result = await grade(files, ...'z --class TWO --decisions d --csv --missing zero'.split(' '));
     expect([result.rows.map((row) => `${row.id} ${row.status} ${row.points}`), result.code]).toEqual([
       points,
       code,

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { QUIET } from '../../../../../test/support/custom-challenge.ts';
 import { zipOf } from '../../../../../test/support/files.ts';
 import { grade, gradeFiles, handIn, TITLE } from '../../../../../test/support/grading.ts';
-import { gradesIn } from '../../../../../test/support/moodle.ts';
+import { gradesAfterImport, gradesIn } from '../../../../../test/support/moodle.ts';
 
 const NAMES = ['Ada', 'Ben', 'Fay'];
 const SUBMITTED = 'Submitted for grading -  - ';
@@ -30,10 +30,10 @@ const worksheet = (ofFay: string, usual = SUBMITTED) =>
 async function gradeClass(book: string, ofFay: object | string | null, decision = '') {
   const z = zipOf({ a: handIn('Ada'), b: handIn('Ben', false), ...(ofFay && { 'Fay.json': ofFay }) });
   const files = { z, book, d: `file,student\nFay.json,${decision}` };
-  const line = `z --gradebook book --column Grade --out o --csv${decision && ' --decisions d'}`;
+  const line = `z --gradebook book --column Grade --out o --missing zero --csv${decision && ' --decisions d'}`;
   const { store, rows, err } = await grade(files, ...line.split(' '));
   return {
-    grades: gradesIn(store.get('o'), 'Grade'),
+    grades: gradesAfterImport(book, store.get('o')),
     points: rows.find(({ student }) => student === 'Fay').points,
     isNamed: /^Warning: .*Fay/m.test(err),
   };
@@ -128,7 +128,7 @@ it.each([
 
 it.each(['stop-progress', 'practice-pbft-follower'])('warns if nobody has played %s', async (challenge) => {
   const files = { a: handIn('Ada'), b: handIn('Ben', false), book: list('Notes', '') };
-  const line = `a b --challenge ${challenge} --gradebook book --column Grade --out o`;
+  const line = `a b --challenge ${challenge} --gradebook book --column Grade --out o --missing zero`;
   const { out, store } = await gradeFiles(files, ...line.split(' '));
   expect(gradesIn(store.get('o'), 'Grade')).toBe('_ _ _');
   expect(out).toMatch(new RegExp(`^Warning: .*${TITLE}`, 'm'));

@@ -111,7 +111,7 @@ it('grades by a course, whose own challenge may have changed since it was handed
   const args = ['grade', '--json', '--course', 'course', 'ada', 'bob', 'cy'];
   const { out, err } = await sim(args, files);
   expect(JSON.parse(out).map(({ name, solved }) => [name, solved].join())).toEqual(['Ada,true', 'Cy,true']);
-  expect(err).toMatch(/"fork-with-two".* of bob\n$/);
+  expect(err).toMatch(/fork-with-two.* bob\n$/);
   const broken = await sim(args, { ...files, course: course.replace('crash {it}', 'kill {it}') });
   expect(broken.err).toMatch(/line 17 of course\n$/);
 });

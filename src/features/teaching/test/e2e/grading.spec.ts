@@ -5,9 +5,10 @@ import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
 import { judgement, pressTurns, waitUntilIdle } from '../../../../../test/e2e/support/course.ts';
 import { journey, test } from '../../../../../test/e2e/support/journey.ts';
 import { button, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
+import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
 import { workbookOf } from '../../../../../test/support/files.ts';
-import { gradesIn, MOODLE_CASES, moodleFile } from '../../../../../test/support/moodle.ts';
+import { gradesAfterImport, gradesIn, MOODLE_CASES, moodleFile } from '../../../../../test/support/moodle.ts';
 import { findReleased, challenges as released } from '../../../../../test/support/released.ts';
 import { handInHash } from '../../../course/challenges/model/hand-in-link.ts';
 
@@ -49,7 +50,8 @@ test(
         const preview = page.getByRole('table', { name: `Grades in ${heading}` });
         await expect(preview.locator('b')).toHaveText(grades.replaceAll('_', '–').split(' '));
         const saved = await textOf(await savedBy(button(page, 'Save the gradebook for Moodle')));
-        expect(gradesIn(saved, heading)).toBe(grades);
+        const before = moodleFile(book.replace('.xlsx', '.csv'));
+        expect(gradesAfterImport(before, saved, heading)).toBe(grades);
         await button(page, 'Clear all').click();
       }
       await choose('export.ods');
@@ -80,13 +82,57 @@ test(
       await page.getByLabel('Column to fill').selectOption({ label: heading });
       const saveGrades = async () =>
         gradesIn(await textOf(await savedBy(button(page, 'Save the gradebook for Canvas'))), heading);
-      expect(await saveGrades()).toBe('10 10 _ _ _');
+      expect(await saveGrades()).toBe('10 10');
       expect(gradesIn(await textOf(await savedBy(button(page, 'Save the grades as CSV'))), 'points')).toBe(
-        '1 _ _ _',
+        '10 _ _ _',
       );
       await page.getByLabel('Give 0 to these 2 students').check();
-      expect(await saveGrades()).toBe('10 10 0 0 _');
+      expect(await saveGrades()).toBe('10 10 0 0');
       await button(page, 'Clear all').click();
+    },
+    'a file for another challenge needs a look, and the teacher can say what was assigned': async (page) => {
+      const played = { Ada: 'stop-progress', Ben: 'stop-progress', Cy: 'fork-with-two' };
+      const files = [{ name: 'names.txt', mimeType: 'text/plain', buffer: Buffer.from('Ada\nBen\nCy\n') }];
+      for (const [name, id] of Object.entries(played)) {
+        const handIn = {
+          name,
+          challenge: id,
+          ...(await solutionOf(challenge(id))),
+          hints: 0,
+          verdict: 'solved',
+        };
+        const buffer = Buffer.from(JSON.stringify({ version: 2, handIn }));
+        files.push({ name: `${name}.json`, mimeType: 'application/json', buffer });
+      }
+      await page.getByLabel('Submissions, assignment or class list').setInputFiles(files);
+      const doubts = page.getByRole('region', { name: 'Needs a look' });
+      await expect(doubts.getByRole('listitem')).toHaveText([/^Cy/]);
+      const second = page.getByRole('checkbox', { name: challenge('fork-with-two').title });
+      await second.click();
+      await expect(page.getByRole('heading', { name: /^3 submissions: 3 solved/ })).toBeVisible();
+      await second.click();
+      await button(page, 'Count for Cy (line 3)').click();
+      await expect(button(page, 'Save your decisions')).toBeVisible();
+    },
+    'unsaved decisions are not discarded without a question': async (page) => {
+      const declineAfter = async (action) => {
+        const asked = page.waitForEvent('dialog').then(async (dialog) => {
+          await dialog.dismiss();
+          return dialog.type();
+        });
+        await action();
+        return asked;
+      };
+      const goTo = (hash) => page.evaluate((next) => void setTimeout(() => location.assign(next)), hash);
+      const reload = () => page.evaluate(() => void setTimeout(() => location.reload()));
+      expect(await declineAfter(() => button(page, 'Clear all').click())).toBe('confirm');
+      await goTo('#/teach');
+      await expect(button(page, 'Clear all')).toBeHidden();
+      expect(await declineAfter(reload)).toBe('beforeunload');
+      expect(await declineAfter(() => goTo('#/teach/grade?example'))).toBe('confirm');
+      expect(await textOf(await savedBy(button(page, 'Save your decisions')))).toContain('Cy.json,Cy,');
+      await button(page, 'Clear all').click();
+      await expect(page.getByRole('link', { name: 'Try an example class' })).toBeVisible();
     },
     'the invented class has a spread, and a way is one click away': async (page) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -96,7 +142,8 @@ test(
       await button(page, 'Count for Ivo (309)').click();
       await expect(page.getByText(/12 graded, 0 duplicates, 0 ignored, 1 needs a look/)).toBeVisible();
       const gradebook = await textOf(await savedBy(button(page, 'Save the gradebook for Canvas')));
-      expect(gradebook).toMatch(/^Dana,304,dana,A,1,late$.*^Ivo,309,ivo,A,1,$.*^Mira,313,mira,A,,$/ms);
+      expect(gradebook).toMatch(/^Dana,304,dana,A,1$.*^Ivo,309,ivo,A,1$/ms);
+      expect(gradebook).not.toContain('Mira');
       expect(await textOf(await savedBy(button(page, 'Save your decisions')))).toContain('hand-in.json,309,');
       await page.getByRole('link', { name: 'R0: Crash · R1: Crash' }).click();
       await expect(judgement(page)).toHaveAttribute('data-outcome', 'solved');

@@ -104,6 +104,7 @@ it.each(MOODLE_CASES.filter(({ book, round }) => !round && /(sheet|export)\.csv/
       ];
       const result = await gradeOnPage(files, {
         points: points && +points,
+        missing: 'zero',
         columns: isChosen && new Map([['depose', at]]),
       });
       expect(result.problem).toBeUndefined();
@@ -117,10 +118,19 @@ it.each(MOODLE_CASES.filter(({ book, round }) => !round && /(sheet|export)\.csv/
         expected[2] = oldGrade;
         expect(result.value.warnings.join()).toContain(oldGrade);
       }
-      const saved = papa.parse(Buffer.from(result.value.bytes).toString(), csv).data;
-      expect(saved.map((cells) => cells.slice(0, table[0].length))).toEqual(
-        table.map((cells, row) => cells.with(at, expected[row])),
-      );
+      const saved = papa
+        .parse(Buffer.from(result.value.files[0].bytes).toString(), csv)
+        .data.filter((cells) => cells.length > 1);
+      const filled = table.map((cells, row) => cells.with(at, expected[row]));
+      if (book.includes('sheet')) {
+        expect(saved.map((cells) => cells.slice(0, table[0].length))).toEqual(filled);
+        return;
+      }
+      // An export comes back with its changed rows, and with the email address, the grade and the time.
+      const columns = saved[0].map((cell) => table[0].indexOf(cell));
+      const changed = filled.filter((cells, row) => row === 0 || cells[at] !== table[row][at]);
+      expect(columns.slice(-3)).toEqual([5, at, table[0].length - 1]);
+      expect(saved).toEqual(changed.map((cells) => columns.map((column) => cells[column])));
     };
     await fc.assert(fc.asyncProperty(variations, check), { seed: 7, numRuns: RUNS });
   },

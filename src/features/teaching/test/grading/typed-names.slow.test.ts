@@ -100,6 +100,8 @@ it('one id from two groups leaves the grades of all their members open', async (
     'sheet',
     '--out',
     'out',
+    '--missing',
+    'zero',
   );
   expect(gradesIn(store.get('out'))).toBe('_ _ 0 _ 0 _ 100 100 0 0');
 });

@@ -90,7 +90,7 @@ export function createCodeJudge(cli: Cli, given: Arguments): Checked<Judge> {
   const hasClass = ['--class', '--gradebook'].some(given.has);
   const layout = given.has('--gradescope') ? 'one student' : hasClass ? 'class' : 'entries';
   return accept({
-    assignment: { challenges: [settings.value.task], isSet: true },
+    findAssignment: () => ({ challenges: [settings.value.task], isSet: true }),
     select: (found) => accept(selectProtocols(found, given.positionals, layout)),
     judgeAll: (submissions) => judgeAll(cli, submissions, settings.value),
   });

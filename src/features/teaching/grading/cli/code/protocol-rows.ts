@@ -76,12 +76,12 @@ export function listAttacks(rows: readonly ProtocolRow[]): readonly string[] {
   return links.length > 0 ? [heading, ...links] : [];
 }
 
-export function formatCsv(rows: readonly ProtocolRow[]): string {
+export function formatCsv(rows: readonly ProtocolRow[], points: number): string {
   const lines = rows.map(({ file, status, passed, verdict, because, states, link }) => {
     const cells = [
       file,
       status,
-      status === 'not judged' ? null : Number(passed),
+      status === 'not judged' ? null : points * Number(passed),
       verdict,
       because,
       states,

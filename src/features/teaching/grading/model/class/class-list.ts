@@ -35,6 +35,7 @@ export interface Student {
   readonly siteId?: string | undefined;
   /** Moodle's grading worksheet says so. */
   readonly isLate?: boolean | undefined;
+  readonly hasExtension?: boolean;
   /** The time of the submission, as that worksheet wrote it. */
   readonly submitted?: string | undefined;
   /** A file that Moodle names after this group counts for the student. */
@@ -206,6 +207,7 @@ function readStudents(
       rows: [...(students.get(identity)?.rows.slice(0, 100) ?? []), cells],
       siteId: cells[siteColumn ?? -1]?.match(/\d+$/)?.[0],
       isLate: readLateStatus(cells[worksheet?.status ?? -1] ?? ''),
+      hasExtension: /\bextension granted\b/i.test(cells[worksheet?.status ?? -1] ?? ''),
       submitted: cells[worksheet?.submitted ?? -1],
       group: cells[group] || undefined,
     });

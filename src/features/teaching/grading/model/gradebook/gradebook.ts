@@ -2,38 +2,37 @@
  * Fills a course site's export with the grades of a class, and lists every change for a preview. It refuses
  * to make a file that the site would ignore.
  */
-import { accept, refuse, show } from '../../../../../core/scenario/problem.ts';
+import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
 import type { Assignment, Titled } from '../assignment.ts';
 import type { ClassList } from '../class/class-list.ts';
 import { isLocked, resemblesWorksheet } from '../class/worksheet.ts';
 import type { MissingPolicy } from '../missing/doubts.ts';
 import { onOneLine } from '../reports.ts';
-import { type GradeRow, isInDownload } from '../row.ts';
+import { type GradeRow, isInDownload, type PointsOf } from '../row.ts';
 import { planChanges } from './changes.ts';
 import {
   type ColumnChoices,
   findGradeColumn,
-  findLateColumn,
   findTitledColumns,
-  lateHeading,
   listGradeColumns,
   mayHoldPackageScores,
   NEW_COLUMN,
   pointsHeading,
   warnAboutNewColumn,
 } from './column.ts';
-import { type ColumnPreview, describeImport, isChanged, listWarnings } from './preview.ts';
+import { type GradebookFile, writeFiles } from './files.ts';
+import { type ColumnPreview, describeImport, listWarnings } from './preview.ts';
 import { type Asked, ask } from './question.ts';
 import { readScale } from './scale.ts';
-import { type ColumnEdit, readSheet, type Sheet, studentCells, writeSheet } from './sheet.ts';
+import { readSheet, type Sheet, studentCells } from './sheet.ts';
 
 export interface Gradebook {
-  readonly bytes: Uint8Array<ArrayBuffer>;
+  readonly files: readonly GradebookFile[];
   /** Blackboard calls its text with tabs `.xls`. */
   readonly extension: 'csv' | 'xls' | 'txt';
   readonly columns: readonly ColumnPreview[];
   readonly warnings: readonly string[];
-  /** How the file gets into the site. */
+  /** How the files get into the site. */
   readonly nextStep: string;
 }
 
@@ -42,7 +41,7 @@ export interface GradebookChoices {
   readonly points?: number | undefined;
   /** The columns to fill, instead of those with the exercises' titles. */
   readonly columns?: ColumnChoices | undefined;
-  /** Without it, a student who has submitted nothing gets 0. */
+  /** Without it, a student who has submitted nothing keeps the old grade. */
   readonly missing?: MissingPolicy | undefined;
 }
 
@@ -61,8 +60,15 @@ export function buildGradebook(
   const items = listItems(rows, assignment);
   if (!rows.some((row) => isInDownload(row) || row.leftOutFor))
     return refuse('expected submissions to grade, found none');
-  const problem = checkWorksheet(sheet, rows) ?? checkColumnCount(list, items.length);
+  const problem = checkWorksheet(sheet, rows);
   if (problem !== null) return refuse(problem);
+  if (assignment.isUnclear)
+    return ask('challenge', 'expected a challenge that most students have submitted, found none');
+  if (items.length === 0) return refuse('expected a challenge for the gradebook, found none');
+  if (items.length > 1 && list.worksheet !== null)
+    return refuse(
+      `expected Moodle’s gradebook export for ${items.length} challenges, found a worksheet, which takes one`,
+    );
   const columns: ColumnPreview[] = [];
   for (const item of items) {
     const column = planColumn(item, items, rows, sheet, choices);
@@ -75,14 +81,20 @@ export function buildGradebook(
   // If another column takes grades, the file is still of use, and a warning names the cells that stay.
   const [first, ...others] = columns.map((column) => checkCells(column, list));
   if (first?.ok === false && others.every(({ ok }) => !ok)) return first;
-  const edits = columns.flatMap((column) => listEdits(column, sheet));
+  const files = writeFiles(sheet, columns);
   return accept({
-    bytes: writeSheet(sheet, edits),
+    files,
     extension: sheet.separator !== '\t' ? 'csv' : list.site === 'Blackboard' ? 'xls' : 'txt',
     columns,
     warnings: listWarnings(columns, rows, sheet),
-    nextStep: describeImport(sheet),
+    nextStep: describeImport(sheet, files.length),
   });
+}
+
+/** Every export follows the gradebook's columns, so that all give the same points. */
+export function createPointsOf(gradebook: Checked<Gradebook> | null, points = 1): PointsOf {
+  const columns = gradebook?.ok ? gradebook.value.columns : [];
+  return (id) => columns.find((column) => column.id === id)?.scale.points ?? points;
 }
 
 /** Without an assignment, those that somebody has played. */
@@ -119,19 +131,12 @@ function checkWorksheet(sheet: Sheet, rows: readonly GradeRow[]): string | null 
     : 'expected the grading worksheet of the same assignment, found no participant who fits a submission';
 }
 
-function checkColumnCount(list: ClassList, count: number): string | null {
-  if (count === 0) return 'expected a challenge for the gradebook, found none';
-  if (count > 1 && list.worksheet !== null)
-    return `expected Moodle’s gradebook export for ${count} challenges, found a worksheet, which takes one`;
-  return null;
-}
-
 function planColumn(
   { id, title }: Titled,
   items: readonly Titled[],
   rows: readonly GradeRow[],
   sheet: Sheet,
-  { points, columns, missing = 'zero' }: GradebookChoices,
+  { points, columns, missing = 'keep' }: GradebookChoices,
 ): Asked<ColumnPreview> {
   const { list } = sheet;
   const column = columns?.get(id);
@@ -180,21 +185,4 @@ function checkCells(column: ColumnPreview, { site, worksheet }: ClassList): Aske
   const found = `only cells such as ${show(unread.before)}`;
   const problem = `expected points or empty cells in “${heading}”, found ${found}`;
   return worksheet === null ? ask('column', problem) : refuse(problem);
-}
-
-/** The grades of one exercise, and its marks of lateness if there are any. */
-function listEdits({ at, title, heading, scale, changes }: ColumnPreview, sheet: Sheet): ColumnEdit[] {
-  const { site, headings } = sheet.list;
-  const cells = new Map(changes.filter(isChanged).map(({ student, after }) => [student, after]));
-  const grades = { at, heading, possible: String(scale.points), cells };
-  const lateAt = findLateColumn(site, headings, title);
-  if (lateAt < 0 && !changes.some(({ isLate }) => isLate)) return [grades];
-  // A note that the teacher has written into this column stays.
-  const marks = changes
-    .filter(({ isLate }) => isLate !== undefined)
-    .filter(({ student }) => /^(late|-|)$/.test(studentCells(sheet, student)[lateAt] ?? ''))
-    .map(({ student, isLate }) => [student, isLate ? 'late' : ''] as const);
-  // Canvas skips a column that is read only, and would make an assignment of any other.
-  const late = { at: lateAt, heading: lateHeading(site, title), possible: '(read only)' };
-  return [grades, { ...late, cells: new Map(marks) }];
 }

@@ -102,8 +102,9 @@ export function listWarnings(
   return [...new Set(warnings.flatMap((warning) => warning || []))];
 }
 
-export function describeImport({ list: { site, worksheet }, separator }: Sheet): string {
-  if (site !== 'Moodle') return `Import the saved file into ${site ?? 'your course site'}.`;
+export function describeImport({ list: { site, worksheet }, separator }: Sheet, fileCount: number): string {
+  if (site !== 'Moodle')
+    return `Import ${fileCount > 1 ? 'each' : 'the'} saved file into ${site ?? 'your course site'}.`;
   const step =
     worksheet === null
       ? 'Import the saved file under Grades › Import in Moodle'

@@ -1,7 +1,7 @@
 /** A refusal that the teacher settles with a setting. The page names its control, and `grade` its flag. */
 import { type Checked, type Refused, refuse } from '../../../../../core/scenario/problem.ts';
 
-export type GradebookSetting = 'column' | 'column or new' | 'points';
+export type GradebookSetting = 'challenge' | 'column' | 'column or new' | 'points';
 
 export type Asked<T> = Checked<T> & { readonly setting?: GradebookSetting };
 

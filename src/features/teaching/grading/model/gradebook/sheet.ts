@@ -1,6 +1,6 @@
 /**
- * A course site's export as a table, and the same file with some cells filled and some columns added. All
- * other cells keep their exact text.
+ * A gradebook as a table, and the same table with some cells filled and some columns added. Any other cell
+ * that is written keeps its exact text.
  */
 import { detectDelimiter } from '../../../../../core/scenario/formats/text-table.ts';
 import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
@@ -26,6 +26,12 @@ export interface ColumnEdit {
   /** What a new column has in Canvas's row "Points Possible". */
   readonly possible: string;
   readonly cells: ReadonlyMap<Student, string>;
+}
+
+/** The students and the columns that a file holds. */
+export interface Excerpt {
+  readonly students: ReadonlySet<Student>;
+  readonly columns: ReadonlySet<number>;
 }
 
 export function readSheet(list: ClassList): Checked<Sheet> {
@@ -93,7 +99,12 @@ export function studentCells({ records }: Sheet, { lines: [line = 0] }: Student)
   return records.get(line)?.cells ?? [];
 }
 
-export function writeSheet(sheet: Sheet, edits: readonly ColumnEdit[]): Uint8Array<ArrayBuffer> {
+/** Without an excerpt, it writes the whole table. */
+export function writeSheet(
+  sheet: Sheet,
+  edits: readonly ColumnEdit[],
+  excerpt?: Excerpt,
+): Uint8Array<ArrayBuffer> {
   const { list, separator, records, header, possible } = sheet;
   const students = new Map(
     list.students.flatMap((student) => student.lines.map((line) => [line, student] as const)),
@@ -114,9 +125,18 @@ export function writeSheet(sheet: Sheet, edits: readonly ColumnEdit[]): Uint8Arr
       if (edit.at < 0) added.push(quote(cell ?? label));
       else if (cell !== undefined) raw[edit.at] = quote(cell);
     }
-    return raw.toSpliced(end, 0, ...added);
+    const kept = [...raw.entries()].filter(([at]) => excerpt?.columns.has(at) ?? true);
+    const position = kept.filter(([at]) => at < end).length;
+    return kept.map(([, cell]) => cell).toSpliced(position, 0, ...added);
   };
-  const lines = [...records.values()].map((record) => editRecord(record).join(separator) + record.lineEnding);
+  const isWritten = (record: CsvRecord): boolean => {
+    if (excerpt === undefined || record === header || record === possible) return true;
+    const student = students.get(record.line);
+    return student !== undefined && excerpt.students.has(student);
+  };
+  const lines = [...records.values()]
+    .filter(isWritten)
+    .map((record) => editRecord(record).join(separator) + record.lineEnding);
   return encode(lines.join(''), list);
 }
 

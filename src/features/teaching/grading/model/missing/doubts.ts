@@ -4,7 +4,7 @@
  */
 import type { ClassList, Student } from '../class/class-list.ts';
 import { isEmptyCell } from '../reading.ts';
-import { type GradeRow, isInDownload, studentsOf } from '../row.ts';
+import { areAllForOtherChallenges, type GradeRow, isInDownload, studentsOf } from '../row.ts';
 import { findExtensions } from './extensions.ts';
 import { findGroupWorkSign } from './group-work.ts';
 import { findDownloadedGroup, findMissingGroups } from './groups.ts';
@@ -70,7 +70,7 @@ function findMissingDoubts(
   const notes = findNotes(list, present, exercise);
   const isOpen = findOpenStudents(rows, exercise.id);
   const senders = new Set(rows.filter(isInDownload).flatMap(studentsOf));
-  const isOtherAssignment = submissions.some((row) => row.playedInstead !== undefined);
+  const isOtherAssignment = areAllForOtherChallenges(submissions);
 
   function findDoubt(student: Student): Doubt | undefined {
     if (groupWork !== undefined) return { kind: 'group work', sign: groupWork };

@@ -3,13 +3,13 @@ import { isJson } from '../../../../../core/scenario/formats/json.ts';
 import { decodeText } from '../../../../../core/scenario/formats/text-of.ts';
 import { isZip, readZip, type ZipEntry } from '../../../../../core/scenario/formats/zip.ts';
 import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
-import { parseHandIn } from '../../../../course/challenges/model/hand-in.ts';
+import { type HandInFile, parseHandIn } from '../../../../course/challenges/model/hand-in.ts';
 import { limits, sizeLimit, sizeLimitOf } from '../limits.ts';
 import { createCodeSubmission, isRenamedScript, isScript } from './code.ts';
 import { foundInTable, namesSenders, parseTable } from './forms.ts';
 import { findLinks, handInsOfStudent, hasLink, withDecodedParts } from './links.ts';
 import { clutterFolder, clutterReason, isReceipt, senderOfPath } from './sender.ts';
-import { type HandInFile, ignoredAt, NO_HAND_IN, type Submission } from './submission.ts';
+import { ignoredAt, NO_HAND_IN, type Submission } from './submission.ts';
 
 /** An Excel workbook. Its reader loads on demand, so the caller opens it. */
 export interface Workbook {

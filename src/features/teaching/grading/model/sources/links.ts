@@ -4,9 +4,9 @@
  */
 import { fromBase64Url } from '../../../../../core/scenario/links/base64url.ts';
 import { refuse } from '../../../../../core/scenario/problem.ts';
+import type { HandInFile } from '../../../../course/challenges/model/hand-in.ts';
 import { decodeHandIn } from '../../../../course/challenges/model/hand-in-link.ts';
 import { limits } from '../limits.ts';
-import type { HandInFile } from './submission.ts';
 
 export interface HandInLink {
   /** Where it begins in the text. */

@@ -25,6 +25,8 @@ export interface Sender {
 }
 
 const CANVAS = /^(\S*?)_(?:(late)_)?(\d+)_(?:\d+_.*\.\w+|(?:link|text)\.html?)$/i;
+/** An upload to a quiz has the student's id right after the name, and then the question's and the file's. */
+const CANVAS_QUIZ = /^((?:(?!_\d+_\d)[\w-])*?)(\d+)_question_\d+_\d+_/;
 /** With anonymous grading, the late mark comes first, and a random id replaces the student's. */
 const CANVAS_ANONYMOUS = /^(late_)?(anon_[a-z\d]{5})_(?:\d+_.*\.\w+|(?:link|text)\.html?)$/i;
 /** The two numbers in "answers_2026_10_01.csv" are no ids. */
@@ -74,6 +76,8 @@ function senderOfName(part: string): Sender | undefined {
 function senderOfCanvas(part: string): Sender | undefined {
   const [, mark, label] = CANVAS_ANONYMOUS.exec(part) ?? [];
   if (label !== undefined) return { site: 'Canvas', label, texts: [], isLate: mark !== undefined };
+  const [, author = '', id] = CANVAS_QUIZ.exec(part) ?? [];
+  if (id !== undefined) return { site: 'Canvas', label: author, texts: [author], siteId: id };
   const [, name, late, siteId = ''] = CANVAS.exec(part) ?? [];
   if (name === undefined || DATED.test(part.slice(name.length))) return undefined;
   return { site: 'Canvas', label: name, texts: [name], siteId, isLate: late !== undefined };

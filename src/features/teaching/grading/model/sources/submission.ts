@@ -1,9 +1,7 @@
 /** One file, row or link of a download: a hand-in, or why it is none. */
-import { type Checked, refuse } from '../../../../../core/scenario/problem.ts';
-import type { HandIn, ReleasedHandIn } from '../../../../course/challenges/model/hand-in.ts';
+import { refuse } from '../../../../../core/scenario/problem.ts';
+import type { HandInFile } from '../../../../course/challenges/model/hand-in.ts';
 import type { Sender } from './sender.ts';
-
-export type HandInFile = Checked<HandIn | ReleasedHandIn>;
 
 export interface Submission {
   /** The file, with the path in a zip or the line of a table. */
@@ -20,6 +18,11 @@ export interface Submission {
 
 /** The problem of a text without any trace of a hand-in, such as a comment. */
 export const NO_HAND_IN = 'expected a submission or its link, found neither';
+
+/** Empty if the file states no name that can be read. */
+export function typedName(file: HandInFile): string {
+  return file.ok ? file.value.handIn.name : (file.newer?.name ?? '');
+}
 
 export function ignoredAt(source: string, reason: string): Submission {
   return { source, sender: { texts: [] }, file: refuse(reason), ignored: reason };

@@ -1,0 +1,221 @@
+/** Without any further flag, `grade` changes only what was graded, and all its exports agree. */
+import { describe, expect, it } from 'vitest';
+import { exportFromCanvas, importIntoCanvas } from '../../../../../test/support/canvas.ts';
+import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
+import { zipOf } from '../../../../../test/support/files.ts';
+import { grade, gradeFiles, handIn, linkOf, TITLE } from '../../../../../test/support/grading.ts';
+import { ASSIGNMENT, moodleFile, parseCsv } from '../../../../../test/support/moodle.ts';
+
+const SAVE = ['z', '--gradebook', 'book', '--out', 'o.csv'];
+const HOMEWORK = `${TITLE} (881)`;
+const MIDTERM = 'Midterm (7)';
+const LIST = 'Name,ID\nAda,7001\nBen,7002\nCy,7003\nDi,7004';
+
+async function solve(name: string, id: string) {
+  const played = challenge(id);
+  const game = { ...(await solutionOf(played)), hints: 0, verdict: 'solved' };
+  return { version: 2, handIn: { name, challenge: id, title: played.title, ...game } };
+}
+
+const pointsIn = (rows) => Object.fromEntries(rows.map(({ student, points }) => [student, points]));
+
+describe('after an import into Canvas', () => {
+  const createClass = (columns = { Notes: '', [MIDTERM]: '', [HOMEWORK]: '' }) => ({
+    301: { Student: 'Lee, Ann', ...columns },
+    302: { Student: 'Ito, Ben', ...columns },
+    303: { Student: 'Roy, Cy', ...columns },
+  });
+
+  it('what a colleague has entered since the export stays', async () => {
+    const canvas = createClass();
+    const z = zipOf({
+      'leeann_301_1_a.json': handIn('Ann Lee'),
+      'itoben_302_2_a.json': handIn('Ben Ito', false),
+    });
+    const { store } = await grade({ z, book: exportFromCanvas(canvas) }, ...SAVE);
+    Object.assign(canvas[301], { [MIDTERM]: '9', Notes: 'Call her' });
+    Object.assign(canvas[303], { [HOMEWORK]: '8' });
+    importIntoCanvas(canvas, store.get('o.csv'));
+    expect(canvas).toEqual({
+      301: { Student: 'Lee, Ann', Notes: 'Call her', [MIDTERM]: '9', [HOMEWORK]: '10' },
+      302: { Student: 'Ito, Ben', Notes: '', [MIDTERM]: '', [HOMEWORK]: '0' },
+      303: { Student: 'Roy, Cy', Notes: '', [MIDTERM]: '', [HOMEWORK]: '8' },
+    });
+  });
+
+  it('a grade stays in the column of a second challenge too', async () => {
+    const second = `${challenge('stop-progress').title} (882)`;
+    const canvas = createClass({ [HOMEWORK]: '', [second]: '' });
+    const z = zipOf({ a: handIn('Ann Lee'), b: await solve('Ben Ito', 'stop-progress') });
+    const files = { z, book: exportFromCanvas(canvas) };
+    const { store } = await grade(files, ...SAVE, '--challenge', 'stop-progress');
+    canvas[301][second] = '8';
+    for (const [name, file] of store) if (name.endsWith('.csv')) importIntoCanvas(canvas, file);
+    const grades = Object.values(canvas).map((cells) => [cells[HOMEWORK], cells[second]].join());
+    expect(grades).toEqual(['10,8', ',10', ',']);
+  });
+
+  it('lateness is no new assignment, even if a student has left the course', async () => {
+    const canvas = createClass();
+    const z = zipOf({ 'leeann_LATE_301_1_a.json': handIn('Ann Lee'), b: handIn('Cy Roy') });
+    const { store } = await grade({ z, book: exportFromCanvas(canvas) }, ...SAVE);
+    delete canvas[303];
+    expect(importIntoCanvas(canvas, store.get('o.csv'))).toEqual([]);
+  });
+
+  it('the files that students uploaded to a quiz have their points', async () => {
+    const canvas = createClass();
+    const z = zipOf({
+      'lee_ann301_question_9001_55_hand-in.json': handIn('Ann Lee'),
+      '_302_question_9001_56_hand-in.json': handIn('Ben Ito'),
+      'roycy_303_57_hw1_question_2_3_a.json': handIn('Cy Roy'),
+    });
+    const { store } = await grade({ z, book: exportFromCanvas(canvas) }, ...SAVE);
+    importIntoCanvas(canvas, store.get('o.csv'));
+    expect(Object.values(canvas).map((cells) => cells[HOMEWORK])).toEqual(['10', '10', '10']);
+  });
+});
+
+it('does not overwrite the export with the file of a second challenge', async () => {
+  const book = exportFromCanvas({ 1: { Student: 'Ada', [HOMEWORK]: '' }, 2: { Student: 'Ben' } });
+  const files = { a: handIn('Ada'), b: await solve('Ben', 'stop-progress'), 'o-2.csv': book };
+  const line = 'a b --gradebook o-2.csv --out o.csv --challenge stop-progress';
+  const { code, store } = await grade(files, ...line.split(' '));
+  expect([code, Buffer.from(store.get('o-2.csv')).toString(), store.has('o.csv')]).toEqual([2, book, false]);
+});
+
+describe('Moodle’s export', () => {
+  const files = {
+    z: moodleFile('teams.zip'),
+    book: moodleFile('export.csv'),
+    c: moodleFile('depose.challenge.txt'),
+  };
+
+  it('comes back with the changed rows, and with the time by which Moodle notices newer grades', async () => {
+    const { store } = await gradeFiles(files, ...SAVE, '--challenge', 'c', '--points', '100');
+    const [header, ...rows] = parseCsv(store.get('o.csv'));
+    const keys = ['First name', 'Last name', 'ID number', 'Email address'];
+    expect(header).toEqual([...keys, ASSIGNMENT, 'Last downloaded from this course']);
+    expect(rows.map((cells) => cells[4])).toEqual(['100', '100', '100']);
+  });
+
+  it('states no maximum, so a solution does not get 1 point unasked', async () => {
+    const { err, store } = await gradeFiles(files, ...SAVE, '--challenge', 'c');
+    expect([err, store.has('o.csv')]).toEqual([expect.stringContaining('--points'), false]);
+  });
+});
+
+it('gives an absent student 0 only if the teacher asks for it', async () => {
+  const files = { z: zipOf({ a: handIn('Ada') }), book: 'Name,ID\nAda,7001\nBen,7002' };
+  const gradesOfBen = async (...flags) => {
+    const { store, rows } = await grade(files, ...SAVE, '--csv', ...flags);
+    return [parseCsv(store.get('o.csv'))[2][2], pointsIn(rows).Ben];
+  };
+  expect(await gradesOfBen()).toEqual(['', '']);
+  expect(await gradesOfBen('--missing', 'zero')).toEqual(['0', '0']);
+});
+
+it.each([
+  [10, []],
+  [2.5, ['--points', '2.5']],
+])('every export gives a solution %s points', async (points, flags) => {
+  const book = exportFromCanvas({ 301: { Student: 'Ada', [HOMEWORK]: '' } });
+  const run = (format) => grade({ z: handIn('Ada'), book }, ...SAVE, format, ...flags);
+  const { store, rows } = await run('--csv');
+  const exported = [
+    parseCsv(store.get('o.csv'))[2].at(-1),
+    rows[0].points,
+    JSON.parse((await run('--json')).out)[0].points,
+    JSON.parse((await run('--gradescope')).out).score,
+  ];
+  expect(exported.map(Number)).toEqual([points, points, points, points]);
+});
+
+it('takes --points for the table alone', async () => {
+  expect((await grade({ a: handIn('Ada') }, 'a', '--csv', '--points', '4')).rows[0].points).toBe('4');
+});
+
+it('gives an unreadable file no 0 in the table, as in the gradebook', async () => {
+  const z = zipOf({ a: handIn('Ada'), 'Ben.json': '{' });
+  const { store, rows } = await grade({ z, book: LIST }, ...SAVE, '--csv');
+  expect([parseCsv(store.get('o.csv'))[2][2], pointsIn(rows).Ben]).toEqual(['', '']);
+});
+
+describe('a file for another challenge', async () => {
+  const stray = await solve('Cy', 'fork-with-two');
+  const z = zipOf({
+    a: await solve('Ada', 'stop-progress'),
+    b: await solve('Ben', 'stop-progress'),
+    c: { version: 2, handIn: { ...stray.handIn, turns: [], verdict: 'not solved' } },
+  });
+  const worksheet = [
+    'Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),' +
+      'Last modified (grade)',
+    ...['Ada', 'Ben', 'Cy', 'Di'].map((name, at) => `Participant ${at + 1},${name},No submission,,1,Yes,-,-`),
+  ].join('\n');
+
+  it.each([
+    ['a worksheet', worksheet, 3, []],
+    ['a list', LIST, 2, []],
+    ['a list and the assignment', LIST, 2, ['--challenge', 'stop-progress']],
+  ])('needs a look, and blocks nobody, with %s', async (_, book, column, flags) => {
+    const { store, out } = await gradeFiles({ z, book }, ...SAVE, '--json', '--missing', 'zero', ...flags);
+    const [header, ...rows] = parseCsv(store.get('o.csv'));
+    expect(header).toHaveLength(Math.max(column + 1, parseCsv(book)[0].length));
+    expect(rows.map((cells) => cells[column])).toEqual(['1', '1', '', '0']);
+    expect(JSON.parse(out)[2]).toMatchObject({ outcome: 'needs a look', student: { name: 'Cy' } });
+  });
+
+  it('gets 0 once the teacher counts it', async () => {
+    const files = { z, book: LIST, d: 'file,student\nc,Cy' };
+    const { store } = await gradeFiles(files, ...SAVE, '--decisions', 'd');
+    expect(parseCsv(store.get('o.csv'))[3]).toEqual(['Cy', '7003', '0']);
+  });
+
+  it('makes the grader ask for the assignment if most students agree on none', async () => {
+    const split = zipOf({ a: await solve('Ada', 'stop-progress'), c: stray });
+    const { err, store } = await gradeFiles({ z: split, book: LIST }, ...SAVE);
+    expect([err, store.has('o.csv')]).toEqual([expect.stringContaining('--challenge'), false]);
+  });
+
+  it('leaves the unsubmitted challenge without a score in Gradescope', async () => {
+    const files = { a: handIn('Ada'), b: await solve('Ada', 'fork-with-two') };
+    const { out } = await grade(files, 'a', 'b', '--challenge', 'stop-progress', '--gradescope');
+    expect(JSON.parse(out).tests.map(({ score }) => score)).toEqual([1, undefined]);
+  });
+});
+
+describe.each([
+  ['a newer version', { ...handIn('Ben'), version: 3 }],
+  ['an unknown key', handIn('Ben', true, { mood: 'fine' })],
+  ['an unknown key at the top', { ...handIn('Ben'), signature: 'x' }],
+  ['a newer kind of link', linkOf(handIn('Ben')).replace('hand-in=3', 'hand-in=4')],
+])('a file with %s', (_, file) => {
+  it('needs a look, and blocks nobody', async () => {
+    const z = zipOf({ a: handIn('Ada'), [typeof file === 'string' ? 'Ben.txt' : 'b']: file });
+    const { store, rows } = await grade({ z, book: LIST }, ...SAVE, '--csv', '--missing', 'zero');
+    expect(parseCsv(store.get('o.csv')).map((cells) => cells[2])).toEqual([TITLE, '1', '', '0', '0']);
+    expect(pointsIn(rows)).toEqual({ Ada: '1', Ben: '', Cy: '0', Di: '0' });
+  });
+
+  it('gets no score in Gradescope, even beside a failed attempt', async () => {
+    const files = { file, failed: handIn('Ben', false), meta: { users: [{ name: 'Ben' }] } };
+    for (const given of [['file'], ['file', 'failed']]) {
+      const { out } = await grade(files, ...given, '--class', 'meta', '--gradescope');
+      expect(JSON.parse(out)).not.toHaveProperty('score');
+    }
+  });
+});
+
+it('does not mark a student late whom Moodle has granted an extension', async () => {
+  const book = moodleFile('plain-sheet.csv')
+    .toString()
+    .replace('Submitted for grading - ', 'Submitted for grading - Extension granted until: Friday - ');
+  const files = { a: handIn('Ann Field'), b: handIn('Siobhán O’Brien'), book };
+  const { out } = await grade(files, 'a', 'b', '--class', 'book', '--due', '2026-10-01', '--json');
+  expect(
+    JSON.parse(out)
+      .map(({ late }) => late)
+      .slice(0, 2),
+  ).toEqual([false, true]);
+});
