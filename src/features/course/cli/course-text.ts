@@ -60,8 +60,8 @@ export function readEarlierTexts(root: string, id: string): readonly CourseFile[
 /** Reads the built-in lessons and challenges from the folder of the project or of the installed package. */
 export function courseFiles(root: string, kind: 'lesson' | 'challenge'): readonly CourseFile[] {
   const ending = `.${kind}.txt`;
-  return [`course/files/${kind}s`, ...labs.map(({ id }) => `labs/${id}/course`)]
-    .map((folder) => join(root, 'src', folder))
+  return [`course/files/${kind}s`, ...labs.map(({ id }) => `${id}/course`)]
+    .map((folder) => join(root, 'src/features', folder))
     .filter((folder) => existsSync(folder))
     .flatMap((folder) =>
       readdirSync(folder)
