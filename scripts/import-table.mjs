@@ -25,6 +25,7 @@ export const PURE_FOLDERS = [
   'core/text',
   'protocols',
   'assembly/catalogue',
+  'assembly/migrations',
   'session/frames',
   'session/*/model',
   'session/*/text',

@@ -31,7 +31,7 @@ export interface RunOptions {
   readonly onProgress?: (events: number, simulatedMs: number) => void;
   readonly maxEvents?: number;
   readonly onEvent?: (event: TraceEvent) => void;
-  readonly edition?: RunSource['edition'];
+  readonly hashesWholeLedger?: RunSource['hashesWholeLedger'];
   /** With false, the report's trace hash is empty. */
   readonly hashes?: boolean;
   /** A warning about the rows that only the reader of the scenario can give. The report includes it. */
@@ -68,14 +68,14 @@ export async function beginRun(
   options: RunOptions = {},
 ): Promise<BegunRun> {
   const { seed, commands } = scenario;
-  const { maxEvents, onEvent, onProgress, hashes = true, table, edition } = options;
+  const { maxEvents, onEvent, onProgress, hashes = true, table, hashesWholeLedger } = options;
   const source = {
     scenario,
     rows,
     seed,
     commands,
     openEnded: false,
-    edition,
+    hashesWholeLedger,
     ...(maxEvents !== undefined && { maxEvents }),
   };
   const refusals = new Refusals();

@@ -2,8 +2,9 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import { catalogueIds, findScenario, findSource } from '../assembly/catalogue/catalogue.ts';
-import { correctedSince } from '../assembly/catalogue/editions.ts';
 import { type LinkBase, withTexts } from '../assembly/catalogue/link-differences.ts';
+import { correctedSince } from '../assembly/migrations/editions.ts';
+import { type EditionSettings, settingsOf } from '../assembly/migrations/settings.ts';
 import { packs } from '../assembly/protocols.ts';
 import { workloadRows } from '../assembly/workload.ts';
 import { hasOtherSettings } from '../core/scenario/expect.ts';
@@ -119,7 +120,7 @@ interface RowsFrom {
 
 function withRows(
   cli: Cli,
-  { scenario, isChanged, edition, rowsNotice }: LoadedLink,
+  { scenario, isChanged, edition, hashesWholeLedger, rowsNotice }: LoadedLink,
   { folder, name, where, columns }: RowsFrom,
 ): Checked<Runnable> {
   const file = workloadFile(scenario);
@@ -139,7 +140,7 @@ function withRows(
     const unused = text === null ? [] : unusedColumns(text, application, columns);
     if (unused.length > 0) cli.err(`${file}: nothing is read from ${unused.map(show).join(', ')}\n`);
     if (file !== null && rows.value.length === 0) cli.err(`${file}: the file has no rows\n`);
-    return accept({ scenario, isChanged, edition, rowsNotice, rows: rows.value });
+    return accept({ scenario, isChanged, edition, hashesWholeLedger, rowsNotice, rows: rows.value });
   }
   const suggestion = text === null || hasColumns ? null : suggestColumns(text, application);
   if (suggestion !== null) return refuse(`${file}: ${suggestion}`);
@@ -148,7 +149,7 @@ function withRows(
   );
 }
 
-interface LoadedLink {
+interface LoadedLink extends EditionSettings {
   readonly scenario: Scenario;
   /** Whether a session added commands to the scenario, or changed its settings. */
   readonly isChanged: boolean;
@@ -208,5 +209,5 @@ export function loadedFrom(file: Scenario | SessionFile, known: Known): Checked<
   const isChanged = commands.length > 0 || hasOtherSettings(scenario.value, original);
   const isCatalogued = !isChanged && typeof given === 'string' && find(given)?.seed === scenario.value.seed;
   const corrected = correctedSince(edition, scenario.value, isCatalogued);
-  return accept({ scenario: scenario.value, isChanged, corrected, edition });
+  return accept({ scenario: scenario.value, isChanged, corrected, edition, ...settingsOf(edition) });
 }

@@ -18,7 +18,7 @@ interface Folder {
 }
 
 /** What these files say of a release stays true without the folder. */
-const RECORDS = 'src/assembly/catalogue/editions/';
+const RECORDS = 'src/assembly/migrations/editions/';
 
 const sources = allSources().filter(
   ({ path }) => !path.startsWith(RECORDS) && !path.endsWith('/registry.ts'),

@@ -4,13 +4,14 @@
 
 import { describe, expect, it } from 'vitest';
 import { findScenario } from '../../src/assembly/catalogue/catalogue.ts';
-import { correctedSince } from '../../src/assembly/catalogue/editions.ts';
 import { known } from '../../src/assembly/known.ts';
+import { correctedSince } from '../../src/assembly/migrations/editions.ts';
 import { loadedFrom } from '../../src/cli/load.ts';
 import { EDITION } from '../../src/core/scenario/edition.ts';
 import { parseFile } from '../../src/core/scenario/parse.ts';
 import type { Scenario } from '../../src/core/scenario/types.ts';
 import { createEngine } from '../../src/engine/engine.ts';
+import { HOLD_MS } from '../../src/session/frames/holding.ts';
 import { sim } from '../support/cli/fake-cli.ts';
 import { good } from '../support/pages.ts';
 
@@ -130,4 +131,14 @@ it('the reading of nested values concerns only rows from a JSON file', () => {
   expect(['file:a.json', 'file:a.csv', 'inline'].map((source) => corrections(source).length)).toEqual([
     1, 0, 0,
   ]);
+});
+
+it('only a session of edition 8 or before waits for held messages to arrive by themselves', async () => {
+  const hold = { atMs: 0, do: 'delay-all', type: 'COMMIT', from: [2], to: [3], byMs: HOLD_MS };
+  const stopOf = async (edition: number) => {
+    const { engine } = await openSession({ scenario: 'first-light', commands: [hold], edition });
+    return good(await engine.move(0, { kind: 'event', target: 10_000 })).stopped;
+  };
+  expect(await stopOf(8)).toEqual({ kind: 'nothing-left' });
+  expect(await stopOf(9)).toEqual({ kind: 'nothing-left', holdsMessages: true });
 });

@@ -51,7 +51,7 @@ it('a small ledger keeps its hash, and a large one changes nothing but its hash'
   expect((await runScenario(small.scenario, small.rows)).traceHash).toBe(released[980]);
   const today = await runScenario(large.scenario, large.rows);
   expect(today.traceHash).not.toBe(released[1000]);
-  const earlier = await runScenario(large.scenario, large.rows, { edition: 4 });
+  const earlier = await runScenario(large.scenario, large.rows, { hashesWholeLedger: true });
   expect(earlier).toEqual({ ...today, traceHash: released[1000] });
 });
 

@@ -5,8 +5,8 @@
 
 import { expect, it } from 'vitest';
 import { findScenario } from '../../src/assembly/catalogue/catalogue.ts';
-import { correctedSince } from '../../src/assembly/catalogue/editions.ts';
 import { known } from '../../src/assembly/known.ts';
+import { correctedSince } from '../../src/assembly/migrations/editions.ts';
 import type { KnownProtocol, Scenario } from '../../src/core/scenario/types.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { drawScenario } from '../../src/explore/swarm/draw/draw.ts';

@@ -2,7 +2,7 @@
  * What the released version wrote still opens: links, session files, records of the browser's database and
  * hand-ins, each with the scenario, the acts and the notes that it was made with. Its own code wrote the
  * files in released/, so they are never rewritten. A scenario of the catalogue may change; what it ran before
- * then stands in src/assembly/catalogue/editions.ts.
+ * then stands in src/assembly/migrations/editions.ts.
  */
 
 import { readFileSync } from 'node:fs';

@@ -5,7 +5,7 @@
  */
 
 import { applyPatch, diffAsPatch } from '../../core/scenario/links/differences.ts';
-import { asOfEdition } from './editions.ts';
+import { asOfEdition } from '../migrations/editions.ts';
 
 /** A scenario of the catalogue to which a link can refer. */
 export interface LinkBase {

@@ -7,8 +7,8 @@ import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import type { Known, Scenario } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
 import { labs } from '../../registry/features.ts';
-import { asOfEdition } from '../catalogue/editions.ts';
 import { loaded } from '../loaded.ts';
+import { asOfEdition } from '../migrations/editions.ts';
 
 /** As written, and in the order in which they are taught. Planted bugs come last. */
 export function loadedSources(): readonly ScenarioSource[] {

@@ -233,7 +233,7 @@ function warnOfSize(cli: Cli, { id, replicas, weights, faults = 0, options }: Sc
 
 async function execute(
   cli: Cli,
-  { scenario, rows, isChanged, edition, rowsNotice }: Runnable,
+  { scenario, rows, isChanged, hashesWholeLedger, rowsNotice }: Runnable,
   { trace, table, report: print }: Outputs,
 ): Promise<number> {
   warnOfSize(cli, scenario.protocol);
@@ -241,7 +241,7 @@ async function execute(
   const progress = createProgress(cli);
   table?.lines.write(csvLine(tables[table.name]));
   const running = cli.runScenario(scenario, rows, {
-    edition,
+    hashesWholeLedger,
     rowsNotice,
     onProgress: (events, simulatedMs) =>
       progress(() => `${events} events, ${Math.round(simulatedMs)} ms simulated`),

@@ -11,7 +11,6 @@ import type { Manifest } from '../kernel/protocol.ts';
 import { encodeRead } from '../kernel/reads.ts';
 import type { LedgerModule } from '../ledger/module.ts';
 import { modulesFor } from '../ledger/modules.ts';
-import { EDITION } from '../scenario/edition.ts';
 import { hiddenCommands } from '../scenario/hidden.ts';
 import { lastMs, msAfterCommands } from '../scenario/last-ms.ts';
 import { type CityNamed, type WrittenOut, writtenOut } from '../scenario/network-links.ts';
@@ -50,8 +49,8 @@ export interface RunSource {
   /** True in a search that goes on if only a lemma fails. */
   readonly awaitsHarm?: boolean;
   readonly maxEvents?: number;
-  /** The edition of the session. Absent: the current one. */
-  readonly edition?: number | undefined;
+  /** The trace hash covers every record of a large ledger, instead of its root. */
+  readonly hashesWholeLedger?: boolean | undefined;
 }
 
 /** Makes the plan for any list of commands. Everything else is compiled and signed once. */
@@ -64,7 +63,7 @@ export function createPlanner(
   manifest: Manifest,
   cityNamed?: CityNamed,
 ): Planner {
-  const { scenario, rows, seed, edition = EDITION } = source;
+  const { scenario, rows, seed, hashesWholeLedger } = source;
   const { protocol, workload } = scenario;
   const signer = createRowSigner(authenticator, workload.clients, modules);
   // A protocol with inputs takes no requests.
@@ -99,7 +98,7 @@ export function createPlanner(
       ),
       // A search plans again for each act, and an object that begins with a spread is slow to extend.
       ...fixed,
-      ...(isLarge && { largeLedger: edition < 5 ? 'bytes' : 'root' }),
+      ...(isLarge && { largeLedger: hashesWholeLedger ? 'bytes' : 'root' }),
       genesis: { ...genesis, modules: used.map(({ id }) => id) },
       until: stopCondition(source, hasColluders(commands, members, manifest)),
       commands: compileCommands(commands, signer.copy()),

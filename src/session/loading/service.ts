@@ -86,8 +86,9 @@ export const loadingService = (session: OpenSession) => ({
       const noted = (await reading()).withNotes(session.run.session, notes);
       if ('problem' in noted) return noted;
       const { run } = session;
-      // The trace hash of a large ledger depends on the edition, and a note does not start the run again.
-      run.session = run.assembly.plan.largeLedger ? { ...noted, edition: run.session.edition } : noted;
+      // The trace hash of a large ledger depends on the session's settings, and a note does not start the run
+      // again.
+      run.session = run.assembly.plan.largeLedger ? { ...run.session, notes: noted.notes } : noted;
       return movedTo(session, session.within(cursor));
     },
     local: 'same',

@@ -10,13 +10,10 @@ interface Run {
   readonly session: PageSession;
 }
 
-/** Sessions of earlier editions wait for the longest delay too. */
-const FIRST_EDITION = 9;
-
 /** True if the script holds messages at any time. */
 export function usesHolding({ assembly: { plan }, session }: Run): boolean {
   const holds = plan.commands.some((command) => 'by' in command && command.by === HOLD_TIME);
-  return holds && session.edition >= FIRST_EDITION;
+  return holds && !session.waitsForHeldMessages;
 }
 
 /** True if nothing would happen before the held messages arrive by themselves. */

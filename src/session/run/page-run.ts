@@ -94,14 +94,15 @@ export class PageRun {
     from: { readonly run: PageRun; readonly cursor: number } | null,
     keeping: RetentionLimits = limits,
   ): Promise<PageRun> {
-    const { scenario, rows, seed, interventions, edition } = session;
+    const { scenario, rows, seed, interventions, hashesWholeLedger = false } = session;
     const commands = [...scenario.commands, ...interventions];
     let run: PageRun | null = null;
     const onEvent = (event: TraceEvent): void => run?.record(event);
     const maxEvents = limits.eventsOnPage;
-    const source = { scenario, rows, seed, commands, edition, openEnded: true, maxEvents };
-    // Another edition may hash a large ledger in another way, from the first event on.
-    const after = from?.run.assembly.plan.largeLedger && from.run.session.edition !== edition ? null : from;
+    const source = { scenario, rows, seed, commands, hashesWholeLedger, openEnded: true, maxEvents };
+    // A run that hashes its large ledger in the other way differs from the first event on.
+    const hashing = from?.run.assembly.plan.largeLedger;
+    const after = hashing === (hashesWholeLedger ? 'root' : 'bytes') ? null : from;
     const allowsSay = commands.some((command) => command.do === 'say');
     const signing = allowsSay ? await loadSigning() : null;
     const assembly =

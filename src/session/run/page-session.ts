@@ -3,8 +3,9 @@
  * outside (links, files, header controls) is checked here. A problem leaves the session unchanged.
  */
 
-import { correctedSince } from '../../assembly/catalogue/editions.ts';
 import { getManifest } from '../../assembly/loaded.ts';
+import { correctedSince } from '../../assembly/migrations/editions.ts';
+import { type EditionSettings, settingsOf } from '../../assembly/migrations/settings.ts';
 import { findScenario, findSource, loadedIds } from '../../assembly/on-demand/catalogue.ts';
 import { known } from '../../assembly/on-demand/known.ts';
 import { parseRows, withFileRows, workloadRows } from '../../assembly/workload.ts';
@@ -31,7 +32,7 @@ import { type Problem, withSettingName } from './problem.ts';
 import { changeOptions, longerLoad, withFewerReplicas } from './resize.ts';
 import type { RestartWith, RowsUpload, SessionSource } from './sources.ts';
 
-export interface PageSession {
+export interface PageSession extends EditionSettings {
   readonly scenario: Scenario;
   /** True for an unchanged scenario of the catalogue. A link may then refer to it by its id. */
   readonly fromCatalogue: boolean;
@@ -88,7 +89,7 @@ export function inCurrentEdition(session: PageSession): PageSession {
   const { edition, scenario, fromCatalogue } = session;
   if (edition === EDITION) return session;
   const isToday = fromCatalogue && isEqual(findScenario(scenario.id, known), scenario);
-  return { ...session, edition: EDITION, fromCatalogue: isToday };
+  return { ...session, edition: EDITION, ...settingsOf(EDITION), fromCatalogue: isToday };
 }
 
 function changeNetwork(before: Scenario['network'], changes: RestartWith) {
@@ -289,7 +290,8 @@ function openFile(value: unknown, rows?: RowsUpload): PageSession | Problem {
   if (scenario === null) return { problem: noSuchScenario(String(given), ', at /session/scenario') };
   const opened = createSession(scenario, typeof given === 'string', seed ?? scenario.seed, rows);
   const acted = 'problem' in opened ? opened : withInterventions(opened, commands);
-  return 'problem' in acted ? acted : { ...acted, notes, edition, ...(branches && { branches }) };
+  if ('problem' in acted) return acted;
+  return { ...acted, notes, edition, ...settingsOf(edition), ...(branches && { branches }) };
 }
 
 /** @param brought the rows file that the scenario names, if it names one and the user provided it */

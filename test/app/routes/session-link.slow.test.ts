@@ -200,7 +200,7 @@ const places: fc.Arbitrary<LinkedView> = fc.record({
   slot: fc.option(count),
   tab: fc.constantFrom(null, 'replica', 'evidence', 'network', 'verdicts'),
   panels: fc.constantFrom(null, ['feed'], ['inspector', 'timeline', 'table']),
-  drawer: fc.constantFrom(null, 'why', 'branches', 'search'),
+  drawer: fc.constantFrom(null, 'branches', 'search'),
   seat: fc.constantFrom(null, 0, 12),
   question: fc.constantFrom(null, 1, 2),
   beside: fc.constantFrom(null, '2.AbC_-9', 'R3'),

@@ -1,11 +1,11 @@
 /**
  * Compresses sessions into links, and decompresses them. Kind 3 is base64url of a 3-byte checksum and raw
- * deflate data, with link-words.ts as the preset dictionary. Kind 2 (smaller dictionary) and kind 1 (neither
- * checksum nor dictionary) can still be read. The page loads this file only when a link needs it. Links may
- * be hostile, so sizes are limited and nothing throws.
+ * deflate data, with dictionary.ts as the preset dictionary. The page loads this file only when a link needs
+ * it. Links may be hostile, so sizes are limited and nothing throws.
  */
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 import { inflateUpTo } from '../formats/inflate.ts';
+import { OLD_LINK_FORMATS } from '../migrations/old-links.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { linkWords, moreLinkWords } from './dictionary.ts';
 import { LINK_LIMITS } from './limits.ts';
@@ -21,8 +21,7 @@ export type DecodedLink =
 const CHECK_BYTES = 3;
 /** Characters reserved for the kind and for the page's part of the link. */
 const ROOM = 400;
-/** The preset dictionary of each kind. */
-const dictionaries = { 2: strToU8(linkWords), 3: strToU8(linkWords + moreLinkWords) } as const;
+const FORMAT = { hasChecksum: true, dictionary: strToU8(linkWords + moreLinkWords) };
 
 /** Returns `3.` and the compressed session. Null if the link would be too long to be read. */
 export function encodeLink(session: unknown): string | null {
@@ -39,7 +38,7 @@ export function encodeLink(session: unknown): string | null {
 let last: readonly { readonly text: string; readonly encoded: string | null }[] = [];
 
 function encodeText(text: string): string | null {
-  const body = deflateSync(strToU8(text), { level: 9, dictionary: dictionaries[LINK_KIND] });
+  const body = deflateSync(strToU8(text), { level: 9, dictionary: FORMAT.dictionary });
   const whole = new Uint8Array(CHECK_BYTES + body.length);
   whole.set(checksum(body));
   whole.set(body, CHECK_BYTES);
@@ -53,12 +52,12 @@ export function decodeLink(kind: number, data: string, maxBytes: number = LINK_L
     const kinds = `expected kind ${LINK_KIND} or less, found ${kind}`;
     return { problem: `The link was made by a newer version of this page: ${kinds}.` };
   }
+  const { hasChecksum, dictionary } = OLD_LINK_FORMATS.get(kind) ?? FORMAT;
   try {
     const bytes = fromBase64Url(data);
-    if (kind === 1) return { session: inflateJson(bytes, maxBytes) };
+    if (!hasChecksum) return { session: inflateJson(bytes, maxBytes, dictionary) };
     const body = bytes.subarray(CHECK_BYTES);
     const isWhole = checksum(body).every((byte, index) => byte === bytes[index]);
-    const dictionary = dictionaries[kind === 2 ? 2 : LINK_KIND];
     return isWhole ? { session: inflateJson(body, maxBytes, dictionary) } : DAMAGED;
   } catch (error) {
     if (error !== TOO_LARGE) return DAMAGED;

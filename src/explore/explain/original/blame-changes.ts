@@ -66,7 +66,7 @@ async function tryWithout(
   { property, event }: Verdict & { readonly event: number },
   maxEvents: number,
 ): ReturnType<Experiment> {
-  const { scenario, rows, seed, interventions, edition } = session;
+  const { scenario, rows, seed, interventions, hashesWholeLedger } = session;
   const { bugs, options } = scenario.protocol;
   const own = Object.fromEntries(
     Object.entries(options.own ?? {}).filter(([name]) => !changes.includes(name)),
@@ -80,7 +80,7 @@ async function tryWithout(
   // The violation may only come later, so the run gets more time than the attack took.
   const attackMs = Math.max((recording.event(event)?.at ?? 0) / 1000, ...commands.map(({ atMs }) => atMs));
   const until = { quiet: true, violated: property, ms: Math.ceil(attackMs) + limits.experimentExtraMs };
-  const source = { scenario: { ...scenario, protocol, until }, rows, seed, commands, edition };
+  const source = { scenario: { ...scenario, protocol, until }, rows, seed, commands, hashesWholeLedger };
   const { engine, host } = await assemble({ ...source, openEnded: false, maxEvents }, undefined, {
     hashes: false,
   });

@@ -1,8 +1,8 @@
 /** The race is fair: each fault is seen to strike in the trace, and what differs stands beside the result. */
 import { describe, expect, it } from 'vitest';
 import { assemble } from '../../../assembly/assemble.ts';
-import { correctedSince } from '../../../assembly/catalogue/editions.ts';
 import { logPacks } from '../../../assembly/logs.ts';
+import { correctedSince } from '../../../assembly/migrations/editions.ts';
 import { packs } from '../../../assembly/protocols.ts';
 import type { Envelope, TraceEvent } from '../../../core/kernel/trace.ts';
 import { drive } from '../../../core/run/drive.ts';

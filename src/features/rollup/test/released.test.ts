@@ -1,7 +1,7 @@
 /** What files and links name of the released rollup. The shared tests cannot miss it: a lab may be absent. */
 import { expect, it } from 'vitest';
-import { correctedSince } from '../../../assembly/catalogue/editions.ts';
 import { known } from '../../../assembly/known.ts';
+import { correctedSince } from '../../../assembly/migrations/editions.ts';
 import { validateScenario } from '../../../core/scenario/validate.ts';
 import { rollupModule } from '../model/ledger.ts';
 import { storyNames } from '../service/scripts.ts';
