@@ -163,7 +163,7 @@ export const IMPORT_TABLE = [
   },
   {
     files: 'features/**/ui',
-    imports: ['features', 'app', 'core', 'explore', 'engine/lab-calls.ts', ...APP_IMPORTS],
+    imports: ['features', 'app', 'core', 'explore', 'engine/feature-calls.ts', ...APP_IMPORTS],
     packages: [...PAGE_PACKAGES, ...EDITOR_PACKAGES, 'zustand', 'topojson-client', 'world-atlas'],
   },
   {
@@ -219,7 +219,7 @@ export const IMPORT_TABLE = [
   },
   {
     files: 'cli',
-    imports: ['core', 'assembly', 'session', 'explore', 'features', 'registry', 'features/*/cli/command.ts'],
+    imports: ['core', 'assembly', 'session', 'explore', 'features', 'registry', 'features/*/cli/commands.ts'],
     packages: ['node:*', 'workerpool', 'bullmq', 'ioredis'],
   },
   // The service worker is a separate program and shares no code with the page.

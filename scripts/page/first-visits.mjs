@@ -56,7 +56,7 @@ export const SANDBOX = {
 /** @type {Starts} */
 export const LESSON = {
   page: ['src/features/course/pages/ui/lesson-screen.tsx'],
-  workers: [CHECKS, 'src/features/course/lessons/service/lessons.ts'],
+  workers: [CHECKS, 'src/features/course/lessons/service.ts'],
 };
 
 /** The first step of most lessons has a point. */
@@ -95,5 +95,5 @@ export const INTRODUCTION = {
 /** Visits that begin with more than a screen's own module. They must not get the files of the two above. */
 export const OTHER_STARTS = [
   ['src/app/shell/embed/run.tsx', CHECKS],
-  ['src/features/course/challenges/service/challenges.ts'],
+  ['src/features/course/challenges/service.ts'],
 ];

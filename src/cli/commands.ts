@@ -4,13 +4,8 @@ import { catalogue } from '../assembly/catalogue/catalogue.ts';
 import { normaliseId, offerIds } from '../core/scenario/ids.ts';
 import { scenarioJsonSchema } from '../core/scenario/json-schema.ts';
 import { show } from '../core/scenario/problem.ts';
-import { prove } from '../features/proofs/cli/prove.ts';
-import { ask } from '../features/situations/cli/ask.ts';
-import { play } from '../features/teaching/editor/cli/play.ts';
-import { grade } from '../features/teaching/grading/cli/grade.ts';
-import { quiz } from '../features/teaching/quiz/cli/quiz.ts';
-import { scorm, zip } from '../features/teaching/sites/cli/packages.ts';
-import { labs } from '../registry/features.ts';
+import type { Feature } from '../registry/feature.ts';
+import { features } from '../registry/features.ts';
 import type { Arguments } from './arguments.ts';
 import { check } from './check.ts';
 import { badInput, type Cli, exit } from './cli.ts';
@@ -50,32 +45,30 @@ const schema: Command = {
 };
 
 export async function allCommands(): Promise<readonly Command[]> {
-  const ofLabs = await Promise.all(labs.filter((lab) => lab.hasCommand).map(({ id }) => loadLabCommand(id)));
   return [
     serve,
     run,
     swarm,
     check,
-    prove,
-    ask,
+    ...(await loadCommands('checking')),
     work,
     newProtocol,
     tryProtocol,
-    play,
-    grade,
-    quiz,
-    scorm,
-    zip,
+    ...(await loadCommands('teaching')),
     minimise,
-    ...ofLabs,
+    ...(await loadCommands('labs')),
     list,
     schema,
   ];
 }
 
-async function loadLabCommand(lab: string): Promise<Command> {
-  const { command }: { readonly command: Command } = await import(`../features/${lab}/cli/command.ts`);
-  return command;
+async function loadCommands(group: Feature['commands']): Promise<readonly Command[]> {
+  const files: readonly { readonly commands: readonly Command[] }[] = await Promise.all(
+    features
+      .filter(({ commands }) => commands === group)
+      .map(({ id }) => import(`../features/${id}/cli/commands.ts`)),
+  );
+  return files.flatMap(({ commands }) => commands);
 }
 
 async function printSchema(cli: Cli): Promise<number> {

@@ -1,12 +1,12 @@
 /**
- * Loads the captions of the catalogue when a scenario is opened. A pack or a lab exports them from its
- * `scenarios/captions.ts`, which nothing else imports. So other bundles and shared links leave them out.
+ * Loads the captions of the catalogue when a scenario is opened. A pack or a feature exports them from
+ * its `scenarios/captions.ts`, which nothing else imports. So other bundles and shared links leave them out.
  * A large pack keeps the rarely used ones in `scenarios/more-captions.ts`.
  */
 import { loaded } from '../assembly/loaded.ts';
 import type { Commentaries } from '../core/scenario/captions.ts';
 import type { Commentary } from '../core/scenario/types.ts';
-import { labs } from '../registry/features.ts';
+import { features } from '../registry/features.ts';
 
 interface CaptionsFile {
   readonly captions: Commentaries;
@@ -31,6 +31,6 @@ function listFiles(id: string): readonly (() => Promise<CaptionsFile>)[] {
       () => import(`../protocols/${pack.definition.id}/scenarios/captions.ts`),
       () => import(`../protocols/${pack.definition.id}/scenarios/more-captions.ts`),
     ];
-  const lab = labs.find(({ scenarios }) => scenarios?.some(hasId));
-  return lab === undefined ? [] : [() => import(`../features/${lab.id}/scenarios/captions.ts`)];
+  const feature = features.find(({ scenarios }) => scenarios?.some(hasId));
+  return feature === undefined ? [] : [() => import(`../features/${feature.id}/scenarios/captions.ts`)];
 }

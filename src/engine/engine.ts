@@ -5,34 +5,16 @@
 
 import '../assembly/known.ts';
 import type { StartWorker } from '../core/run/worker-host.ts';
-import { challengeService } from '../features/course/challenges/service/challenges.ts';
-import { figureService } from '../features/course/figures/service/figures.ts';
-import { lessonService } from '../features/course/lessons/service/lessons.ts';
-import { practiceService } from '../features/practice/service/practice.ts';
-import { situationService } from '../features/situations/service.ts';
-import { editorService } from '../features/teaching/editor/service/editor.ts';
-import { gradingService } from '../features/teaching/grading/service/grading.ts';
 import { limits, type RetentionLimits } from '../session/limits.ts';
 import type { Remote, Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
 import { outlineService } from '../session/outline/service.ts';
+import type { FeatureCaller } from './feature-calls.ts';
+import { featureCaller } from './feature-services.ts';
 import { collectCalls, createSession, firstServices } from './first-calls.ts';
-import type { LabCaller } from './lab-calls.ts';
-import { labCaller } from './labs.ts';
 import { sessionServices } from './session-calls.ts';
 
-const services = [
-  ...firstServices,
-  ...sessionServices,
-  lessonService,
-  challengeService,
-  figureService,
-  gradingService,
-  editorService,
-  practiceService,
-  situationService,
-  outlineService,
-] as const satisfies readonly Service[];
+const services = [...firstServices, ...sessionServices, outlineService] as const satisfies readonly Service[];
 
 type CallsOf<List> = List extends readonly [(session: OpenSession) => infer First, ...infer Rest]
   ? First & CallsOf<Rest>
@@ -41,7 +23,7 @@ type CallsOf<List> = List extends readonly [(session: OpenSession) => infer Firs
 /**
  * The calls of all services. A call may depend on what an earlier one simulated, so they go one at a time.
  */
-export interface EngineApi extends Remote<CallsOf<typeof services>>, LabCaller {}
+export interface EngineApi extends Remote<CallsOf<typeof services>>, FeatureCaller {}
 
 /** Without `startWorker`, all replicas run on the engine's thread. */
 export function createEngine(
@@ -53,5 +35,5 @@ export function createEngine(
 
 export function engineForSession(session: OpenSession): EngineApi {
   // The type of the engine follows from the same list.
-  return { ...labCaller(session), ...collectCalls(session, services) } as unknown as EngineApi;
+  return { ...featureCaller(session), ...collectCalls(session, services) } as unknown as EngineApi;
 }

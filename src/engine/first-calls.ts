@@ -25,7 +25,8 @@ export function createSession(
   return new OpenSession(
     startWorker,
     keeping,
-    async (plan) => (listModules(plan).length === 0 ? [] : (await import('./labs.ts')).loadNarrators(plan)),
+    async (plan) =>
+      listModules(plan).length === 0 ? [] : (await import('./narrators.ts')).loadNarrators(plan),
     async (id) => (await import('./captions.ts')).loadCommentary(id),
   );
 }

@@ -6,7 +6,8 @@ import type { StartWorker } from '../core/run/worker-host.ts';
 import type { Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
 import type { Port, RpcMessage } from '../session/threads/connect.ts';
-import { collectCalls, createSession, firstServices } from './first-calls.ts';
+import { featureCaller } from './feature-services.ts';
+import { type Answers, collectCalls, createSession, firstServices } from './first-calls.ts';
 import { shortensMarks } from './marks-once.ts';
 
 export function serveEngine(port: Port, startWorker: StartWorker | null = null): void {
@@ -18,13 +19,13 @@ export function serveEngine(port: Port, startWorker: StartWorker | null = null):
     return answered;
   };
   const session = createSession(startWorker);
-  const calls = collectCalls(session, firstServices);
+  const calls = { ...collectCalls(session, firstServices), ...featureCaller(session) };
   const answer = async (name: string, asked: unknown[]): Promise<unknown> => {
     for (const load of loadersFor(name)) {
       // A service that is there already keeps its state.
       if (!Object.hasOwn(calls, name)) Object.assign(calls, { ...(await load(session)), ...calls });
     }
-    const call = calls[name];
+    const call: Answers[string] | undefined = Reflect.get(calls, name);
     invariant(call !== undefined, `expected a call of the engine, found ${name}`);
     return call(...asked);
   };
@@ -45,14 +46,6 @@ type LoadCalls = (session: OpenSession) => Promise<object>;
 /** Where a call is looked for, from the smallest download to the whole engine with all protocols (ADR 10). */
 function loadersFor(name: string): readonly LoadCalls[] {
   const likely = async (): Promise<readonly Service[]> => {
-    if (/lesson/i.test(name))
-      return [(await import('../features/course/lessons/service/lessons.ts')).lessonService];
-    if (/^practice/.test(name))
-      return [(await import('../features/practice/service/practice.ts')).practiceService];
-    if (/situation/i.test(name))
-      return [(await import('../features/situations/service.ts')).situationService];
-    if (name === 'timeFigure')
-      return [(await import('../features/course/figures/service/figures.ts')).figureService];
     if (name === 'outline') return [(await import('../session/outline/service.ts')).outlineService];
     if (name === 'inside') return [(await import('../session/inspection/inside/service.ts')).insideService];
     if (name === 'majorities') return [(await import('../session/board/majorities.ts')).majorityService];
@@ -60,8 +53,6 @@ function loadersFor(name: string): readonly LoadCalls[] {
       return [(await import('../session/timeline/service.ts')).timelineService];
     if (['listRuns', 'openRun', 'decidingMoment'].includes(name))
       return [(await import('../session/questions/service.ts')).questionService];
-    if (/challenge/i.test(name))
-      return [(await import('../features/course/challenges/service/challenges.ts')).challengeService];
     return (await import('./session-calls.ts')).sessionServices;
   };
   return [

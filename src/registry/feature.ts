@@ -1,7 +1,8 @@
 /**
  * A feature is one folder and one line in registry.ts. Its `index.ts` is pure and exports a {@link Feature}.
  * Each program finds the part that only it can run by the file's name, so no bundle carries the others:
- * `ui/index.ts` is for the page, `service.ts` for the engine's worker, `cli/command.ts` for the command line.
+ * `ui/index.ts` is for the page, `service.ts` for the engine's worker, `cli/commands.ts` for the command
+ * line. A large feature has a `service.ts` in each of its folders that needs one, and each loads by itself.
  */
 
 import type { LedgerModule } from '../core/ledger/module.ts';
@@ -23,8 +24,8 @@ export interface Feature {
   readonly questions?: () => Promise<{ readonly questions: Questions }>;
   /** The ids of the few scenarios that the sandbox offers first. */
   readonly featured?: readonly string[];
-  /** True if its `cli/command.ts` exports a `command` for the command line. */
-  readonly hasCommand?: true;
+  /** Where the help lists the `commands` that its `cli/commands.ts` exports. Absent: it has none. */
+  readonly commands?: 'checking' | 'teaching' | 'labs';
   /** What it adds to the ledger. The module has the feature's id. */
   readonly ledger?: LedgerModule;
   /** True if its `narrator.ts` explains the runs that use its ledger module (src/session/run/narrator.ts). */

@@ -38,6 +38,7 @@ const file = (value: object): Call => [
   { kind: 'json', value: { version: 1, id: 'own', ...value } },
   'inline',
 ];
+const lessonStep = (text: string): Call => ['feature', 'course/lessons', 'lessonStep', [text, {}, 1]];
 const pbft = { id: 'pbft', replicas: 4 };
 
 it('a link loads the pack of its scenario and no other, also with an act and a look at a replica', () => {
@@ -56,12 +57,14 @@ it('a link loads the pack of its scenario and no other, also with an act and a l
 });
 
 it('a lesson and a challenge begin with at most two packs', () => {
-  const lessons = readTexts('lessons').map((text): Call[] => [['lessonStep', text, {}, 1]]);
-  const challenges = readTexts('challenges').map((text): Call[] => [['playChallenge', text, null, []]]);
+  const lessons = readTexts('lessons').map((text): Call[] => [lessonStep(text)]);
+  const challenges = readTexts('challenges').map((text): Call[] => [
+    ['feature', 'course/challenges', 'playChallenge', [text, null, []]],
+  ]);
   const calls = [...lessons, ...challenges];
   const wrong = inFreshEngine(calls).flatMap((outcome, at) =>
     outcome.problem !== null || outcome.packs.length > 2
-      ? [[String(calls[at]?.[0]?.[1]).split('\n')[0], outcome]]
+      ? [[String(calls[at]?.[0]?.[3]).split('\n')[0], outcome]]
       : [],
   );
   expect(wrong).toEqual([]);
@@ -77,7 +80,7 @@ it.for<[string, Call]>([
       network: { regions: [{ city: 'London', replicas: [0, 1, 2, 3], clients: [0] }] },
     }),
   ],
-  ['a lesson with an unknown scenario', ['lessonStep', '# A\n## B\nscenario: raft-frist\nsay: C', {}, 1]],
+  ['a lesson with an unknown scenario', lessonStep('# A\n## B\nscenario: raft-frist\nsay: C')],
 ])('%s gets the answer of an engine that has everything', async ([, call]) => {
   const [name, ...asked] = call;
   const { problem = null } = await createEngine()[name](...asked);

@@ -13,7 +13,7 @@ import { listAssignedRounds } from '../../src/features/practice/model/assigned-l
 import { listPractice } from '../../src/features/practice/service/protocols.ts';
 import { drawRound } from '../../src/features/practice/service/round.ts';
 import { practiceRoute, ruleName } from '../../src/features/practice/ui/route.ts';
-import { judgeExercise } from '../../src/features/teaching/grading/service/grading.ts';
+import { judgeExercise } from '../../src/features/teaching/grading/service.ts';
 import { readFrozen } from '../support/released.ts';
 import { everyNth } from '../support/suite.ts';
 

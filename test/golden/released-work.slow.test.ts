@@ -6,7 +6,7 @@ import { openAddress } from '../../src/app/screens/sandbox/open-address.ts';
 import { readRecord, recordToSource } from '../../src/app/storage/record.ts';
 import { known } from '../../src/assembly/known.ts';
 import { createEngine } from '../../src/engine/engine.ts';
-import { lessonService } from '../../src/features/course/lessons/service/lessons.ts';
+import { service } from '../../src/features/course/lessons/service.ts';
 import { allDrafts, readBackup } from '../../src/features/course/path/ui/drafts.ts';
 import { readClassList } from '../../src/features/teaching/grading/model/class/class-list.ts';
 import { readDecisions, resolveDecisions } from '../../src/features/teaching/grading/model/decisions.ts';
@@ -89,7 +89,7 @@ it.each(everyNth(attempts, 3))(
   '$id of edition $edition judges the actions in an address as before',
   async (attempt) => {
     const { text } = findReleased(lessons, attempt.id, attempt.edition);
-    const { full: play } = lessonService().lessonStep;
+    const { full: play } = service().lessonStep;
     for (const [did, isRight] of Object.entries(attempt.results)) {
       const { answers } = await play(text, {}, attempt.step, did);
       expect(answers.find(({ preview }) => preview).isRight, did).toBe(isRight);

@@ -8,7 +8,7 @@ import {
   splitReplicas,
   stallScenario,
 } from '../../src/features/course/figures/model/quorums.ts';
-import { runTimeFigure } from '../../src/features/course/figures/service/figures.ts';
+import { runTimeFigure } from '../../src/features/course/figures/service.ts';
 import { DELTA_MS, NEEDED_MS, RUNNING } from '../../src/features/course/script/model/figures/time.ts';
 import { readSession } from '../../src/session/run/page-session.ts';
 

@@ -5,7 +5,7 @@ import { workloadRows } from '../../src/assembly/workload.ts';
 import type { Scenario, ScenarioCommand } from '../../src/core/scenario/types.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { createEngine, type EngineApi } from '../../src/engine/engine.ts';
-import { loadNarrators } from '../../src/engine/labs.ts';
+import { loadNarrators } from '../../src/engine/narrators.ts';
 import type { Moved, Problem } from '../../src/session/open/call.ts';
 import { PageRun } from '../../src/session/run/page-run.ts';
 import type { PageSession } from '../../src/session/run/page-session.ts';

@@ -1,5 +1,6 @@
 /** Reads the question in the address of the page, and lists what else can be asked. */
 
+import '../../assembly/known.ts';
 import { getManifest } from '../../assembly/loaded.ts';
 import { protocols } from '../../assembly/protocols.ts';
 import { liarsTolerated } from '../../core/kernel/cluster.ts';

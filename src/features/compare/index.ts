@@ -6,6 +6,6 @@ export const compare: Feature = {
   paths: ['throughput', 'choose'],
   order: 45,
   isLab: true,
-  hasCommand: true,
+  commands: 'labs',
   figures: ['protocols', 'throughput', 'connections'],
 };

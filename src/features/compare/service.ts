@@ -1,5 +1,6 @@
 /** Runs one script under one protocol, for the page and for the command line. */
 
+import '../../assembly/known.ts';
 import type { Assembly } from '../../assembly/assemble.ts';
 import { logPacks } from '../../assembly/logs.ts';
 import { packs } from '../../assembly/protocols.ts';

@@ -1,5 +1,6 @@
 /** Runs the same cut under each protocol, for the page that compares them. */
 
+import '../../assembly/known.ts';
 import { assemble, isRefusal } from '../../assembly/assemble.ts';
 import { logPacks, whyNoLog } from '../../assembly/logs.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';

@@ -1,5 +1,6 @@
 /** Runs one payment for each placement of the map. */
 
+import '../../assembly/known.ts';
 import { assemble } from '../../assembly/assemble.ts';
 import { logPacks, whyNoLog } from '../../assembly/logs.ts';
 import type { TimeUs } from '../../core/kernel/ids.ts';

@@ -1,4 +1,5 @@
 /** What the market's panel asks the engine about the open run, and the runs of its lab. */
+import '../../assembly/known.ts';
 import { listModules } from '../../assembly/ledger.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { defineCall, type Problem, refuseOtherReplica } from '../../session/open/call.ts';

@@ -1,4 +1,5 @@
 /** Runs the races in the engine's worker. Each call is short, so that a run can play between two of them. */
+import '../../assembly/known.ts';
 import { assemble } from '../../assembly/assemble.ts';
 import { packs } from '../../assembly/protocols.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';

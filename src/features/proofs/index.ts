@@ -1,4 +1,4 @@
 /** Models of protocols, with their proofs of agreement. */
 import type { Feature } from '../../registry/feature.ts';
 
-export const proofs: Feature = { id: 'proofs', order: 4 };
+export const proofs: Feature = { id: 'proofs', order: 3, commands: 'checking' };

@@ -7,7 +7,7 @@ export const rollup: Feature = {
   order: 20,
   isLab: true,
   ledger: rollupModule,
-  hasCommand: true,
+  commands: 'labs',
   hasPhrases: true,
   figures: ['dispute', 'unwatched'],
 };

@@ -1,6 +1,7 @@
 /**
  * What the rollup's pages ask the engine. A story executes 1,000 payments, which is too much for the page.
  */
+import '../../assembly/known.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { defineCall, type Problem, refuseOtherReplica } from '../../session/open/call.ts';
 import type { OpenSession } from '../../session/open/open-session.ts';

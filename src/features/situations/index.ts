@@ -1,4 +1,4 @@
 /** Questions about a state that the user sets up. */
 import type { Feature } from '../../registry/feature.ts';
 
-export const situations: Feature = { id: 'situations', order: 3 };
+export const situations: Feature = { id: 'situations', order: 4, commands: 'checking' };

@@ -17,7 +17,7 @@ export interface FormReading extends Reading {
   readonly form: SituationForm;
 }
 
-export function situationService() {
+export function service() {
   return {
     situationForm: defineCall({ full: loadForm, local: 'same' }),
     readSituation: defineCall({ full: read, local: 'same' }),

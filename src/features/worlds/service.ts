@@ -1,4 +1,5 @@
 /** Runs the three worlds, or one broadcast from each general, and reads what was heard and decided. */
+import '../../assembly/known.ts';
 import { findRefusal } from '../../core/kernel/effect.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { inputAt, nameOfValue } from '../../core/kernel/verdicts/values.ts';

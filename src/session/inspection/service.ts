@@ -1,7 +1,6 @@
 /** The calls that look into one thing at a moment: a replica, a message, an event, a view change. */
 
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
-import { loadProofSheet } from '../../features/proofs/service/proof-sheet.ts';
 import { whyNode } from '../board/graph/why-node.ts';
 import { boardSourceAt } from '../board/source-at.ts';
 import { whyBlock } from '../board/tree/why-block.ts';
@@ -118,5 +117,4 @@ export const inspectionService = (session: OpenSession) => ({
     full: () => answerRules(session.run.session.scenario.protocol, session.run.assembly.plan),
     local: 'same',
   }),
-  proofSheet: defineCall({ full: loadProofSheet, local: 'same' }),
 });

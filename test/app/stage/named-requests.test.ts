@@ -1,17 +1,19 @@
 /** Where the order of two requests is the puzzle, the ring shows their names and their order. */
+
 import { expect, it } from 'vitest';
 import { letterOfRequest } from '../../../src/app/format/values.ts';
 import { replicaLines } from '../../../src/app/stage/glyphs/replica-lines.ts';
 import { actsAsLeader } from '../../../src/app/stage/glyphs/roles.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import type { Challenge } from '../../../src/features/course/challenges/model/challenge.ts';
+import { challengeCalls } from '../../../src/features/course/challenges/ui/calls.ts';
 import { loadEarlierTexts } from '../../../src/features/course/challenges/ui/earlier.ts';
 import { good } from '../../support/app/course.ts';
 import { challenge } from '../../support/challenges.ts';
 
 async function play({ text }: Challenge, turns: string[], seed?: number) {
   const engine = createEngine();
-  const game = good(await engine.playChallenge(text, seed, turns));
+  const game = good(await challengeCalls(engine).playChallenge(text, seed, turns));
   const { frame } = good(await engine.open({ kind: 'json', value: game.session }, 'inline', game.cursor));
   return { game, frame };
 }

@@ -6,6 +6,7 @@ import { known } from '../../../src/assembly/known.ts';
 import { hiddenLiar } from '../../../src/core/scenario/hidden.ts';
 import { validateScenario } from '../../../src/core/scenario/validate.ts';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
+import { challengeCalls } from '../../../src/features/course/challenges/ui/calls.ts';
 import { visibleFrame } from '../../../src/session/local-view/visible.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
 import { narrated } from '../../support/app/narrated.ts';
@@ -26,7 +27,8 @@ async function openWithSeed(seed: number): Promise<readonly [EngineApi, Moved]> 
 async function accuse(engine: EngineApi, seed: number, named = hiddenLiar(seed, 4)) {
   const asked = [0, 1, 2].map((id) => `R${id}: Ask what it was told`);
   const turns = ['Deliver', 'Deliver', 'Deliver', ...asked, `R${named}: Accuse it`];
-  return good(await engine.playChallenge(challenge('name-the-liar').text, seed, turns)).outcome;
+  return good(await challengeCalls(engine).playChallenge(challenge('name-the-liar').text, seed, turns))
+    .outcome;
 }
 
 describe.each(seeds)('seed %i', (seed) => {

@@ -74,8 +74,7 @@ export function createFakeEngine(): FakeEngine {
     setLocalView: async () => problem,
     localFrames: async () => problem,
     lieSheet: async () => problem,
-    gradeHandIn: async () => ({ ok: false, ...problem }),
-    playChallenge: async () => problem,
+    feature: async () => ({ ok: false, ...problem }),
     intervene: async (cursor, intervention, joins = false) => {
       calls.push(`intervene ${cursor} ${JSON.stringify(intervention)}${joins ? ' joins' : ''}`);
       if (intervention.do !== 'crash') return problem;
@@ -138,7 +137,6 @@ export function createFakeEngine(): FakeEngine {
     traceHash: async () => '0'.repeat(64),
     annotate: async () => problem,
     statementsTo: async () => [],
-    lessonStep: async () => problem,
     replay: async () => problem,
   };
 }

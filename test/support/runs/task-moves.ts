@@ -2,7 +2,7 @@
 import { shuffle, streamKey } from '../../../src/core/kernel/random.ts';
 import { formatSizes, readSizes } from '../../../src/features/course/lessons/model/sizes.ts';
 import { readAccounts } from '../../../src/features/course/lessons/service/accounts/accounts.ts';
-import { runAttempt } from '../../../src/features/course/lessons/service/lessons.ts';
+import { runAttempt } from '../../../src/features/course/lessons/service.ts';
 import { RANGES } from '../../../src/features/course/script/model/figures/settings.ts';
 import { stretchOf } from '../../../src/features/course/script/service/script-state.ts';
 

@@ -11,7 +11,7 @@ import { replaceAddress } from '../../../app/routes/history.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import type { Attack } from '../../../explore/attack/types.ts';
 import { withNames } from '../../../explore/page-search/text/names.ts';
 import type { service } from '../service.ts';
@@ -22,7 +22,7 @@ import { entry } from './entry.tsx';
 import { askedWith, type QuestionPart, route } from './route.ts';
 import './attack.css';
 
-const calls = labCalls<typeof service>;
+const calls = featureCalls<typeof service>;
 
 export function AttackPage() {
   const asked = useRoute(route).value;

@@ -1,13 +1,13 @@
 /** Asks the lab's service for runs: those of a comparison, and those of the table of all protocols. */
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useAskEach } from '../../../app/store/hooks/use-ask-each.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import type { ProtocolTableRow } from '../model/rows.ts';
 import type { CompareScript } from '../model/script.ts';
 import type { FaultFreeRuns } from '../model/situation.ts';
 import type { RunExtras, service } from '../service.ts';
 
-export const calls = labCalls<typeof service>;
+export const calls = featureCalls<typeof service>;
 
 /** The earlier results stay until all new ones have arrived. */
 export function useResults(ids: readonly string[], scripts: readonly CompareScript[], wanted: RunExtras) {

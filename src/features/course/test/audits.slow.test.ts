@@ -1,4 +1,5 @@
 /** The banks at the end of the core: each hides one changed rule, which its robbery needs. */
+
 import { describe, expect, it } from 'vitest';
 import { good } from '../../../../test/support/app/course.ts';
 import { challenge, solutionOf } from '../../../../test/support/challenges.ts';
@@ -7,13 +8,15 @@ import { readChallenge } from '../challenges/model/challenge.ts';
 import { beginGame } from '../challenges/service/begin.ts';
 import { runRehearsal } from '../challenges/service/play-solution.ts';
 import { playTurns } from '../challenges/service/search.ts';
+import { challengeCalls } from '../challenges/ui/calls.ts';
 import { BANKS } from '../path/model/curriculum.ts';
 
 const engine = createEngine();
 const banks = BANKS.map(challenge);
 const CHANGED_RULES = ['pbft/committed', 'pbft/pre-prepared', 'pbft/send-new-view'];
 
-const present = async ({ text }, turns) => good(await engine.presentChallenge(text, undefined, turns));
+const present = async ({ text }, turns) =>
+  good(await challengeCalls(engine).presentChallenge(text, undefined, turns));
 
 it('the banks have the same words and the same menu, apart from their hints and repairs', () => {
   const withoutNumbers = (value) => JSON.stringify(value, (key, part) => (key === 'line' ? undefined : part));
@@ -54,7 +57,9 @@ describe.each(banks)('$id', (bank) => {
 
   it('withstands the same robbery once its rule is restored, and shows why', async () => {
     const { turns } = await solutionOf(bank);
-    const { isSolved, shot, checklist } = good(await engine.repairChallenge(bank.text, undefined, turns));
+    const { isSolved, shot, checklist } = good(
+      await challengeCalls(engine).repairChallenge(bank.text, undefined, turns),
+    );
     expect([isSolved, shot.point?.length]).toEqual([false, 1]);
     expect(checklist.map(({ state }) => state).sort()).toEqual(['done', 'lost']);
   });
@@ -71,5 +76,7 @@ describe.each(banks)('$id', (bank) => {
 it('a flaw must change exactly one line of the listing', async () => {
   const text = banks[0].text.replace(/^flaw: .*$/m, 'flaw: seed 7');
   const { flaw } = readChallenge({ id: '', text });
-  expect((await engine.playChallenge(text, undefined, [])).problem).toContain(`line ${flaw.line}`);
+  expect((await challengeCalls(engine).playChallenge(text, undefined, [])).problem).toContain(
+    `line ${flaw.line}`,
+  );
 });

@@ -1,4 +1,5 @@
 /** How a challenge explains a try: the event and its moment, the way back, the narrator, and a win. */
+
 import { expect, it } from 'vitest';
 import { coursePage, good } from '../../../../test/support/app/course.ts';
 import { challenge, solutionOf } from '../../../../test/support/challenges.ts';
@@ -11,6 +12,7 @@ import { rulesId } from '../challenges/model/versions.ts';
 import { beginGame } from '../challenges/service/begin.ts';
 import { playTurns } from '../challenges/service/search.ts';
 import { afterTurn } from '../challenges/service/turns.ts';
+import { challengeCalls } from '../challenges/ui/calls.ts';
 import { playOn, replaceTurns, showGame, takeTurn } from '../challenges/ui/game.ts';
 
 const says = goldenWords();
@@ -61,7 +63,7 @@ function file(...items: string[][]): string {
 }
 
 const present = async (text: string, turns: string[]) =>
-  good(await engine.presentChallenge(text, undefined, turns));
+  good(await challengeCalls(engine).presentChallenge(text, undefined, turns));
 
 it('finds an event inside a Wait, and leads back to the last delivery before it', async () => {
   const text = file([...DECISION, 'point: Decided: {who decides} >= {quorum}']);
@@ -149,7 +151,10 @@ it('the board shows what a liar has reported, and who has refused a payment that
 it.each(['when: pigs fly', 'missed: 3', 'hopeless: yes', 'do: crash R1', 'if: pigs fly'])(
   'the mistake "%s" shows when the file opens',
   async (line) => {
-    says((await engine.playChallenge(file(['- it', 'explain: No.', line]), undefined, [])).problem);
+    says(
+      (await challengeCalls(engine).playChallenge(file(['- it', 'explain: No.', line]), undefined, []))
+        .problem,
+    );
   },
 );
 
@@ -161,7 +166,9 @@ it('leads back to before the move that has caused the event, from where the try 
     .answer;
   expect(event.turns).toEqual(drops.slice(0, 2));
   const rest = ['Deliver', 'Deliver', 'Deliver', 'R3: Cut it off', 'R2: Hide what it has prepared', ...waits];
-  expect((await engine.playChallenge(text, undefined, [...event.turns, ...rest])).outcome).toBe('solved');
+  expect(
+    (await challengeCalls(engine).playChallenge(text, undefined, [...event.turns, ...rest])).outcome,
+  ).toBe('solved');
 });
 
 it('keeps the good moves if the player has only failed to prevent the event', async () => {

@@ -1,14 +1,16 @@
 /** The entries of a menu that say who hears which value become choices on the ring, with the same turns. */
+
 import { expect, it } from 'vitest';
 import { good } from '../../../../test/support/app/course.ts';
 import { challenge } from '../../../../test/support/challenges.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { applySelection } from '../challenges/model/menu-lie.ts';
+import { challengeCalls } from '../challenges/ui/calls.ts';
 
 const engine = createEngine();
 
 async function listLies(text: string, liar: number, turns: string[] = [], made: string[] = []) {
-  return good(await engine.listChallengeLies(text, undefined, turns, liar, made));
+  return good(await challengeCalls(engine).listChallengeLies(text, undefined, turns, liar, made));
 }
 
 function nameOf({ choice, names }, id: string): string {
@@ -113,7 +115,7 @@ it.each([1, 2, 3])('the letter that R%i is promised is the one that it gets', as
   const { text } = challenge('fork-with-two');
   const [{ names }] = await listLies(text, 0);
   const { session, cursor } = good(
-    await engine.playChallenge(text, undefined, [`R0: Lie to R${victim}`, 'Deliver']),
+    await challengeCalls(engine).playChallenge(text, undefined, [`R0: Lie to R${victim}`, 'Deliver']),
   );
   const { frame } = good(await engine.open({ kind: 'json', value: session }, 'inline', cursor));
   expect(frame.letters).toMatchObject(names.letters);

@@ -1,4 +1,5 @@
 /** What the lines of a challenge file mean, and what its mistakes get. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fromRoot } from '../../../../scripts/run.mjs';
@@ -9,6 +10,7 @@ import { inOrder, readChallenge } from '../challenges/model/challenge.ts';
 import { beginGame } from '../challenges/service/begin.ts';
 import { runRehearsal } from '../challenges/service/play-solution.ts';
 import { beatPar } from '../challenges/service/search.ts';
+import { challengeCalls } from '../challenges/ui/calls.ts';
 
 const says = goldenWords();
 const engine = createEngine();
@@ -22,7 +24,7 @@ function file({ head = '', goal = NEVER, acts = CRASH, more = '' }): string {
 }
 
 const play = async (parts: object, ...turns: string[]) =>
-  good(await engine.playChallenge(file(parts), undefined, turns));
+  good(await challengeCalls(engine).playChallenge(file(parts), undefined, turns));
 const states = async (parts: object, ...turns: string[]) =>
   (await play(parts, ...turns)).checklist.map(({ state }) => state).join(' ');
 const listOffers = async (parts: object, ...turns: string[]) =>
@@ -48,9 +50,9 @@ describe('the checklist', () => {
       says: 'Not always: R2 is up.',
     });
     expect(await play(parts, 'Wait')).toMatchObject({ outcome: 'failed', offers: [] });
-    expect(await engine.playChallenge(file(parts), undefined, ['Wait', 'R1: Crash'])).toHaveProperty(
-      'problem',
-    );
+    expect(
+      await challengeCalls(engine).playChallenge(file(parts), undefined, ['Wait', 'R1: Crash']),
+    ).toHaveProperty('problem');
   });
 
   it('sees a moment in the middle of a Wait, and nothing of the scene', async () => {
@@ -70,7 +72,10 @@ describe('time', () => {
   });
 
   it('stops at the same events after a longer game was taken back', async () => {
-    const fresh = await createEngine().playChallenge(file({}), undefined, ['Wait', 'Deliver']);
+    const fresh = await challengeCalls(createEngine()).playChallenge(file({}), undefined, [
+      'Wait',
+      'Deliver',
+    ]);
     await play({}, 'Wait', 'Wait', 'Wait', 'Wait');
     expect(await play({}, 'Wait', 'Deliver')).toEqual(fresh);
   });
@@ -82,9 +87,9 @@ describe('acts', () => {
     expect(await listOffers({ acts })).toEqual(['R1: Crash', 'R2: Crash', 'R3: Crash', 'Cut']);
     expect(await listOffers({ acts }, 'R1: Crash', 'Cut')).toEqual(['(R2: Crash)', '(R3: Crash)', 'Heal']);
     expect(await listOffers({ acts, head: 'moves: 1' }, 'Cut')).not.toContain('Heal');
-    expect(await engine.playChallenge(file({ acts }), undefined, ['R1: Crash', 'R2: Crash'])).toHaveProperty(
-      'problem',
-    );
+    expect(
+      await challengeCalls(engine).playChallenge(file({ acts }), undefined, ['R1: Crash', 'R2: Crash']),
+    ).toHaveProperty('problem');
   });
 
   it('on messages follow what is in flight, and a change makes a liar', async () => {
@@ -106,7 +111,7 @@ describe('acts', () => {
     const goal = '- {balance of account 1 at R0} left\n  now: n = 0';
     const text = file({ head: 'liars: 1', acts, goal }).replace('\ntask:', '\nwith: no load\ntask:');
     const { checklist, session } = good(
-      await engine.playChallenge(text, undefined, ['Pay 7', 'R1: Mute R3']),
+      await challengeCalls(engine).playChallenge(text, undefined, ['Pay 7', 'R1: Mute R3']),
     );
     expect(checklist[0]?.text).toBe('93 left');
     expect(session.session.commands.at(-1)).toMatchObject({ replica: 1, to: [3] });
@@ -176,7 +181,7 @@ it.each([
   ['an unknown section', { more: '## Hints' }, 14],
   ['a mistake of the adversary', { more: '## Adversary\n- Boo.\n  if: it rains\n  do: heal' }, 16],
 ])('%s gets one sentence with its line', async (_what, parts, line) => {
-  const { problem } = await engine.playChallenge(file(parts), undefined, []);
+  const { problem } = await challengeCalls(engine).playChallenge(file(parts), undefined, []);
   expect(problem).toMatch(new RegExp(`^expected [^\\n]*, at line ${line}$`));
   says(problem);
 });

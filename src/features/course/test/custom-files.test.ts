@@ -1,4 +1,5 @@
 /** A teacher's file travels in a link, alone or in a course, and in any language. */
+
 import { afterEach, expect, it, vi } from 'vitest';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { encodeLink } from '../../../core/scenario/links/encoding.ts';
@@ -7,6 +8,7 @@ import { readChallenge } from '../challenges/model/challenge.ts';
 import { challenges } from '../challenges/ui/built-in.ts';
 import { noteGame } from '../challenges/ui/challenge-progress.ts';
 import { parseLessonPlace } from '../frame/ui/lesson-place.ts';
+import { lessonCalls } from '../lessons/ui/calls.ts';
 import { coursePage } from '../pages/ui/course-screen.tsx';
 import { customId, forStudents } from '../path/model/custom-file.ts';
 import { hashOfFile, textInLink } from '../path/model/file-link.ts';
@@ -81,5 +83,5 @@ it.each([
   ['zh', '{who is up}\n  有 {n | 票}', 'R0、R1、R2和R3 有 4 票'],
 ])('blanks follow the language %s', async (language, say, caption) => {
   const text = `# T\nlanguage: ${language}\n## S\nscenario: first-light\nsay: ${say}`;
-  expect((await createEngine().lessonStep(text, {}, 1)).shot.caption).toBe(caption);
+  expect((await lessonCalls(createEngine()).lessonStep(text, {}, 1)).shot.caption).toBe(caption);
 });

@@ -1,4 +1,5 @@
 /** A student's solution outlasts new tries, other runs, and the teacher's corrections of the file. */
+
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { coursePage, good } from '../../../../test/support/app/course.ts';
 import { challenge } from '../../../../test/support/challenges.ts';
@@ -12,6 +13,7 @@ import type { HandIn } from '../challenges/model/hand-in.ts';
 import { handInsInLinks } from '../challenges/model/hand-in-link.ts';
 import { seedOfName } from '../challenges/model/seed.ts';
 import { judge } from '../challenges/service/judge.ts';
+import { challengeCalls } from '../challenges/ui/calls.ts';
 import { mergeChallengeProgress, noteGame, solvedChallenges } from '../challenges/ui/challenge-progress.ts';
 import { bestHandIn, type GameView, openGame, startAgain, takeTurn } from '../challenges/ui/game.ts';
 import { player } from '../challenges/ui/student.ts';
@@ -116,7 +118,7 @@ describe('on a course site', () => {
     const get = (name: string) => (name === 'cmi.core.student_id' ? 's1' : (data[name] ?? ''));
     const send = (values: object) => Object.assign(data, values) === data;
     const replay = async (text, seed, turns) => {
-      const standing = await page.engine.playChallenge(text, seed, turns);
+      const standing = await challengeCalls(page.engine).playChallenge(text, seed, turns);
       return 'problem' in standing ? null : standing;
     };
     const update = (work) => withEarlierWork(work, parts, texts.map(challengeOf), replay);

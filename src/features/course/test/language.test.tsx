@@ -1,4 +1,5 @@
 /** A translated file's text has its language, and the page's own words stay English (WCAG 3.1.2). */
+
 import type { ReactElement } from 'react';
 import { expect, it } from 'vitest';
 import { good } from '../../../../test/support/app/course.ts';
@@ -9,8 +10,10 @@ import { parseLanguage } from '../../teaching/editor/model/places.ts';
 import { asCourse, readCustom } from '../../teaching/sites/model/material.ts';
 import { readChallenge } from '../challenges/model/challenge.ts';
 import { Offers } from '../challenges/ui/act-menu.tsx';
+import { challengeCalls } from '../challenges/ui/calls.ts';
 import { Head } from '../challenges/ui/head.tsx';
 import { Narration } from '../challenges/ui/task.tsx';
+import { lessonCalls } from '../lessons/ui/calls.ts';
 import { InboxPair } from '../lessons/ui/pair/inbox-pair.tsx';
 import { PointFigure } from '../lessons/ui/point/point-figure.tsx';
 import { Prose } from '../lessons/ui/prose.tsx';
@@ -28,7 +31,7 @@ async function expectLanguages(component: ReactElement): Promise<void> {
 }
 
 it.each(['asking', 'running', 'marked'])('a lesson that is %s', async (phase) => {
-  const step = good(await engine.lessonStep(LESSON, {}, 1));
+  const step = good(await lessonCalls(engine).lessonStep(LESSON, {}, 1));
   const place = {
     outline: parseOutline({ id: 'own', text: LESSON }),
     step: 1,
@@ -52,7 +55,7 @@ it.each([
   ['that is solved', ['欺骗', '停止'], undefined],
 ])('a challenge %s', async (_, turns, aside) => {
   const challenge = readChallenge({ id: 'own', text: CHALLENGE });
-  const standing = good(await engine.playChallenge(CHALLENGE, undefined, turns));
+  const standing = good(await challengeCalls(engine).playChallenge(CHALLENGE, undefined, turns));
   const game = { challenge, standing, turns, aside, hints: 0 };
   await expectLanguages(
     <Head game={game} scores={null}>
@@ -86,13 +89,14 @@ it.each([
   '在线: {who is up} avoids 离线: {who is down}',
 ])('a recorded reason and the point "%s"', async (relation) => {
   const text = `${SCENE}\npoint: why R0 waits\npoint: ${relation}\npoint: so 等待\nsay: 说明`;
-  const { shot } = good(await engine.lessonStep(text, {}, 1));
+  const { shot } = good(await lessonCalls(engine).lessonStep(text, {}, 1));
   await expectLanguages(<PointFigure point={shot.point} />);
 });
 
 it.each(['步骤', 'previous run', 'previous run | 左 | 右'])('the labels of "beside: %s"', async (line) => {
   const text = `${SCENE}\nsay: 说明\n## 比较\nscenario: first-light\nview: R1\nbeside: ${line}\nsay: 说明`;
-  const { compared, title, ownTitle, language } = good(await engine.lessonStep(text, {}, 2)).shot.beside;
+  const { compared, title, ownTitle, language } = good(await lessonCalls(engine).lessonStep(text, {}, 2)).shot
+    .beside;
   const html = await markup(<InboxPair compared={compared} labels={[title, ownTitle]} language={language} />);
   expect(findWrongLanguages(html)).toEqual([]);
 });

@@ -1,12 +1,14 @@
 /**
  * Every beat of a lesson plays, with every answer. It watches the page's store and clock, with motion on.
  */
+
 import { beforeEach, expect, it } from 'vitest';
 import { good, movingPage, placeOf, runAnswer, type Shown } from '../../../../test/support/app/course.ts';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { sampleLessons } from '../../../../test/support/course.ts';
 import { beatsOf, mainBeat } from '../lessons/model/cues.ts';
 import type { Shot } from '../lessons/model/played.ts';
+import { lessonCalls } from '../lessons/ui/calls.ts';
 import { type OpenStep, openStep } from '../lessons/ui/lesson-actions.ts';
 
 beforeEach(() => void newStorage());
@@ -41,7 +43,7 @@ it.each(sampleLessons)('$id', async (lesson) => {
   let open: OpenStep | null = null;
   for (let step = 1; step <= lesson.steps.length; step++) {
     const place = placeOf(lesson, step);
-    const played = good(await page.engine.lessonStep(lesson.text, {}, step));
+    const played = good(await lessonCalls(page.engine).lessonStep(lesson.text, {}, step));
     const show = async (cue: object, shot: Shot) => {
       open = await expectPlayed(openStep(page, { ...place, cue: { step, ...cue } }, open), shot);
     };

@@ -9,7 +9,7 @@ import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useActions } from '../../../app/store/hooks/use-store.ts';
 import { TableHead } from '../../../app/widgets/table-head.tsx';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import { type Cut, cutReplicas, moveAcrossCut, payees } from '../model/cut.ts';
 import { type CutRun, judgeConsistency } from '../model/outcome.ts';
 import type { service } from '../service.ts';
@@ -20,7 +20,7 @@ import { type CutParams, durations, hashOfCut, route } from './route.ts';
 import { Runs } from './runs.tsx';
 import './cut.css';
 
-const calls = labCalls<typeof service>;
+const calls = featureCalls<typeof service>;
 
 export function CutPage() {
   const { protocol, at, ...cut } = useRoute(route).value;

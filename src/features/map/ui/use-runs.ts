@@ -1,12 +1,12 @@
 /** Asks the map's service in the engine's worker. */
 
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import type { Placement } from '../model/placement.ts';
 import type { service } from '../service.ts';
 import { hashOfPlacement } from './route.ts';
 
-const calls = labCalls<typeof service>;
+const calls = featureCalls<typeof service>;
 
 /** Asks again whenever one of the placements changes. */
 export function useRuns(placements: readonly Placement[]) {

@@ -1,5 +1,5 @@
 /** The calls of the market's service. */
-import { type LabCaller, labCalls } from '../../../engine/lab-calls.ts';
+import { type FeatureCaller, featureCalls } from '../../../engine/feature-calls.ts';
 import type { service } from '../service.ts';
 
-export const marketCalls = (engine: LabCaller) => labCalls<typeof service>(engine, 'market');
+export const marketCalls = (engine: FeatureCaller) => featureCalls<typeof service>(engine, 'market');

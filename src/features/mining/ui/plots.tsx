@@ -3,14 +3,14 @@
 import { scenarioHash } from '../../../app/routes/scenario-hash.ts';
 import { useAskEach } from '../../../app/store/hooks/use-ask-each.ts';
 import { useCatalogue } from '../../../app/store/hooks/use-catalogue.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import { selfishByLaw, undoneByLaw, undoneByPaper } from '../model/races.ts';
 import type { service } from '../service.ts';
 import { miningWords as words } from '../text/mining.ts';
 import { PlotTable } from './plot-table.tsx';
 import { type Dot, RacePlot } from './race-plot.tsx';
 
-export const calls = labCalls<typeof service>;
+export const calls = featureCalls<typeof service>;
 
 /** The races behind one dot. The small plot takes fewer, because a run plays beside it. */
 const tries = { small: 10_000, large: 100_000 } as const;

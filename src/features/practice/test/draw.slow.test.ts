@@ -1,4 +1,5 @@
 /** Rounds and quizzes: their requests, their limits, and that a seed always gives the same ones. */
+
 import { expect, test } from 'vitest';
 import { createEngine } from '../../../engine/engine.ts';
 import { MAX_QUESTIONS, QUESTION_KINDS } from '../model/quiz.ts';
@@ -7,6 +8,7 @@ import { DECISIONS } from '../model/round.ts';
 import { listPractice, loadPractice } from '../service/protocols.ts';
 import { drawQuiz } from '../service/quiz.ts';
 import { drawRound } from '../service/round.ts';
+import { practiceCalls } from '../ui/calls.ts';
 import { checkQuestion, unwrap } from './support/check.ts';
 
 const protocols = await listPractice();
@@ -25,7 +27,7 @@ test.each(protocols)('$id: a round has its decisions in one correct seat', async
 
 test('the engine and the grader get the same round of a seed', async () => {
   const request = { protocol: 'pbft', seed: 2, missed: ['pbft/false-new-view', 'no such rule'] };
-  const round = unwrap(await createEngine().practiceRound(request));
+  const round = unwrap(await practiceCalls(createEngine()).practiceRound(request));
   expect(structuredClone(round)).toEqual(unwrap(await drawRound(request)));
   expect(round.decisions.map(({ rule }) => rule.id)).toContain('pbft/false-new-view');
 });

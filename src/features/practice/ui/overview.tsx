@@ -1,4 +1,5 @@
 /** The first screen of practice: for each protocol a new round, and the rules that were met and missed. */
+
 import { Check, CircleDashed, RotateCcw } from 'lucide-react';
 import { Breadcrumbs } from '../../../app/parts/breadcrumbs.tsx';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
@@ -6,6 +7,7 @@ import { EmptyState } from '../../../app/widgets/empty-state.tsx';
 import { Loading } from '../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { PracticeProtocol } from '../model/round.ts';
+import { practiceCalls } from './calls.ts';
 import { practiceProgress } from './progress.ts';
 import { OVERVIEW, practiceRoute, ruleName } from './route.ts';
 import { NOT_LOADED } from './use-round.ts';
@@ -15,7 +17,9 @@ const ICONS = { met: Check, missed: RotateCcw, new: CircleDashed };
 
 export function Overview() {
   const { value, problem, loading } = useAsk<readonly PracticeProtocol[]>('protocols', (engine) =>
-    engine.practiceProtocols().catch(() => NOT_LOADED),
+    practiceCalls(engine)
+      .practiceProtocols()
+      .catch(() => NOT_LOADED),
   );
   return (
     <main className="reading" data-busy={loading}>

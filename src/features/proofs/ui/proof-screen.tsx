@@ -15,6 +15,7 @@ import { Loading } from '../../../app/widgets/loading.tsx';
 import { formatList, show } from '../../../core/scenario/problem.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { ProofSheet } from '../service/proof-sheet.ts';
+import { proofCalls } from './calls.ts';
 import { IdeaCard } from './idea-card.tsx';
 import { LemmaCard } from './lemma-card.tsx';
 import { findCentral, findDropped, hasIdea, IDEA, listLemmas } from './lemmas.ts';
@@ -31,7 +32,9 @@ export function ProofScreen(): ReactNode {
   const { lemma, show: shown, ...question } = value;
   const { protocol } = question;
   const title = proofProtocols.find(({ id }) => id === protocol)?.title;
-  const asked = useAsk(title ? proofHash(question) : null, (engine) => engine.proofSheet(question));
+  const asked = useAsk(title ? proofHash(question) : null, (engine) =>
+    proofCalls(engine).proofSheet(question),
+  );
   const refusal = title === undefined ? describeNoModel(protocol) : asked.loading ? null : asked.problem;
   const problem = unread === null ? refusal : `The address is not valid: ${unread}.`;
   // The last sheet stays until the next arrives, so that a changed rule keeps the focus.

@@ -1,5 +1,5 @@
 /** The calls of the rollup's service. */
-import { type LabCaller, labCalls } from '../../../engine/lab-calls.ts';
+import { type FeatureCaller, featureCalls } from '../../../engine/feature-calls.ts';
 import type { service } from '../service.ts';
 
-export const rollupCalls = (engine: LabCaller) => labCalls<typeof service>(engine, 'rollup');
+export const rollupCalls = (engine: FeatureCaller) => featureCalls<typeof service>(engine, 'rollup');

@@ -6,7 +6,7 @@ import { packs } from '../../../assembly/protocols.ts';
 import { repairHash } from '../../../core/scenario/links/repair.ts';
 import { writeSituationHash } from '../model/link.ts';
 import { findProtocol } from '../model/reader/lines.ts';
-import { situationService } from '../service.ts';
+import { service } from '../service.ts';
 import { readAddress } from '../ui/address.ts';
 import {
   alignViews,
@@ -33,7 +33,7 @@ describe('the address', () => {
   });
 
   it.each(situationProtocols)('holds every example of $id', async ({ id }) => {
-    const { situationForm, printSituation, readSituation } = situationService();
+    const { situationForm, printSituation, readSituation } = service();
     for (const example of (await situationForm.full(id)).examples) {
       const hash = writeSituationHash(example);
       expect([screenForHash(hash), repairHash(hash)]).toEqual(['situation', hash]);

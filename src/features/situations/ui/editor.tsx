@@ -1,4 +1,5 @@
 /** The card in which the user sets up a situation in the table. */
+
 import { BookOpen, ChevronsRight, Eraser, TextCursorInput } from 'lucide-react';
 import { type ClipboardEvent, type ReactNode, useMemo } from 'react';
 import { NOWHERE } from '../../../app/routes/place.ts';
@@ -9,6 +10,7 @@ import { useResolved } from '../../../app/widgets/use-resolved.ts';
 import { writeSituationHash } from '../model/link.ts';
 import type { Situation, SituationRun } from '../model/situation.ts';
 import type { LoadedForm } from '../service.ts';
+import { situationCalls } from './calls.ts';
 import { replaceDraft, useKeptTexts } from './drafts.ts';
 import { clear, fitsIntoCells } from './edits.ts';
 import { previewText } from './files.ts';
@@ -32,7 +34,9 @@ export function Editor(props: EditorProps): ReactNode {
   const address = writeSituationHash(situation);
   const ownText = useKeptTexts().find((kept) => kept.address === address);
   const openText = async (): Promise<void> =>
-    replaceDraft(ownText ?? { text: await engine.printSituation(situation), address, isPrinted: true });
+    replaceDraft(
+      ownText ?? { text: await situationCalls(engine).printSituation(situation), address, isPrinted: true },
+    );
   const onPaste = (paste: ClipboardEvent): void => {
     const text = paste.clipboardData.getData('text');
     const line = paste.target instanceof Element ? paste.target.closest('tr') : null;

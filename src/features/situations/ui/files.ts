@@ -13,6 +13,7 @@ import { findProtocol } from '../model/reader/lines.ts';
 import type { Situation } from '../model/situation.ts';
 import type { FormReading } from '../service.ts';
 import { readAddress } from './address.ts';
+import { situationCalls } from './calls.ts';
 import { type Draft, findDraft, moveDraft, replaceDraft } from './drafts.ts';
 import { alignViews, setRow } from './edits.ts';
 
@@ -32,7 +33,7 @@ async function readDraft(
   { text, address, row }: Draft,
   current?: Situation,
 ): Promise<Draft> {
-  const read = await engine
+  const read = await situationCalls(engine)
     .readSituation(text, current?.protocol)
     .catch(() => refuse('the text could not be read, because a part of the page did not load'));
   const isWholeTable = read.ok && read.value.situation.rows.length !== 1;
@@ -85,7 +86,10 @@ export async function openSituationFile(
   if (!situationProtocols.some(({ id }) => id === protocol) || /^\s*\{/.test(read.text)) return false;
   const draft = await readDraft(engine, { text: read.text, address: null });
   const situation = draft.preview?.situation;
-  if (situation && (await engine.printSituation(situation)) === read.text.replaceAll('\r', '').trim()) {
+  if (
+    situation &&
+    (await situationCalls(engine).printSituation(situation)) === read.text.replaceAll('\r', '').trim()
+  ) {
     // The page writes its own files in this way, so nothing can have been misread.
     replaceDraft(null);
     location.assign(writeSituationHash(situation));
@@ -103,7 +107,7 @@ export async function saveSituationFile(engine: EngineApi): Promise<void> {
   if (!read?.ok) return;
   const draft = findDraft(read.value.situation);
   const situation = draft?.preview?.situation ?? read.value.situation;
-  const text = draft && !draft.preview ? draft.text : await engine.printSituation(situation);
+  const text = draft && !draft.preview ? draft.text : await situationCalls(engine).printSituation(situation);
   const named = findNamedProtocol(text);
   const heading = named === undefined ? `protocol: ${situation.protocol}\n` : '';
   download(`${named ?? situation.protocol}-situation.txt`, `${heading}${text.trimEnd()}\n`, 'text/plain');

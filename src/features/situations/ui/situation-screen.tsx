@@ -1,4 +1,5 @@
 /** The sandbox's screen for a state that the user sets up: its table, and the answers beside it. */
+
 import { type ReactNode, useEffect, useState } from 'react';
 import { sentenceCase } from '../../../app/format/names.ts';
 import { replaceAddress } from '../../../app/routes/history.ts';
@@ -19,6 +20,7 @@ import type { LoadedForm } from '../service.ts';
 import { describeIgnored, readAddress } from './address.ts';
 import { Answers, Summary } from './answers.tsx';
 import { Board } from './board.tsx';
+import { situationCalls } from './calls.ts';
 import { useDraft } from './drafts.ts';
 import { Editor } from './editor.tsx';
 import { chooseAnswer } from './fate.ts';
@@ -55,7 +57,9 @@ export function SituationScreen(): ReactNode {
 function Loader(inquiry: Inquiry): ReactNode {
   const { protocol, rows, bugs } = inquiry.situation;
   const { value: loaded, problem } = useAsk<LoadedForm>(protocol, (engine) =>
-    engine.situationForm(protocol).catch((error: unknown) => ({ problem: String(error) })),
+    situationCalls(engine)
+      .situationForm(protocol)
+      .catch((error: unknown) => ({ problem: String(error) })),
   );
   const example = rows.length === 0 ? loaded?.examples[0] : undefined;
   const exampleHash = example && writeSituationHash({ ...example, bugs });

@@ -1,4 +1,5 @@
 /** A situation as text, and the preview of the table that was read from it. */
+
 import { ArrowLeft, History } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useEffect } from 'react';
 import { sentenceCase } from '../../../app/format/names.ts';
@@ -11,6 +12,7 @@ import { writeSituationHash } from '../model/link.ts';
 import type { Situation } from '../model/situation.ts';
 import type { FormReading } from '../service.ts';
 import { Board } from './board.tsx';
+import { situationCalls } from './calls.ts';
 import { type Draft, editDraft, replaceDraft, useKeptTexts } from './drafts.ts';
 import { previewText } from './files.ts';
 import { ListMenu } from './list-menu.tsx';
@@ -80,7 +82,7 @@ function OtherTexts({ draft, situation }: TextEditorProps): ReactNode {
   const address = writeSituationHash(situation);
   const choose = async (index: number): Promise<void> => {
     const kept = others[index];
-    const text = kept?.text ?? (await engine.printSituation(situation));
+    const text = kept?.text ?? (await situationCalls(engine).printSituation(situation));
     replaceDraft({ text, address, isPrinted: kept === undefined });
   };
   if (others.length === 0 && draft.isPrinted) return null;

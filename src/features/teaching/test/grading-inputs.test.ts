@@ -172,7 +172,7 @@ it('on the page, no student’s file takes the place of the assignment or the cl
     given('easy.txt', easy),
     given('list.csv', 'Name\nEve'),
   ];
-  expect(await withFiles(NO_INPUTS, files, { playChallenge: async () => ({}) })).toMatchObject({
+  expect(await withFiles(NO_INPUTS, files, { feature: async () => ({}) })).toMatchObject({
     assignment: { challenges: [{ title: depose.title }] },
     list: { name: 'students.csv' },
     problems: [expect.stringContaining('list.csv')],

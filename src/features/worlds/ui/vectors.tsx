@@ -1,7 +1,7 @@
 /** The list of values that each honest general ends with, and the plan that it takes from that list. */
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useUi } from '../../../app/store/hooks/use-store.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import type { Vector } from '../model/vectors.ts';
 import type { service } from '../service.ts';
 import { orderColour } from './army.tsx';
@@ -10,7 +10,7 @@ import './vectors.css';
 export function VectorsFigure() {
   const session = useUi((state) => state.info && JSON.stringify(state.info.session));
   const { value, problem, loading } = useAsk(session, (engine) =>
-    labCalls<typeof service>(engine, 'worlds').vectors(),
+    featureCalls<typeof service>(engine, 'worlds').vectors(),
   );
   if (problem !== null) return <p role="alert">{problem}.</p>;
   return value === null || loading ? <div aria-busy /> : <Vectors vectors={value} />;

@@ -6,7 +6,7 @@ import { Player } from '../../../app/player/player.tsx';
 import { defineRoute, numberAmong, wordAmong } from '../../../app/routes/route.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import { armies, ties, type WorldsSettings } from '../model/worlds.ts';
 import type { service } from '../service.ts';
 import { answerWords, armyWords, lesson, proof, tieWords } from '../text/worlds.ts';
@@ -28,7 +28,7 @@ export function WorldsPage() {
     value: worlds,
     problem,
     loading,
-  } = useAsk(route.hash(setting), (engine) => labCalls<typeof service>(engine, 'worlds').worlds(setting));
+  } = useAsk(route.hash(setting), (engine) => featureCalls<typeof service>(engine, 'worlds').worlds(setting));
   const choose = (changes: Partial<WorldsSettings> & { readonly play?: number }): void => {
     const chosen = { ...setting, play, ...changes };
     location.hash = route.hash({ ...chosen, play: chosen.play || undefined });

@@ -4,7 +4,7 @@
 import { Check, X } from 'lucide-react';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useUi } from '../../../app/store/hooks/use-store.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { featureCalls } from '../../../engine/feature-calls.ts';
 import { type GeneralsWorld, pairWorlds, type Seat, type WorldPair } from '../model/worlds.ts';
 import type { service } from '../service.ts';
 import { dutyWords, pairWords } from '../text/worlds.ts';
@@ -15,7 +15,7 @@ import './worlds.css';
 export function WorldsFigure() {
   const session = useUi((state) => state.info && JSON.stringify(state.info.session));
   const { value, problem, loading } = useAsk(session, (engine) =>
-    labCalls<typeof service>(engine, 'worlds').likeOpenRun(),
+    featureCalls<typeof service>(engine, 'worlds').likeOpenRun(),
   );
   if (problem !== null) return <p role="alert">{problem}.</p>;
   return value === null || loading ? <div aria-busy /> : <Worlds worlds={value} />;

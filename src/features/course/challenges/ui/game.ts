@@ -19,6 +19,7 @@ import type { MenuLie } from '../model/menu-lie.ts';
 import type { Presentation, Repair } from '../model/presentation.ts';
 import { compareScores, type Score, withHints } from '../model/score.ts';
 import { isSimilarTitle, likeliestFirst, rulesId } from '../model/versions.ts';
+import { challengeCalls } from './calls.ts';
 import { challengeProgress, noteGame, type SavedGame, savedProgress } from './challenge-progress.ts';
 import { bestSolution, fitsName, ownSeed, player, titleOfSeed } from './student.ts';
 
@@ -108,7 +109,10 @@ export async function runToEnd(page: PageServices, game: GameView): Promise<Game
   let standing: ChallengeState | Problem = game.standing;
   while (!('problem' in standing) && standing.outcome === null) {
     waits.push(WAIT);
-    standing = await page.engine.playChallenge(game.challenge.text, game.seed, [...game.turns, ...waits]);
+    standing = await challengeCalls(page.engine).playChallenge(game.challenge.text, game.seed, [
+      ...game.turns,
+      ...waits,
+    ]);
   }
   return takeTurn(page, game, ...waits);
 }
@@ -127,7 +131,11 @@ export function playOn(page: PageServices, game: GameView): Promise<GameView | P
 
 /** Plays the winning try of an audit again, with its rule restored. The saved solution does not change. */
 export async function restoreRule(page: PageServices, game: GameView): Promise<GameView | Problem> {
-  const repair = await page.engine.repairChallenge(game.challenge.text, game.seed, game.turns);
+  const repair = await challengeCalls(page.engine).repairChallenge(
+    game.challenge.text,
+    game.seed,
+    game.turns,
+  );
   if ('problem' in repair) return repair;
   const { shot } = repair;
   const clip = { session: shot.session, from: shot.from, to: shot.to, maxMs: 2 * TURN_MS };
@@ -219,10 +227,10 @@ export async function showGame(
   before?: ChallengeState,
 ): Promise<GameView | Problem> {
   const { challenge, current, turns, hints, possible, playsOn } = game;
-  const standing = await page.engine.playChallenge(challenge.text, game.seed, turns);
+  const standing = await challengeCalls(page.engine).playChallenge(challenge.text, game.seed, turns);
   if ('problem' in standing) return standing;
   const { seed, evidence, outcome } = standing;
-  const presented = await page.engine.presentChallenge(challenge.text, seed, turns);
+  const presented = await challengeCalls(page.engine).presentChallenge(challenge.text, seed, turns);
   if ('problem' in presented) return presented;
   const answer = playsOn && outcome === null ? null : presented.answer;
   const { shot } = answer ?? presented;
@@ -280,7 +288,7 @@ async function replayEarlierWork(engine: EngineApi, challenge: Challenge): Promi
   if (savedProgress(challenge.id)?.solutions !== undefined) return;
   // The best one is noted last, and so becomes the open game.
   for (const game of candidatesFor(challenge).slice(0, MAX_REPLAYS).reverse()) {
-    const standing = await engine.playChallenge(challenge.text, game.seed, game.turns);
+    const standing = await challengeCalls(engine).playChallenge(challenge.text, game.seed, game.turns);
     if ('problem' in standing || standing.outcome !== 'solved') continue;
     const replayed = { ...game, seed: standing.seed, rules: rulesId(challenge) };
     noteGame(challenge.id, replayed, withHints(standing.score, game.hints));

@@ -1,9 +1,11 @@
 /** Opens a replica's lies on the ring, and turns the player's selection into the turns of its menu. */
+
 import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import type { ChoiceAnswer } from '../../../../session/frames/liar-choice.ts';
 import { applySelection } from '../model/menu-lie.ts';
+import { challengeCalls } from './calls.ts';
 import { type GameView, isJudged, type Lying, replaceTurns } from './game.ts';
 
 /** The game has no `lying` afterwards if nothing in this replica's menu can be chosen on the ring. */
@@ -37,6 +39,12 @@ async function withLies(page: PageServices, game: GameView, open: Omit<Lying, 'l
   const { challenge, seed, turns } = game;
   const before = turns.slice(0, open.since);
   const made = turns.slice(open.since);
-  const lies = await page.engine.listChallengeLies(challenge.text, seed, before, open.liar, made);
+  const lies = await challengeCalls(page.engine).listChallengeLies(
+    challenge.text,
+    seed,
+    before,
+    open.liar,
+    made,
+  );
   return 'problem' in lies || lies.length === 0 ? closeLies(game) : { ...game, lying: { ...open, lies } };
 }

@@ -1,4 +1,5 @@
 /** The figure Time: a run of PBFT, with its messages, timers and decisions before and after GST. */
+
 import { type PointerEvent, type ReactNode, useState } from 'react';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
 import { useUi } from '../../../../app/store/hooks/use-store.ts';
@@ -15,6 +16,7 @@ import {
   timeScenario,
 } from '../../script/model/figures/time.ts';
 import { describeTimeRun } from '../text/time.ts';
+import { figureCalls } from './calls.ts';
 import {
   Drawing,
   type DrawingBox,
@@ -101,7 +103,7 @@ function TimeControls({ isInLesson, ...controls }: Omit<RunFigureProps<TimeValue
 /** Asks for one run at a time, so that dragging does not fill the engine's queue. */
 function useTimeRun(values: TimeValues) {
   const [asked, setAsked] = useState(values);
-  const answer = useAsk(JSON.stringify(asked), (engine) => engine.timeFigure(asked));
+  const answer = useAsk(JSON.stringify(asked), (engine) => figureCalls(engine).timeFigure(asked));
   if (!answer.loading && asked !== values) setAsked(values);
   return answer;
 }

@@ -1,4 +1,5 @@
 /** Opens the cue of a lesson's address: plays its part of the run, and notes the learner's progress. */
+
 import { type Clip, END, getClipPlayer } from '../../../../app/player/clip-player.ts';
 import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import { isSameData } from '../../../../core/kernel/crypto/canonical.ts';
@@ -18,6 +19,7 @@ import {
   unexpectedAnswer,
 } from '../model/cues.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
+import { lessonCalls } from './calls.ts';
 import { givenAnswer, rememberAnswer } from './given-answers.ts';
 
 export interface OpenStep extends AnswerState {
@@ -51,7 +53,7 @@ export function answerNumber(
 
 export function playedStep({ engine }: PageServices, place: LessonPlace, step = place.step, did?: string) {
   const { replicas, seed } = place.ref;
-  return engine.lessonStep(place.outline.text, { replicas, seed }, step, did);
+  return lessonCalls(engine).lessonStep(place.outline.text, { replicas, seed }, step, did);
 }
 
 /** The steps up to the current one. The engine is asked only for those that are not known yet. */

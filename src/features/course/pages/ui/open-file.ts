@@ -6,6 +6,7 @@ import type { Notice } from '../../../../app/store/state/state.ts';
 import { download } from '../../../../app/widgets/download.ts';
 import { EDITION } from '../../../../core/scenario/edition.ts';
 import { formatCount } from '../../../../core/text/names.ts';
+import type { FeatureCaller } from '../../../../engine/feature-calls.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { mergePracticeProgress, practiceProgress } from '../../../practice/ui/progress.ts';
 import { mergeDrafts, useDrafts } from '../../../workshop/ui/drafts.ts';
@@ -18,7 +19,7 @@ import { type CustomKind, forStudents } from '../../path/model/custom-file.ts';
 import { hashOfFile } from '../../path/model/file-link.ts';
 import { MAX_PROGRESS_BYTES, readProgressFile } from '../../path/model/progress-file.ts';
 import { allDrafts, draftHash } from '../../path/ui/drafts.ts';
-import { firstMistake, type Player } from '../../path/ui/first-mistake.ts';
+import { firstMistake } from '../../path/ui/first-mistake.ts';
 import { importProgress, lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { destinationFor } from '../model/destination.ts';
 import { detectFileKind, type FileKind } from '../model/file-kind.ts';
@@ -103,7 +104,11 @@ export function saveProgress({ store }: PageServices): void {
 }
 
 /** Opens a teacher's file at the address that carries it. */
-async function openCustom(engine: Player, kind: CustomKind | 'stage', text: string): Promise<Problem | null> {
+async function openCustom(
+  engine: FeatureCaller,
+  kind: CustomKind | 'stage',
+  text: string,
+): Promise<Problem | null> {
   if (kind === 'stage') return (await import('../../../workshop/ui/stages.ts')).openStageFile(text);
   const mistake = await firstMistake(engine, kind, text);
   if (mistake !== null) return mistake;

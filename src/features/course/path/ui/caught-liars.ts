@@ -2,9 +2,10 @@
  * Queues the games of this visit that caught a hidden liar. The sandbox has an engine of its own, which shows
  * a liar only after it has played such a game itself.
  */
-import type { EngineApi } from '../../../../engine/engine.ts';
+import type { FeatureCaller } from '../../../../engine/feature-calls.ts';
+import { challengeCalls } from '../../challenges/ui/calls.ts';
 
-type Game = Parameters<EngineApi['playChallenge']>;
+type Game = Parameters<ReturnType<typeof challengeCalls>['playChallenge']>;
 
 const MAX_GAMES = 20;
 
@@ -14,7 +15,7 @@ export function queueCaughtLiar(...game: Game): void {
   queue = [...queue, game].slice(-MAX_GAMES);
 }
 
-export function replayCaughtLiars(engine: Pick<EngineApi, 'playChallenge'>): void {
-  for (const game of queue) void engine.playChallenge(...game);
+export function replayCaughtLiars(engine: FeatureCaller): void {
+  for (const game of queue) void challengeCalls(engine).playChallenge(...game);
   queue = [];
 }

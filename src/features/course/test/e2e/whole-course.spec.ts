@@ -125,7 +125,7 @@ async function takeQuestionOrProof(
 /** Runs in the page. The sessions of a step stay there, because they are large. */
 async function wordsOfStep([file, number]: readonly [string, number]) {
   const { before, shot, after, answers, order, proof, hasDeliveries, hasSizes, slider } =
-    await quorumscope.player.engine.lessonStep(file, {}, number);
+    await quorumscope.player.engine.feature('course/lessons', 'lessonStep', [file, {}, number]);
   const told = ({ caption, point }) => ({ caption, point });
   const isUnlisted = Boolean(hasDeliveries || hasSizes || slider);
   // The later beats go on from the right answer that the walk takes.

@@ -1,7 +1,7 @@
 /** A lesson file with a mistake gets one sentence with its line and its cause. */
 import { expect, it } from 'vitest';
 import { playLessonText } from '../../../../../test/support/course.ts';
-import { lessonService } from '../../lessons/service/lessons.ts';
+import { service } from '../../lessons/service.ts';
 
 /** The lines begin at line 4. */
 const step = (...lines: string[]) => ['# Title', '## Step', 'scenario: first-light', ...lines].join('\n');
@@ -64,7 +64,7 @@ it.each([
 
 it('the page gets the steps before a mistake, and the mistake for every later one', async () => {
   const text = step('say: A.', '## Two', 'do: kill R1', 'say: B.', '## Three', 'say: C.');
-  const { full } = lessonService().lessonStep;
+  const { full } = service().lessonStep;
   expect(await full(text, {}, 3)).toEqual({ problem: expect.stringMatching(/line 6$/) });
   expect(await full(text, {}, 1)).toHaveProperty('shot.caption', 'A.');
 });

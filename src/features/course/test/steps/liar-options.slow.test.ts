@@ -5,10 +5,10 @@ import { findWrittenLies } from '../../../../../test/support/runs/tool-tasks.ts'
 import { PageRun } from '../../../../session/run/page-run.ts';
 import { readSession } from '../../../../session/run/page-session.ts';
 import { readLesson } from '../../lessons/model/lesson.ts';
-import { lessonService } from '../../lessons/service/lessons.ts';
+import { service } from '../../lessons/service.ts';
 import { REFUSALS } from '../../lessons/text/attempt.ts';
 
-const { full } = lessonService().lessonStep;
+const { full } = service().lessonStep;
 
 const RIVALS = `scenario: fork-two-colluders
 with: {"commands": [], "workload": {"count": 0}}

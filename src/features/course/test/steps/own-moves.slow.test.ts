@@ -1,9 +1,9 @@
 /** The outcome of a learner's move chooses its explanation, and the step goes on from its run. */
 import { expect, it } from 'vitest';
 import { cueAfter, cueBefore, shotAt } from '../../lessons/model/cues.ts';
-import { lessonService } from '../../lessons/service/lessons.ts';
+import { service } from '../../lessons/service.ts';
 
-const { full } = lessonService().lessonStep;
+const { full } = service().lessonStep;
 
 const HEAD = `# Moves
 ## Task

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { lessons } from '../../../../../test/support/course.ts';
 import { PageRun } from '../../../../session/run/page-run.ts';
 import { readSession } from '../../../../session/run/page-session.ts';
-import { lessonService } from '../../lessons/service/lessons.ts';
+import { service } from '../../lessons/service.ts';
 import { REFUSALS } from '../../lessons/text/attempt.ts';
 
-const { full } = lessonService().lessonStep;
+const { full } = service().lessonStep;
 
 // A lesson leaves the course together with its protocol.
 const lesson = lessons.find(({ id }) => id === 'longest-chain');

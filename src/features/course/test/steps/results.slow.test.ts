@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { lessons, playLessonText } from '../../../../../test/support/course.ts';
 import { cueAfter } from '../../lessons/model/cues.ts';
-import { runAttempt } from '../../lessons/service/lessons.ts';
+import { runAttempt } from '../../lessons/service.ts';
 
 const STOP = `# Stop
 ## Stop the payment

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fromRoot } from '../../../../../scripts/run.mjs';
-import { lessonService } from '../../lessons/service/lessons.ts';
+import { service } from '../../lessons/service.ts';
 
 const manual = readFileSync(fromRoot('src/features/course/docs/reference/lessons.md'), 'utf8');
 const TEXT = `# Slider\n${/## Overdraw the account[^`]*/.exec(manual)[0]}`;
 
-const play = (did?: string, text = TEXT) => lessonService().lessonStep.full(text, {}, 1, did);
+const play = (did?: string, text = TEXT) => service().lessonStep.full(text, {}, 1, did);
 
 it.each([
   ['100', false],

@@ -1,10 +1,10 @@
 /** Tasks with `tools:`: which gestures make which answer, and what becomes of an unexpected action. */
 import { describe, expect, it } from 'vitest';
 import { formatGestures, gesturesOf } from '../../lessons/model/gestures.ts';
-import { lessonService } from '../../lessons/service/lessons.ts';
+import { service } from '../../lessons/service.ts';
 import { REFUSALS } from '../../lessons/text/attempt.ts';
 
-const { full } = lessonService().lessonStep;
+const { full } = service().lessonStep;
 const WAIT = 'until: 100 ms pass';
 const PROPOSED = 'until: R0 sends PRE-PREPARE';
 

@@ -40,6 +40,7 @@ import {
   solutionLines,
   toFinding,
 } from '../model/review.ts';
+import { editorCalls } from './calls.ts';
 import { HandOut } from './hand-out.tsx';
 import { Insert } from './insert.tsx';
 import { describeKey } from './manual.ts';
@@ -242,9 +243,9 @@ function Preview({ hash }: { readonly hash: string }) {
 }
 
 /** Has the engine play a draft. */
-export async function reviewDraft(engine: Pick<EngineApi, 'reviewFile'>, text: string): Promise<Review> {
+export async function reviewDraft(engine: EngineApi, text: string): Promise<Review> {
   const kind = kindOfDraft(text);
-  if (kind !== 'course') return engine.reviewFile(kind, text);
+  if (kind !== 'course') return editorCalls(engine).reviewFile(kind, text);
   try {
     const { items } = readCourse(text);
     const findings: ReviewFinding[] = [];
@@ -252,7 +253,7 @@ export async function reviewDraft(engine: Pick<EngineApi, 'reviewFile'>, text: s
     for (const item of items) {
       const file = readItem(item, (unchanged) => unchanged);
       if (item.text === null) continue;
-      const own = await engine.reviewFile(item.kind, file.text);
+      const own = await editorCalls(engine).reviewFile(item.kind, file.text);
       findings.push(...own.findings.map((finding) => ({ ...finding, line: item.line + finding.line })));
       pictures.push(...(own.pictures ?? []).map((note) => ({ ...note, line: item.line + note.line })));
     }

@@ -1,4 +1,5 @@
 /** The buttons that put lines into the text. They follow the kind of file that the caret is in. */
+
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
 import { useCatalogue } from '../../../../app/store/hooks/use-catalogue.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
@@ -22,6 +23,7 @@ import {
 import { stripMarkdown } from '../model/manual.ts';
 import { kindOfDraft, parseTitle, partAt } from '../model/places.ts';
 import { ACTS, actLines, goalsWith, RULES } from '../model/templates.ts';
+import { editorCalls } from './calls.ts';
 import { builtInChoices, Choose } from './choose.tsx';
 
 interface InsertProps {
@@ -103,7 +105,7 @@ function Phrases({ writing, apply }: InsertProps) {
   const catalogue = useCatalogue(true) ?? [];
   const lines = [...writing.text.matchAll(/^ *(scenario: .*)/gm)];
   const line = (lines.findLast(({ index }) => index <= writing.from) ?? lines[0])?.[1] ?? '';
-  const { value: examples } = useAsk(line, (engine) => engine.examplesFor(line));
+  const { value: examples } = useAsk(line, (engine) => editorCalls(engine).examplesFor(line));
   const phrases = (examples ?? []).map(({ kind, text, means }) => ({
     group: GROUPS[kind],
     label: text,

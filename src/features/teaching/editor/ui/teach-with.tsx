@@ -7,6 +7,7 @@ import { selectCursor } from '../../../../app/store/state/state.ts';
 import { DropDown } from '../../../../app/widgets/drop-down.tsx';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import type { DraftKind } from '../model/review.ts';
+import { editorCalls } from './calls.ts';
 import './list.css';
 
 const KINDS = [
@@ -23,7 +24,7 @@ export function CreateDraftMenu() {
     const cursor = selectCursor(store.getState());
     actions.pause();
     say(`Writing the ${kind} …`);
-    const draft = await engine.draftOf(kind, info?.session, cursor);
+    const draft = await editorCalls(engine).draftOf(kind, info?.session, cursor);
     if ('problem' in draft) say(`This run cannot be turned into a ${kind}. ${wholeSentence(draft.problem)}`);
     else location.assign((await import('../../../course/path/ui/drafts.ts')).draftHash(draft.text));
   };

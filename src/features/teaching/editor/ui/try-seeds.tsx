@@ -1,4 +1,5 @@
 /** Plays a challenge with the seeds of a class, and says for whom it is unfair. */
+
 import { Check, TriangleAlert } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
@@ -22,6 +23,7 @@ import {
 import { type ClassList, readClassList } from '../../grading/model/class/class-list.ts';
 import { limits, sizeLimit } from '../../grading/model/limits.ts';
 import { isWorkbook, readWorkbook } from '../../grading/service/workbook.ts';
+import { editorCalls } from './calls.ts';
 
 const LABEL = 'Try the seeds';
 
@@ -112,7 +114,7 @@ function useTrial(text: string) {
       for (const name of names) {
         if (signal.aborted) break;
         setProgress({ names, trials, isRunning: true });
-        trials = [...trials, await engine.trySeed(text, name, turnsToCopy(trials))];
+        trials = [...trials, await editorCalls(engine).trySeed(text, name, turnsToCopy(trials))];
       }
       setProgress({ names, trials, isRunning: false });
     } catch {

@@ -11,8 +11,8 @@ import { type Assignment, challengeFor, inferAssignment, type Titled } from '../
 import type { Graded } from '../model/row.ts';
 import { hasOnlyCode } from '../model/sources/code.ts';
 import type { Submission } from '../model/sources/submission.ts';
-import { judgeExercise } from '../service/grading.ts';
 import { type Replayer, replaySubmission } from '../service/replay.ts';
+import { judgeExercise } from '../service.ts';
 import type { ProtocolRow } from './code/protocol-rows.ts';
 import { isMissingPath, loadAssignment } from './inputs.ts';
 

@@ -5,6 +5,7 @@ import { isZip } from '../../../../core/scenario/formats/zip.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
+import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { assignedRounds } from '../../../practice/ui/route.ts';
 import { type Assignment, isAssignment, joinAssignments, readAssignment } from '../model/assignment.ts';
@@ -166,7 +167,7 @@ async function withAssignment(
   try {
     const assignment = readAssignment(path.replace(/.*\//, ''), text, challenges);
     for (const challenge of assignment.challenges) {
-      const begun = await engine.playChallenge(challenge.text, undefined, []);
+      const begun = await challengeCalls(engine).playChallenge(challenge.text, undefined, []);
       if ('problem' in begun) return refuseInput(begun);
     }
     return { ...inputs, assignment: joinAssignments(inputs.assignment, assignment) };

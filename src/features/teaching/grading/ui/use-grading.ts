@@ -11,6 +11,7 @@ import { type Assignment, challengeFor, type Exercise, inferAssignment } from '.
 import type { Graded } from '../model/row.ts';
 import type { Submission } from '../model/sources/submission.ts';
 import { type Replayer, replaySubmission } from '../service/replay.ts';
+import { gradingCalls } from './calls.ts';
 import type { DroppedFile } from './drop.ts';
 import { hasUnsavedDecisions, type Inputs, NO_INPUTS, withFiles } from './inputs.ts';
 
@@ -134,7 +135,7 @@ async function gradeHandIn(engine: EngineApi, found: Submission, assignment: Ass
   const known = grades.get(found);
   if (known !== undefined && known.challenge === challenge) return known.result;
   const judge: Replayer['judge'] = (handIn, exercise) =>
-    engine.gradeHandIn(
+    gradingCalls(engine).gradeHandIn(
       handIn,
       exercise && (isRound(exercise) ? exercise : { id: exercise.id, text: exercise.text }),
     );

@@ -16,6 +16,7 @@ import { Select } from '../../../../app/widgets/fields/select.tsx';
 import type { Markup } from '../../../../core/text/markup.ts';
 import { formatCount, wholeSentence } from '../../../../core/text/names.ts';
 import { MAX_QUESTIONS, type Quiz, type QuizKind, type QuizRequest } from '../../../practice/model/quiz.ts';
+import { practiceCalls } from '../../../practice/ui/calls.ts';
 import { practiceProtocols } from '../../../practice/ui/route.ts';
 import {
   DRAWN_SEEDS,
@@ -64,7 +65,7 @@ export function QuizScreen(): ReactNode {
     problem,
     loading,
   } = useAsk<Quiz | null>(JSON.stringify(request), async (engine) => {
-    const drawn = request && (await engine.practiceQuiz(request));
+    const drawn = request && (await practiceCalls(engine).practiceQuiz(request));
     return drawn?.ok ? drawn.value : drawn;
   });
   const ready = loading ? null : quiz;
@@ -105,7 +106,7 @@ export function QuizScreen(): ReactNode {
 function Example(): ReactNode {
   const { value: quiz, problem } = useAsk<Quiz>('example', async (engine) => {
     const [first] = practiceProtocols;
-    const drawn = await engine.practiceQuiz({ protocol: first?.id ?? '', count: 1, seed: 1 });
+    const drawn = await practiceCalls(engine).practiceQuiz({ protocol: first?.id ?? '', count: 1, seed: 1 });
     return drawn.ok ? drawn.value : drawn;
   });
   const item = quiz && buildSheet(quiz, pageAddress(), '').items[0];

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { routes } from '../../../../app/routes/routes.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { readChallenge } from '../../../course/challenges/model/challenge.ts';
+import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
 import { type CourseItem, readCourse } from '../../../course/path/model/course.ts';
 import { textInLink } from '../../../course/path/model/file-link.ts';
 import { parseOutline } from '../../../course/path/model/path.ts';
@@ -74,7 +75,9 @@ async function updateWork(
 ): Promise<Work> {
   if (work.earlier === undefined) return work;
   const replay: Replay = async (text, seed, turns) => {
-    const standing = await engine.playChallenge(text, seed, turns).catch(() => null);
+    const standing = await challengeCalls(engine)
+      .playChallenge(text, seed, turns)
+      .catch(() => null);
     return standing === null || 'problem' in standing ? null : standing;
   };
   const own = items.filter(({ kind, text }) => kind === 'challenge' && text !== null);

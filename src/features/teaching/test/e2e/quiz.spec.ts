@@ -13,7 +13,11 @@ const COUNT = 8;
 const drawn = (page) =>
   page.evaluate(
     async (count) =>
-      (await quorumscope.player.engine.practiceQuiz({ protocol: 'pbft', seed: 7, count })).value.questions,
+      (
+        await quorumscope.player.engine.feature('practice', 'practiceQuiz', [
+          { protocol: 'pbft', seed: 7, count },
+        ])
+      ).value.questions,
     COUNT,
   );
 const keysOf = (questions) => questions.map(({ choices, key }) => choices[key].text);

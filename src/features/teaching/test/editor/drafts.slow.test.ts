@@ -1,10 +1,14 @@
 /** A run of the sandbox becomes a file that plays the same run. */
+
 import { expect, it } from 'vitest';
 import { pageOnFake } from '../../../../../test/support/app/page-on-fake.ts';
 import { createEngine } from '../../../../engine/engine.ts';
 import { PageRun } from '../../../../session/run/page-run.ts';
 import { readSession } from '../../../../session/run/page-session.ts';
 import { readChallenge } from '../../../course/challenges/model/challenge.ts';
+import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
+import { lessonCalls } from '../../../course/lessons/ui/calls.ts';
+import { editorCalls } from '../../editor/ui/calls.ts';
 
 const engine = createEngine();
 
@@ -25,7 +29,7 @@ async function inSandbox(id: string, doings: readonly unknown[]) {
 }
 
 async function draft(kind, { session, cursor }): Promise<string> {
-  const made = await engine.draftOf(kind, session, cursor);
+  const made = await editorCalls(engine).draftOf(kind, session, cursor);
   expect(made).not.toHaveProperty('problem');
   return made.text;
 }
@@ -60,7 +64,7 @@ it('a lecture says the acts in plain words, and ends in the same run', async () 
     'do: wipe R3',
     expect.stringMatching(/^do: \{"do": "link"/),
   ]);
-  const { shot } = await engine.lessonStep(text, {}, text.match(/^## /gm).length);
+  const { shot } = await lessonCalls(engine).lessonStep(text, {}, text.match(/^## /gm).length);
   expect(await eventsOf(shot.session, shot.to)).toEqual(await eventsOf(run.session, run.cursor));
 });
 
@@ -71,7 +75,7 @@ it.each(['lie', 'corrupt', 'delay', 'drop'])(
     const run = await inSandbox('first-light', [useTool, 3]);
     const text = await draft('lecture', run);
     expect(text).toMatch(/^do: /m);
-    const { shot } = await engine.lessonStep(text, {}, text.match(/^## /gm).length);
+    const { shot } = await lessonCalls(engine).lessonStep(text, {}, text.match(/^## /gm).length);
     const sentIn = async (session, cursor) =>
       (await eventsOf(session, cursor)).flatMap(({ sent }) => sent.map(({ to, message }) => [to, message]));
     expect(await sentIn(shot.session, shot.to)).toEqual(await sentIn(run.session, run.cursor));
@@ -87,10 +91,12 @@ it('notes become captions of any length, and a lesson ends with a question', asy
   ];
   const session = { version: 1, session: { scenario: 'first-light', commands: [], notes } };
   const text = await draft('lesson', { session, cursor: 60 });
-  expect((await engine.lessonStep(text, {}, 2)).shot.caption).toBe('Look at (this).');
+  expect((await lessonCalls(engine).lessonStep(text, {}, 2)).shot.caption).toBe('Look at (this).');
   expect(text).toContain(`say: ${long}`);
   expect(text).toMatch(/^## .*\d ms$/m);
-  expect((await engine.lessonStep(text, {}, 3)).answers.filter(({ isRight }) => isRight)).toHaveLength(1);
+  expect(
+    (await lessonCalls(engine).lessonStep(text, {}, 3)).answers.filter(({ isRight }) => isRight),
+  ).toHaveLength(1);
 });
 
 it('a challenge gets its menu, its solution, its par, and a goal that doing nothing misses', async () => {
@@ -100,7 +106,7 @@ it('a challenge gets its menu, its solution, its par, and a goal that doing noth
   expect([goal[0].claim.text, par]).toEqual(['a client waits', { liars: 0, moves: 2 }]);
   expect(solution.lines.map((line) => line.text)).toEqual(['R1: Crash', '1 delivery', 'R2: Crash']);
   const found = async (from: string | RegExp, to: string) =>
-    (await engine.reviewFile('challenge', text.replace(from, to))).findings;
+    (await editorCalls(engine).reviewFile('challenge', text.replace(from, to))).findings;
   expect(await found('', '')).toEqual([]);
   expect(await found('2 moves', '3 moves')).toMatchObject([{ kind: 'par', mend: 'par: 2 moves' }]);
   expect(await found('a client waits', 'R0 is up')).toMatchObject([{ kind: 'nothing solves' }]);
@@ -115,8 +121,12 @@ it('where students get other seeds, doing nothing is tried with some of them', a
   const head = '# T\nscenario: lossy-network\nseed: any\nend: 1 ms\ntask: Go.\nsuccess: Done.\npar: 1 move\n';
   const text = (claim: string, scene = '') =>
     `${head}until: 1 delivery\n${scene}## Goal\n- G\n  now: ${claim}\n## Acts\n- A\n  do: crash R1`;
-  const { words } = await engine.playChallenge(text('n = 0').replace('Go.', '{time}'), undefined, []);
-  const found = async (file: string) => (await engine.reviewFile('challenge', file)).findings;
+  const { words } = await challengeCalls(engine).playChallenge(
+    text('n = 0').replace('Go.', '{time}'),
+    undefined,
+    [],
+  );
+  const found = async (file: string) => (await editorCalls(engine).reviewFile('challenge', file)).findings;
   expect(await found(text(`time != ${words.task}`).replace('now:', 'always:'))).toMatchObject([
     { kind: 'nothing solves', text: expect.stringMatching(/seed \d/) },
   ]);

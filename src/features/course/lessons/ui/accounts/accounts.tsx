@@ -12,6 +12,7 @@ import { Button } from '../../../../../app/widgets/button.tsx';
 import { useNamed } from '../../../../../app/widgets/names.ts';
 import { ownerOf } from '../../../script/model/accounts.ts';
 import type { Delivery } from '../../model/accounts.ts';
+import { lessonCalls } from '../calls.ts';
 import { ReplicaCard } from './replica-card.tsx';
 import { useDrag } from './use-drag.ts';
 import './accounts.css';
@@ -27,7 +28,7 @@ export function AccountsPicture({ show, onDeliver }: AccountsProps): ReactNode {
   const named = useNamed();
   const cursor = useUi(selectCursor);
   const { value, problem, loading } = useAsk(`${useRunKey()} ${cursor}`, (engine) =>
-    engine.lessonAccounts(cursor),
+    lessonCalls(engine).lessonAccounts(cursor),
   );
   const colourOf = useValueColours();
   const [picked, setPicked] = useState('A');

@@ -1,4 +1,5 @@
 /** Gives a picture the names of the account holders, a key of the payments, and balances on its ring. */
+
 import { type ReactNode, useCallback, useMemo } from 'react';
 import { BalancesContext } from '../../../../../app/board/parts/balances.ts';
 import { ValueChip } from '../../../../../app/parts/value-chip.tsx';
@@ -14,6 +15,7 @@ import { markKey } from '../../../../../session/frames/step-focus.ts';
 import { addClientNames } from '../../../../../session/frames/text/client-names.ts';
 import { readNames } from '../../../script/model/accounts.ts';
 import { MAX_RING_REPLICAS, type RingAccounts } from '../../model/accounts.ts';
+import { lessonCalls } from '../calls.ts';
 import { AccountLabel, describeAccounts } from './ring-label.tsx';
 import { layOutAccounts } from './ring-layout.ts';
 import './ring-accounts.css';
@@ -43,7 +45,9 @@ export function WithAccounts({
   const cursor = useUi(selectCursor);
   const viewer = useUi(({ frame }) => frame?.viewer);
   const info = useUi((state) => state.info);
-  const asked = useAsk(`${useRunKey()} ${viewer} ${cursor}`, (engine) => engine.lessonRingAccounts(cursor));
+  const asked = useAsk(`${useRunKey()} ${viewer} ${cursor}`, (engine) =>
+    lessonCalls(engine).lessonRingAccounts(cursor),
+  );
   const accounts = asked.value ?? NONE;
   const unused = useUnused();
   const isPlain = unused.includes('types');

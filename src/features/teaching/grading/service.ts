@@ -1,15 +1,16 @@
 /** Grades one hand-in of a challenge or a round. The page's call does not change the open run. */
 
-import type { Checked } from '../../../../core/scenario/problem.ts';
-import { defineCall } from '../../../../session/open/call.ts';
-import { type Challenge, readChallenge } from '../../../course/challenges/model/challenge.ts';
-import type { Grade } from '../../../course/challenges/model/grade.ts';
-import type { HandIn, ReleasedHandIn } from '../../../course/challenges/model/hand-in.ts';
-import { finishGrade, judge } from '../../../course/challenges/service/judge.ts';
-import type { CourseFile } from '../../../course/path/model/path.ts';
-import { type AssignedRound, isRound } from '../../../practice/model/assigned.ts';
-import { judgeRound } from '../../../practice/service/judge.ts';
-import type { Exercise } from '../model/assignment.ts';
+import '../../../assembly/known.ts';
+import type { Checked } from '../../../core/scenario/problem.ts';
+import { defineCall } from '../../../session/open/call.ts';
+import { type Challenge, readChallenge } from '../../course/challenges/model/challenge.ts';
+import type { Grade } from '../../course/challenges/model/grade.ts';
+import type { HandIn, ReleasedHandIn } from '../../course/challenges/model/hand-in.ts';
+import { finishGrade, judge } from '../../course/challenges/service/judge.ts';
+import type { CourseFile } from '../../course/path/model/path.ts';
+import { type AssignedRound, isRound } from '../../practice/model/assigned.ts';
+import { judgeRound } from '../../practice/service/judge.ts';
+import type { Exercise } from './model/assignment.ts';
 
 export function judgeExercise(
   file: HandIn | ReleasedHandIn,
@@ -19,7 +20,7 @@ export function judgeExercise(
   return finishGrade(file.handIn.name, judgeRound(file, exercise));
 }
 
-export function gradingService() {
+export function service() {
   /** The judge keeps the scene of a challenge that it gets again. */
   let last: Challenge | undefined;
   return {

@@ -1,11 +1,11 @@
 /** The call of the figure Time. Its run is separate from the one that the page has open. */
-import { runScenario } from '../../../../assembly/run.ts';
-import type { ReplicaEvent } from '../../../../core/kernel/trace.ts';
-import { loadSession } from '../../../../session/loading/load-session.ts';
-import { defineCall, type Problem } from '../../../../session/open/call.ts';
-import { type TimeRun, type TimeValues, timeScenario, traceTimes } from '../../script/model/figures/time.ts';
+import { runScenario } from '../../../assembly/run.ts';
+import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import { loadSession } from '../../../session/loading/load-session.ts';
+import { defineCall, type Problem } from '../../../session/open/call.ts';
+import { type TimeRun, type TimeValues, timeScenario, traceTimes } from '../script/model/figures/time.ts';
 
-export function figureService() {
+export function service() {
   return { timeFigure: defineCall({ full: runTimeFigure, local: 'same' }) };
 }
 

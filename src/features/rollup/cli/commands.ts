@@ -12,7 +12,7 @@ import { simulatedProof } from '../text/stories.ts';
 const [minSteps, maxSteps] = [3, 1_000];
 const defaultSteps = 8;
 
-export const command: Command = {
+const command: Command = {
   name: 'rollup',
   positional: '[STORY]',
   summary: 'Show who pays for each lie about a rollup.',
@@ -33,6 +33,8 @@ export const command: Command = {
   },
   run: printStories,
 };
+
+export const commands = [command];
 
 async function printStories(cli: Cli, given: Arguments): Promise<number> {
   const asked = wholeNumber(given, '--steps');

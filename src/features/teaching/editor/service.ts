@@ -1,28 +1,29 @@
 /** The editor's calls. Each has a run of its own, so the open run does not change. */
 
-import { inMs } from '../../../../core/kernel/time-text.ts';
-import { wholeSentence } from '../../../../core/text/names.ts';
-import { defineCall, type Problem } from '../../../../session/open/call.ts';
-import { readSession } from '../../../../session/run/page-session.ts';
-import { readChallenge } from '../../../course/challenges/model/challenge.ts';
-import type { PlayerTurn } from '../../../course/challenges/model/challenge-state.ts';
-import { SEARCH_TRIES, type SeedTrial } from '../../../course/challenges/model/seed-trial.ts';
-import { trySeed } from '../../../course/challenges/service/seeds.ts';
-import type { ItemKind } from '../../../course/path/model/custom-file.ts';
-import { Mistake, toProblem } from '../../../course/script/model/mistake.ts';
-import { acts } from '../../../course/script/service/acts.ts';
-import { events } from '../../../course/script/service/events.ts';
-import { parseClaim } from '../../../course/script/service/expressions.ts';
-import { labActs, labStates, labValues } from '../../../course/script/service/labs.ts';
-import type { Phrase } from '../../../course/script/service/phrase.ts';
-import type { ScriptState } from '../../../course/script/service/script-state.ts';
-import { states } from '../../../course/script/service/states.ts';
-import { values } from '../../../course/script/service/values.ts';
-import { askLines } from '../model/edits.ts';
-import type { DraftKind, Example, Review } from '../model/review.ts';
-import { challengeDraft } from './draft-challenge.ts';
-import { reviewText } from './review.ts';
-import { type DraftStep, type Retold, sceneAfter, sessionToScript } from './session-to-script.ts';
+import '../../../assembly/known.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { wholeSentence } from '../../../core/text/names.ts';
+import { defineCall, type Problem } from '../../../session/open/call.ts';
+import { readSession } from '../../../session/run/page-session.ts';
+import { readChallenge } from '../../course/challenges/model/challenge.ts';
+import type { PlayerTurn } from '../../course/challenges/model/challenge-state.ts';
+import { SEARCH_TRIES, type SeedTrial } from '../../course/challenges/model/seed-trial.ts';
+import { trySeed } from '../../course/challenges/service/seeds.ts';
+import type { ItemKind } from '../../course/path/model/custom-file.ts';
+import { Mistake, toProblem } from '../../course/script/model/mistake.ts';
+import { acts } from '../../course/script/service/acts.ts';
+import { events } from '../../course/script/service/events.ts';
+import { parseClaim } from '../../course/script/service/expressions.ts';
+import { labActs, labStates, labValues } from '../../course/script/service/labs.ts';
+import type { Phrase } from '../../course/script/service/phrase.ts';
+import type { ScriptState } from '../../course/script/service/script-state.ts';
+import { states } from '../../course/script/service/states.ts';
+import { values } from '../../course/script/service/values.ts';
+import { askLines } from './model/edits.ts';
+import type { DraftKind, Example, Review } from './model/review.ts';
+import { challengeDraft } from './service/draft-challenge.ts';
+import { reviewText } from './service/review.ts';
+import { type DraftStep, type Retold, sceneAfter, sessionToScript } from './service/session-to-script.ts';
 
 /** A lesson asks the first of these that the end of the run makes true. */
 const QUESTIONS = [
@@ -34,7 +35,7 @@ const QUESTIONS = [
 /** This many reviews are remembered, because only one file of a course changes at a time. */
 const MAX_REVIEWS = 100;
 
-export function editorService() {
+export function service() {
   const reviews = new Map<string, Review>();
   return {
     /** The text of a file that tells a session file up to the playhead. */

@@ -2,20 +2,20 @@
  * The calls about challenges. Each takes the text of a file and all turns so far. A game has a run of its
  * own, so the open run does not change.
  */
-import type { ReplicaId } from '../../../../core/kernel/ids.ts';
-import { defineCall, type Problem } from '../../../../session/open/call.ts';
-import type { OpenSession } from '../../../../session/open/open-session.ts';
-import { toProblem } from '../../script/model/mistake.ts';
-import { readChallenge } from '../model/challenge.ts';
-import type { ChallengeState, PlayerTurn } from '../model/challenge-state.ts';
-import type { MenuLie } from '../model/menu-lie.ts';
-import type { Presentation, Repair } from '../model/presentation.ts';
-import { beginGame } from './begin.ts';
-import { summariseGame } from './describe-game.ts';
-import { listLies } from './lies/choices.ts';
-import { withSelection } from './lies/selection.ts';
-import type { GameState } from './state.ts';
-import { afterTurn } from './turns.ts';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { defineCall, type Problem } from '../../../session/open/call.ts';
+import type { OpenSession } from '../../../session/open/open-session.ts';
+import { toProblem } from '../script/model/mistake.ts';
+import { readChallenge } from './model/challenge.ts';
+import type { ChallengeState, PlayerTurn } from './model/challenge-state.ts';
+import type { MenuLie } from './model/menu-lie.ts';
+import type { Presentation, Repair } from './model/presentation.ts';
+import { beginGame } from './service/begin.ts';
+import { summariseGame } from './service/describe-game.ts';
+import { listLies } from './service/lies/choices.ts';
+import { withSelection } from './service/lies/selection.ts';
+import type { GameState } from './service/state.ts';
+import { afterTurn } from './service/turns.ts';
 
 interface CachedGame {
   readonly text: string;
@@ -29,7 +29,7 @@ async function begun(text: string, seed: number | undefined): Promise<CachedGame
   return { text, seeds: [seed, game.scene.run.session.seed], games: [game] };
 }
 
-export function challengeService(session: OpenSession) {
+export function service(session: OpenSession) {
   /** The last game, at its start and after each of its turns. */
   let kept: CachedGame | null = null;
   async function play(
@@ -56,7 +56,7 @@ export function challengeService(session: OpenSession) {
     seed: number | undefined,
     turns: readonly PlayerTurn[],
   ): Promise<Presentation> {
-    const { presentGame } = await import('./explain/present.ts');
+    const { presentGame } = await import('./service/explain/present.ts');
     const game = await play(text, seed, turns);
     return presentGame(game, kept?.games.slice(0, turns.length) ?? []);
   }
@@ -65,7 +65,7 @@ export function challengeService(session: OpenSession) {
     seed: number | undefined,
     turns: readonly PlayerTurn[],
   ): Promise<Repair> {
-    const { replayRepaired } = await import('./explain/repair.ts');
+    const { replayRepaired } = await import('./service/explain/repair.ts');
     return replayRepaired(await play(text, seed, turns));
   }
   async function listSelectedLies(

@@ -16,7 +16,7 @@ import { listAt, maxEvents, nameAt, readNumbers } from './flags.ts';
 const raceFlags = ['--network', '--fault', '--payments'];
 const steadyFlags = ['--uplink', '--request-bytes'];
 
-export const command: Command = {
+const command: Command = {
   name: 'compare',
   summary: 'Compare the latency, messages and throughput of several protocols.',
   help: 'Each protocol handles the same payments, on the same network and with the same fault.',
@@ -77,6 +77,8 @@ export const command: Command = {
   },
   run: printComparison,
 };
+
+export const commands = [command];
 
 async function printComparison(cli: Cli, given: Arguments): Promise<number> {
   if (given.has('--csv') && given.has('--json'))

@@ -1,11 +1,11 @@
 /** The call about lessons. It takes the text of a file, so a teacher's lesson plays like a built-in one. */
-import { defineCall, type Problem } from '../../../../session/open/call.ts';
-import type { OpenSession } from '../../../../session/open/open-session.ts';
-import { toProblem } from '../../script/model/mistake.ts';
-import type { Variation } from '../../script/service/scenario.ts';
-import type { Accounts, RingAccounts } from '../model/accounts.ts';
-import type { PlayedStep } from '../model/played.ts';
-import { type PictureTask, playLesson } from './play.ts';
+import { defineCall, type Problem } from '../../../session/open/call.ts';
+import type { OpenSession } from '../../../session/open/open-session.ts';
+import { toProblem } from '../script/model/mistake.ts';
+import type { Variation } from '../script/service/scenario.ts';
+import type { Accounts, RingAccounts } from './model/accounts.ts';
+import type { PlayedStep } from './model/played.ts';
+import { type PictureTask, playLesson } from './service/play.ts';
 
 interface ActiveLesson {
   readonly key: string;
@@ -16,7 +16,7 @@ interface ActiveLesson {
   attempt?: { readonly key: string; readonly played: PlayedStep | Problem };
 }
 
-export function lessonService(session: OpenSession) {
+export function service(session: OpenSession) {
   let open: ActiveLesson | null = null;
   return {
     /**
@@ -37,7 +37,7 @@ export function lessonService(session: OpenSession) {
     /** The balances and the payments of `ring and accounts`. */
     lessonRingAccounts: defineCall({
       async full(cursor: number): Promise<RingAccounts> {
-        const { readRingAccounts } = await import('./accounts/accounts.ts');
+        const { readRingAccounts } = await import('./service/accounts/accounts.ts');
         return readRingAccounts({ run: session.run, from: 0, to: session.within(cursor) });
       },
       async local({ replica }, full) {
@@ -48,7 +48,7 @@ export function lessonService(session: OpenSession) {
     /** The picture `accounts` at a cursor of the open run. */
     lessonAccounts: defineCall({
       async full(cursor: number): Promise<Accounts | Problem> {
-        const { readAccounts } = await import('./accounts/accounts.ts');
+        const { readAccounts } = await import('./service/accounts/accounts.ts');
         return readAccounts({ run: session.run, from: 0, to: session.within(cursor) });
       },
       local: ({ replica }) => ({ problem: `R${replica} cannot see the accounts of the other replicas.` }),
@@ -71,11 +71,12 @@ export async function runAttempt(
   did: string,
 ): Promise<PlayedStep | Problem> {
   if ('deliveryLine' in task)
-    return (await import('./accounts/deliveries.ts')).withDeliveries(played, task, did);
-  if ('sizesLine' in task) return (await import('./sizes.ts')).withSizes(played, task, did);
-  if ('slider' in task) return (await import('./slider.ts')).withPosition(played, task, did);
-  if ('firstMoment' in task) return (await import('./race/attempt.ts')).withDecisions(played, task, did);
-  return (await import('./tools/attempt.ts')).withAttempt(played, task, did);
+    return (await import('./service/accounts/deliveries.ts')).withDeliveries(played, task, did);
+  if ('sizesLine' in task) return (await import('./service/sizes.ts')).withSizes(played, task, did);
+  if ('slider' in task) return (await import('./service/slider.ts')).withPosition(played, task, did);
+  if ('firstMoment' in task)
+    return (await import('./service/race/attempt.ts')).withDecisions(played, task, did);
+  return (await import('./service/tools/attempt.ts')).withAttempt(played, task, did);
 }
 
 async function playToStep({ steps, rest }: ActiveLesson, step: number): Promise<PlayedStep | Problem> {
