@@ -12,6 +12,10 @@ import { parseFile } from '../../src/core/scenario/parse.ts';
 import type { Scenario } from '../../src/core/scenario/types.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { HOLD_MS } from '../../src/session/frames/holding.ts';
+import { loadSession } from '../../src/session/loading/load-session.ts';
+import { usesHolding } from '../../src/session/run/held-messages.ts';
+import { PageRun } from '../../src/session/run/page-run.ts';
+import { withNotes } from '../../src/session/run/page-session.ts';
 import { sim } from '../support/cli/fake-cli.ts';
 import { good } from '../support/pages.ts';
 
@@ -133,12 +137,16 @@ it('the reading of nested values concerns only rows from a JSON file', () => {
   ]);
 });
 
-it('only a session of edition 8 or before waits for held messages to arrive by themselves', async () => {
+it('a session of edition 8 stops for held messages only once it is edited', async () => {
   const hold = { atMs: 0, do: 'delay-all', type: 'COMMIT', from: [2], to: [3], byMs: HOLD_MS };
-  const stopOf = async (edition: number) => {
-    const { engine } = await openSession({ scenario: 'first-light', commands: [hold], edition });
-    return good(await engine.move(0, { kind: 'event', target: 10_000 })).stopped;
+  const stopsForHeld = async (edition: number) => {
+    const value = { version: 1, session: { scenario: 'first-light', commands: [hold], edition } };
+    const session = good(await loadSession({ kind: 'json', value }));
+    const edited = good(withNotes(session, notes));
+    return Promise.all(
+      [session, edited].map(async (one) => usesHolding(await PageRun.begin(one, null, null))),
+    );
   };
-  expect(await stopOf(8)).toEqual({ kind: 'nothing-left' });
-  expect(await stopOf(9)).toEqual({ kind: 'nothing-left', holdsMessages: true });
+  expect(await stopsForHeld(8)).toEqual([false, true]);
+  expect(await stopsForHeld(9)).toEqual([true, true]);
 });
