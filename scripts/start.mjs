@@ -12,6 +12,7 @@ const DEFAULT_PORT = '4173';
 
 const HELP = `npm start -- [--port N] [--no-open] [--dev]
     Installs what is missing, builds the page if it is stale, serves it on this machine and opens a browser.
+    If the page is being served already, it opens that copy.
     --port N    The first port to try. (default: ${DEFAULT_PORT})
     --no-open   Do not open a browser.
     --dev       Use Vite's development server, which shows each change at once (npm run dev).`;

@@ -3,6 +3,7 @@
  * browser tests use it; the tests serve the page below a sub-path, as a static host might. Imports only
  * Node's own modules.
  */
+import { once } from 'node:events';
 import { createReadStream, readFileSync } from 'node:fs';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -50,11 +51,11 @@ export const CONTENT_TYPES = {
  */
 
 /**
- * Serves a folder. If `port` is taken, the next ones are tried, `tries` ports in all.
- * @param {{ root: string, base?: string, port: number, tries?: number, rewrite?: Rewrite }} options
+ * Serves a folder. Port 0 is any that is free.
+ * @param {{ root: string, base?: string, port: number, rewrite?: Rewrite }} options
  * @returns {Promise<Served>}
  */
-export async function serve({ root, base = '/', port, tries = 1, rewrite = () => null }) {
+export async function serve({ root, base = '/', port, rewrite = () => null }) {
   const folder = await realpath(resolve(root));
   const policy = readSecurityPolicy(join(folder, 'index.html'));
   const server = createServer((request, response) => {
@@ -62,9 +63,10 @@ export async function serve({ root, base = '/', port, tries = 1, rewrite = () =>
       refuse(response, 500, 'Internal error'),
     );
   });
-  const bound = await listen(server, port, tries);
+  await once(server.listen(port, HOST), 'listening');
+  const bound = /** @type {import('node:net').AddressInfo} */ (server.address());
   return {
-    address: `http://${HOST}:${bound}${base}`,
+    address: formatAddress(bound.port, base),
     close: () =>
       new Promise((done) => {
         server.close(() => done());
@@ -73,26 +75,9 @@ export async function serve({ root, base = '/', port, tries = 1, rewrite = () =>
   };
 }
 
-/**
- * @param {import('node:http').Server} server
- * @param {number} port
- * @param {number} tries
- * @returns {Promise<number>} the port it listens on
- */
-async function listen(server, port, tries) {
-  for (let attempt = 0; ; attempt++) {
-    try {
-      await new Promise((done, fail) => {
-        server.once('error', fail);
-        server.listen(port + attempt, HOST, () => done(server.off('error', fail)));
-      });
-      const bound = server.address();
-      return typeof bound === 'object' && bound !== null ? bound.port : port;
-    } catch (error) {
-      const isTaken = /** @type {NodeJS.ErrnoException} */ (error).code === 'EADDRINUSE';
-      if (!isTaken || attempt + 1 >= tries) throw error;
-    }
-  }
+/** @param {number} port */
+export function formatAddress(port, base = '/') {
+  return `http://${HOST}:${port}${base}`;
 }
 
 /**

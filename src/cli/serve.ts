@@ -19,7 +19,7 @@ export const serve: Command = {
   help: 'Press Ctrl+C to stop the server. The installed package also does this if you name no command.',
   example: 'serve --port 8080 --no-open',
   exitCodes: {
-    0: 'You stopped the server.',
+    0: 'You stopped the server, or the page was being served already.',
     1: 'The page cannot be served, for example because no port is free.',
     2: 'The input is invalid.',
   },

@@ -88,15 +88,6 @@ test('only reading is answered', async () => {
   expect((await get('/some/where/', 'HEAD')).text).toBe('');
 });
 
-test('a taken port gives way to the next one, if more may be tried', async () => {
-  const port = Number(new URL(served.address).port);
-  const root = join(folder, 'dist');
-  await expect(serve({ root, port })).rejects.toThrow('EADDRINUSE');
-  const second = await serve({ root, port, tries: 20 });
-  expect(Number(new URL(second.address).port)).toBeGreaterThan(port);
-  await second.close();
-});
-
 /** A request with its path as written: `fetch` would tidy it first. */
 function get(path: string, method = 'GET') {
   const { hostname, port } = new URL(served.address);
