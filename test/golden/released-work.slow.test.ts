@@ -7,7 +7,7 @@ import { readRecord, recordToSource } from '../../src/app/storage/record.ts';
 import { known } from '../../src/assembly/known.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { service } from '../../src/features/course/lessons/service.ts';
-import { allDrafts, readBackup } from '../../src/features/course/path/ui/drafts.ts';
+import { readBackup } from '../../src/features/course/path/ui/drafts.ts';
 import { readClassList } from '../../src/features/teaching/grading/model/class/class-list.ts';
 import { readDecisions, resolveDecisions } from '../../src/features/teaching/grading/model/decisions.ts';
 import { parseItems } from '../../src/features/teaching/grading/model/sources/files.ts';
@@ -60,6 +60,9 @@ it.each(withDrafts)('the drafts and the practice record of edition $edition are 
   // The query loads each module anew, as a visit does.
   const visit = `?visit=${progress.edition}`;
   const { useDrafts } = await import(/* @vite-ignore */ `../../src/features/workshop/ui/drafts.ts${visit}`);
+  const { allDrafts } = await import(
+    /* @vite-ignore */ `../../src/features/course/path/ui/drafts.ts${visit}`
+  );
   const { practiceProgress } = await import(
     /* @vite-ignore */ `../../src/features/practice/ui/progress.ts${visit}`
   );

@@ -37,6 +37,7 @@ const SAVED: Partial<Record<Screen, SavedNotice>> = {
   challenges: PROGRESS,
   challenge: PROGRESS,
   course: PROGRESS,
+  practice: PROGRESS,
   write: DRAFTS,
   workshop: DRAFTS,
 };

@@ -19,6 +19,15 @@ export function saveLocal(key: string, text: string): boolean {
   return attempt(key, () => localStorage.setItem(key, text));
 }
 
+export function removeLocal(key: string): void {
+  attempt(key, () => localStorage.removeItem(key));
+}
+
+/** True if the last write of this key has failed. */
+export function wasRefused(key: string): boolean {
+  return Boolean(useWrites.getState()[key]);
+}
+
 /** Why the storage refuses; null if it does not. It tries a write, so that it knows before work is lost. */
 export function useLocalTrouble(): LocalFailure | null {
   useEffect(() => {

@@ -11,6 +11,7 @@ export function newStorage(): Map<string, string> {
     key: (index) => [...stored.keys()][index] ?? null,
     getItem: (key: string) => stored.get(key) ?? null,
     setItem: (key: string, text: string) => stored.set(key, text),
+    removeItem: (key: string) => stored.delete(key),
   });
   return stored;
 }

@@ -79,3 +79,17 @@ it.each([
 ])('%s is left to the sandbox', async (name, text) => {
   expect(await open(name, text)).toEqual({ isTaken: false, hash: '#/', problem: null });
 });
+
+it('more progress pushes out none', async () => {
+  noteGame('first', { seed: 1, turns: [], hints: 0 }, { liars: 0, moves: 1 });
+  noteOutcome({ lesson: 'first' }, 1, true);
+  const ids = Array.from({ length: 500 }, (_, index) => `own-${index}`);
+  const lessons = Object.fromEntries(ids.map((id) => [id, { 1: 'seen' }]));
+  const games = ids.map((id) => ({ id, game: { seed: 1, turns: [], hints: 0 } }));
+  await open('progress.json', JSON.stringify({ progress: 1, lessons, challenges: { solved: ids, games } }));
+  expect(solvedChallenges()).toEqual(['first', ...ids]);
+  expect([lessonProgress().first, savedProgress('first')?.best]).toEqual([
+    { 1: 'right' },
+    { liars: 0, moves: 1 },
+  ]);
+});

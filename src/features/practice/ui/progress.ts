@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { readJson, tabStorage, tryWrite } from '../../../app/store/state/web-storage.ts';
-import { MAX_RULE_RECORDS, type RuleRecord, ruleRecordSchema } from '../../course/path/model/progress.ts';
+import { type RuleRecord, ruleRecordSchema } from '../../course/path/model/progress.ts';
 import { load, save } from '../../course/path/ui/stored.ts';
 import { DECISIONS } from '../model/round.ts';
 
@@ -34,7 +34,7 @@ export function mergePracticeProgress(more: readonly RuleRecord[]): void {
     records.delete(record.id);
     records.set(record.id, record);
   }
-  const all = [...records.values()].slice(-MAX_RULE_RECORDS);
+  const all = [...records.values()];
   unsaved = save(KEY, all) ? null : all;
 }
 

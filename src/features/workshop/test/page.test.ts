@@ -7,7 +7,7 @@ import { search } from '../../../../test/support/app/search.ts';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { detectFileKind } from '../../course/pages/model/file-kind.ts';
 import { openCourseFile, progressText, saveProgress } from '../../course/pages/ui/open-file.ts';
-import { allDrafts, readBackup, saveEdit } from '../../course/path/ui/drafts.ts';
+import { allDrafts, deleteDraft, readBackup, saveEdit } from '../../course/path/ui/drafts.ts';
 import { encodeStageLink } from '../model/stage-link.ts';
 import {
   continueDraft,
@@ -31,6 +31,7 @@ const draft = () => useDrafts.getState()[1];
 beforeEach(() => {
   newStorage();
   useDrafts.setState({}, true);
+  deleteDraft('1');
 });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -55,7 +56,7 @@ it('attacked code and code before a slip are kept, but not each keystroke', () =
 
 it('the lesson editor keeps the text from before a slip', () => {
   const texts = [builtInStages[0].text, 'x', 'x, and a few more words', ''];
-  for (const [index, text] of texts.slice(1).entries()) saveEdit({ id: '1', text }, texts[index]);
+  for (const text of texts) saveEdit({ id: '1', text });
   expect(readBackup('1')).toBe(texts[0]);
 });
 
@@ -72,6 +73,7 @@ it('a corrected title or id offers the old draft, without its pass', () => {
   expect(useDrafts.getState()['own-new']).toEqual({
     code: 'mine',
     isTyped: true,
+    editedAt: expect.any(Number),
     passed: null,
     earlier: ['passed'],
   });
@@ -104,15 +106,16 @@ it('Import reads every draft that Export writes', async () => {
   };
   fill('there');
   typeCode('2', '語'.repeat(3_000_000));
-  saveEdit({ id: '1', text: '# My lesson' }, '');
+  saveEdit({ id: '1', text: '# My lesson' });
   const file = new File([progressText()], 'progress.json');
   newStorage();
   useDrafts.setState({}, true);
+  deleteDraft('1');
   fill('here');
   await openCourseFile(pageOnFake(), file, 'progress');
   keepVersion('1');
   expect([draft().earlier.length, useDrafts.getState()[2].code.length]).toEqual([100, 3_000_000]);
-  expect(allDrafts()).toEqual([{ id: '1', text: '# My lesson' }]);
+  expect(allDrafts()).toMatchObject([{ text: '# My lesson' }]);
 });
 
 it('Export writes no file that Import would refuse', () => {
@@ -129,7 +132,7 @@ it('a late pass keeps newer code, also without storage', () => {
   expect(draft()).toMatchObject({ code: 'newer', passed: 'older' });
 });
 
-it('a progress file adds its drafts, and replaces none', async () => {
+it('a progress file adds its drafts, and leaves newer code in the editor', async () => {
   vi.stubGlobal('location', { hash: '#/learn' });
   recordPass('1', 'there');
   typeCode('1', 'later');
@@ -143,6 +146,25 @@ it('a progress file adds its drafts, and replaces none', async () => {
     2: { code: 'second', earlier: [] },
   });
 });
+
+it.each([
+  ['a later edit', { editedAt: 1 }, { editedAt: 2 }],
+  ['no times, but a pass', {}, { passed: 'new' }],
+  ['no times, but the old code in its history', {}, { earlier: ['old'] }],
+])(
+  'newer code in a progress file opens, and the notice says where the other is: %s',
+  async (_, here, there) => {
+    vi.stubGlobal('location', { hash: '#/learn' });
+    const typed = { isTyped: true, passed: null, earlier: [] };
+    useDrafts.setState({ 1: { ...typed, code: 'new', ...there } });
+    const file = new File([progressText()], 'progress.json');
+    useDrafts.setState({ 1: { ...typed, code: 'old', ...here } });
+    const page = pageOnFake();
+    await openCourseFile(page, file);
+    expect(draft()).toMatchObject({ code: 'new', earlier: ['old'] });
+    expect(page.store.getState().notices.progress.text).toContain('Earlier draft 1');
+  },
+);
 
 it('a link has a draft of its own, which survives a corrected stage', () => {
   const [{ text, headline }] = builtInStages;

@@ -3,9 +3,7 @@
  * kept as an earlier draft when it is attacked, replaced, or loses a large part in one edit.
  */
 import * as v from 'valibot';
-import { create } from 'zustand';
-import { saveLocal } from '../../../app/storage/local.ts';
-import { readJson, tryRead } from '../../../app/store/state/web-storage.ts';
+import { createSharedEntries } from '../../../app/storage/shared-entries.ts';
 import { customId, isCustomId } from '../../course/path/model/custom-file.ts';
 import {
   isLargeDeletion,
@@ -14,28 +12,34 @@ import {
   stageDraftSchema,
 } from '../../course/path/model/progress.ts';
 
-const PREFIX = 'quorumscope.workshop.';
 const EMPTY: StageDraft = { code: '', isTyped: false, passed: null, earlier: [] };
 
 type StageName = NonNullable<StageDraft['stage']>;
 type Drafts = Readonly<Record<string, StageDraft>>;
 
-/** By the key of the stage. What the browser refuses to keep stays here for this visit. */
-export const useDrafts = create<Drafts>(() => readStored(tryRead(() => Object.keys(localStorage)) ?? []));
+const stored = createSharedEntries<StageDraft>({
+  prefix: 'quorumscope.workshop.',
+  parse(text) {
+    const draft: unknown = JSON.parse(text);
+    return v.is(stageDraftSchema, draft) ? draft : null;
+  },
+  print: JSON.stringify,
+});
 
-globalThis.addEventListener?.('storage', ({ key }) => useDrafts.setState(readStored([key ?? ''])));
+/** By the key of the stage. */
+export const useDrafts = stored.useEntries;
 
 export function typeCode(key: string, code: string): void {
   if (isLargeDeletion(useDrafts.getState()[key]?.code ?? '', code)) keepVersion(key);
-  save(key, { code, isTyped: true });
+  save(key, { code, isTyped: true, editedAt: Date.now() });
 }
 
 /** Puts other code into the editor: a file, a solution, or an earlier draft. */
-export function replaceCode(key: string, text: string): void {
+export function replaceCode(key: string, text: string, editedAt = Date.now()): void {
   const code = text.replace(/\r\n?/g, '\n');
   const isTyped = (draft: StageDraft): boolean =>
     draft.earlier.includes(code) || (draft.isTyped && draft.code === code);
-  const change = { code, isTyped: Object.values(useDrafts.getState()).some(isTyped) };
+  const change = { code, editedAt, isTyped: Object.values(useDrafts.getState()).some(isTyped) };
   keepVersion(key);
   save(key, change);
 }
@@ -77,7 +81,7 @@ export function findRelatedDrafts(drafts: Drafts, key: string, { id, title }: St
 /** Continues another draft here, with its earlier versions. Its pass stays with the other stage. */
 export function continueDraft(key: string, other: StageDraft): void {
   replaceCode(key, other.code);
-  mergeDrafts({ [key]: { ...EMPTY, code: other.passed ?? other.code, earlier: other.earlier } });
+  mergeDrafts({ [key]: { ...EMPTY, code: other.passed ?? other.code, earlier: other.earlier, editedAt: 0 } });
 }
 
 /** The editor may hold newer code by the time that the search ends. */
@@ -92,27 +96,35 @@ export function endPass(key: string, failed: string): void {
     save(key, { passed: null, earlier: code === passed ? earlier : [...new Set([passed, ...earlier])] });
 }
 
-/** Adds the drafts of a progress file. Where this browser has code too, they become earlier drafts. */
-export function mergeDrafts(imported: Drafts): void {
+/**
+ * Adds the drafts of a progress file. Where this browser has code too, the newer code goes into the editor,
+ * and the other becomes an earlier draft.
+ * @returns the number of stages in which the two differ
+ */
+export function mergeDrafts(imported: Drafts): number {
+  let conflicts = 0;
   for (const [key, other] of Object.entries(imported)) {
-    const own = { ...other, ...useDrafts.getState()[key] };
-    const replaced = [other.code, other.passed ?? own.code].filter((code) => code !== own.code);
+    const here = useDrafts.getState()[key] ?? other;
+    const own = { ...other, ...here };
+    const { code, isTyped, editedAt } = isNewer(other, here) ? other : here;
+    const replaced = [own.code, other.code, other.passed ?? code].filter((text) => text !== code);
     const earlier = [...new Set([...replaced, ...own.earlier, ...other.earlier])];
     const isSameStage = other.version === undefined || other.version === own.version;
-    save(key, { ...own, passed: own.passed ?? (isSameStage ? other.passed : null), earlier });
+    const passed = own.passed ?? (isSameStage ? other.passed : null);
+    save(key, { ...own, code, isTyped, editedAt, passed, earlier });
+    if (own.code !== other.code) conflicts += 1;
   }
+  return conflicts;
+}
+
+/** Without the times of both edits, the history and the pass show which draft has come further. */
+function isNewer(draft: StageDraft, other: StageDraft): boolean {
+  if (draft.editedAt !== undefined && other.editedAt !== undefined) return draft.editedAt > other.editedAt;
+  if (other.earlier.includes(draft.code)) return false;
+  const hasOnlyPass = draft.passed !== null && other.passed === null;
+  return draft.editedAt !== undefined || draft.earlier.includes(other.code) || hasOnlyPass;
 }
 
 function save(key: string, change: Partial<StageDraft>): void {
-  const draft = { ...EMPTY, ...useDrafts.getState()[key], ...change };
-  useDrafts.setState({ [key]: draft });
-  saveLocal(PREFIX + key, JSON.stringify(draft));
-}
-
-function readStored(keys: readonly string[]): Drafts {
-  const entries = keys.flatMap((key) => {
-    const draft = key.startsWith(PREFIX) ? readJson(key) : null;
-    return v.is(stageDraftSchema, draft) ? [[key.slice(PREFIX.length), draft] as const] : [];
-  });
-  return Object.fromEntries(entries);
+  stored.save(key, { ...EMPTY, ...useDrafts.getState()[key], ...change });
 }

@@ -60,7 +60,8 @@ export function useJudge({ stage, draftKey, start, source }: OpenedStage) {
     const draft = drafts[draftKey];
     if (source !== 'built-in' || (draft !== undefined && draft.passed === draft.code)) return;
     const previous = drafts[stageBefore(stage)?.id ?? '']?.passed;
-    if (draft === undefined && previous) replaceCode(draftKey, previous);
+    // Opening a stage is no edit, so any imported code for it counts as newer.
+    if (draft === undefined && previous) replaceCode(draftKey, previous, 0);
     const code = draft?.code ?? previous ?? start;
     // Other code waits for a press, because it may be what crashed the tab.
     if (code === start || code === lastPassed) void judge(code, true);

@@ -9,7 +9,6 @@ import { compareScores, type Score } from '../model/score.ts';
 
 const SOLVED = 'quorumscope.challenges.1';
 const GAMES = 'quorumscope.games.1';
-const MAX_CHALLENGES = 100;
 /** A challenge keeps the best solution of this many seeds. */
 const MAX_SOLUTIONS = 5;
 
@@ -71,8 +70,9 @@ export function noteGame(id: string, game: SavedGame, score?: Score): void {
 export function mergeChallengeProgress(data: unknown): void {
   const given = v.safeParse(v.object({ solved: v.unknown(), games: v.unknown() }), data);
   if (!given.success) return;
+  const open = new Map(challengeProgress().games.map(({ id, game }) => [id, game]));
   const games = valid(recordSchema, given.output.games).map((saved) => {
-    const here = savedProgress(saved.id)?.game;
+    const here = open.get(saved.id);
     return here !== undefined && here.turns.length > saved.game.turns.length
       ? { ...saved, game: here }
       : saved;
@@ -88,8 +88,8 @@ function merge(more: Progress): void {
     const solutions = bestOfEachSeed([...(game.solutions ?? []), ...(games.get(game.id)?.solutions ?? [])]);
     games.set(game.id, { ...game, best, solutions: solutions.length === 0 ? undefined : solutions });
   }
-  const solved = [...new Set([...before.solved, ...more.solved])].slice(-MAX_CHALLENGES);
-  const all = { solved, games: [...games.values()].slice(-MAX_CHALLENGES) };
+  const solved = [...new Set([...before.solved, ...more.solved])];
+  const all = { solved, games: [...games.values()] };
   unsaved = save(SOLVED, all.solved) && save(GAMES, all.games) ? null : all;
 }
 
@@ -108,7 +108,7 @@ function bestOfEachSeed(all: readonly Solution[]): Solution[] {
 /** Keeps only the valid entries of whatever was stored. */
 function valid<Schema extends v.GenericSchema>(schema: Schema, stored: unknown): v.InferOutput<Schema>[] {
   if (!Array.isArray(stored)) return [];
-  return stored.slice(0, MAX_CHALLENGES).flatMap((entry) => {
+  return stored.flatMap((entry) => {
     const read = v.safeParse(schema, entry);
     return read.success ? [read.output] : [];
   });

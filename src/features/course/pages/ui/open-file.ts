@@ -54,21 +54,26 @@ export async function openCourseFile(
   };
   notify(control, null);
   if (read.kind === 'problem') return tell('problem', read.text);
-  const refused = kind === 'progress' ? addProgress(read.text) : await openCustom(engine, kind, read.text);
-  if (refused !== null) return tell('problem', `${file.name}: ${refused.problem}.`);
-  return kind !== 'progress' || tell('info', `${file.name} was added. You have completed ${doneWords()}.`);
+  const result = kind === 'progress' ? addProgress(read.text) : await openCustom(engine, kind, read.text);
+  if (result === null) return true;
+  if ('problem' in result) return tell('problem', `${file.name}: ${result.problem}.`);
+  return tell('info', `${file.name} was added. ${result.summary}`);
 }
 
-function addProgress(text: string): { readonly problem: string } | null {
+function addProgress(text: string): Problem | { readonly summary: string } {
   const read = readProgressFile(text);
   if (!read.ok) return read;
   const { edition = 3, lessons } = read.value;
   importProgress(lessons, [edition]);
   mergeChallengeProgress(read.value.challenges);
   mergePracticeProgress(read.value.practice ?? []);
-  mergeDrafts(read.value.workshop ?? {});
+  const conflicts = mergeDrafts(read.value.workshop ?? {});
   for (const draft of read.value.drafts ?? []) draftHash(draft);
-  return null;
+  const done = `You have completed ${doneWords()}.`;
+  const code =
+    `This browser had different code for ${formatCount(conflicts, 'stage')} of the workshop. ` +
+    'The newer code opens, and the other is under File, as “Earlier draft 1”.';
+  return { summary: conflicts === 0 ? done : `${done} ${code}` };
 }
 
 function doneWords(): string {

@@ -10,8 +10,6 @@ export type StepOutcomes = Readonly<Record<string, StepOutcome>>;
 /** By lesson, the one that was played last at the end. Another n or seed counts separately. */
 export type LessonProgress = Readonly<Record<string, StepOutcomes>>;
 
-const MAX_LESSONS = 500;
-
 const step = v.pipe(v.string(), v.regex(/^\d{1,3}$/, 'the number of a step'));
 const outcome = v.picklist(OUTCOMES, '"right", "wrong" or "seen"');
 export const stepOutcomesSchema = v.record(step, outcome, 'the steps of a lesson');
@@ -19,7 +17,7 @@ export const stepOutcomesSchema = v.record(step, outcome, 'the steps of a lesson
 /** Keeps only the valid entries of whatever was stored. */
 export function readProgress(stored: unknown): LessonProgress {
   const isValid = ([number, result]: [string, unknown]) => v.is(step, number) && v.is(outcome, result);
-  const lessons = storedEntries(stored).slice(-MAX_LESSONS);
+  const lessons = storedEntries(stored);
   // The filter has checked the steps.
   return Object.fromEntries(
     lessons.map(([name, steps]) => [
@@ -45,10 +43,8 @@ export function mergeProgress(earlier: LessonProgress, later: LessonProgress): L
     all.delete(name);
     all.set(name, Object.fromEntries(best));
   }
-  return Object.fromEntries([...all].slice(-MAX_LESSONS));
+  return Object.fromEntries(all);
 }
-
-export const MAX_RULE_RECORDS = 500;
 
 const count = v.message(v.pipe(v.number(), v.safeInteger(), v.minValue(0)), 'a number of answers');
 
@@ -83,6 +79,8 @@ export const stageDraftSchema = v.message(
     isTyped: v.boolean(),
     passed: v.nullable(v.string()),
     earlier: v.array(v.string()),
+    /** When the code last changed, in ms of wall-clock time. Releases up to 0.8.0 did not record it. */
+    editedAt: v.optional(v.number()),
     /** The teacher's stage that the code was written for. The fourth release did not record it. */
     stage: v.optional(v.object({ id: v.string(), title: v.string() })),
     /** A hash of that stage's text. A pass holds only for this version. */

@@ -1,7 +1,8 @@
-/** The editor's drafts in this browser. Each has a key of its own, so tabs can write different ones. */
+/** The editor's drafts in this browser. Every edit is saved at once, and other tabs follow it. */
 
 import { routes } from '../../../../app/routes/routes.ts';
-import { saveLocal } from '../../../../app/storage/local.ts';
+import { removeLocal, saveLocal, wasRefused } from '../../../../app/storage/local.ts';
+import { createSharedEntries } from '../../../../app/storage/shared-entries.ts';
 import { tryRead } from '../../../../app/store/state/web-storage.ts';
 import { splitLines } from '../model/custom-file.ts';
 import type { CourseFile } from '../model/path.ts';
@@ -9,30 +10,26 @@ import { isLargeDeletion } from '../model/progress.ts';
 
 const PREFIX = 'quorumscope.draft.';
 const BACKUP_PREFIX = 'quorumscope.draft-backup.';
+const IDS_PER_MS = 1_000;
 
-/** What the browser refused to keep lasts for this visit. */
-const unsaved = new Map<string, string>();
+const texts = createSharedEntries<string>({ prefix: PREFIX, parse: String, print: String });
 
 /** The newest comes first. */
 export function allDrafts(): readonly CourseFile[] {
-  const all = new Map(readStored());
-  for (const [id, text] of unsaved) all.set(id, text);
-  return [...all].map(([id, text]) => ({ id, text })).sort((a, b) => Number(b.id) - Number(a.id));
+  return listDrafts(texts.useEntries.getState());
 }
 
-/** @returns false if storage is absent, full or forbidden */
-export function saveDraft({ id, text }: CourseFile): boolean {
-  const isSaved = saveLocal(PREFIX + id, text);
-  if (isSaved) unsaved.delete(id);
-  else unsaved.set(id, text);
-  return isSaved;
+export function useAllDrafts(): readonly CourseFile[] {
+  return listDrafts(texts.useEntries());
 }
 
 /** Saves an edit. Undo ends with the visit, so the text from before a large deletion is saved too. */
-export function saveEdit({ id, text }: CourseFile, before: string): void {
+export function saveEdit({ id, text }: CourseFile): void {
+  const before = texts.useEntries.getState()[id] ?? '';
+  if (text === before) return;
   // A few words that were typed after a slip must not replace the text that it removed.
   const isSubstantial = (): boolean => before.length > Math.min(200, readBackup(id)?.length ?? 0);
-  saveDraft({ id, text });
+  texts.save(id, text);
   if (isLargeDeletion(before, text) && isSubstantial()) saveLocal(BACKUP_PREFIX + id, before);
 }
 
@@ -41,29 +38,31 @@ export function readBackup(id: string): string | null {
 }
 
 export function isKept(id: string): boolean {
-  return !unsaved.has(id);
+  return !wasRefused(PREFIX + id);
 }
 
 export function deleteDraft(id: string): void {
-  unsaved.delete(id);
-  if (readStored().some(([storedId]) => storedId === id)) localStorage.removeItem(PREFIX + id);
-  if (readBackup(id) !== null) localStorage.removeItem(BACKUP_PREFIX + id);
+  texts.remove(id);
+  removeLocal(BACKUP_PREFIX + id);
 }
 
 /** The address of a draft with this text. It makes one if there is none. */
 export function draftHash(given: string): string {
   const text = splitLines(given).join('\n');
   const all = allDrafts();
-  const id = all.find((file) => file.text === text)?.id ?? String(Number(all[0]?.id ?? 0) + 1);
-  saveDraft({ id, text });
+  const id = all.find((file) => file.text === text)?.id ?? createId(Number(all[0]?.id ?? 0));
+  texts.save(id, text);
   return routes.write.hash({ draft: id });
 }
 
-function readStored(): readonly (readonly [string, string])[] {
-  const keys = tryRead(() =>
-    Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at) ?? ''),
-  );
-  return (keys ?? [])
-    .filter((key) => key.startsWith(PREFIX))
-    .map((key) => [key.slice(PREFIX.length), localStorage.getItem(key) ?? '']);
+/** Ids are rising numbers. The clock and chance keep apart two tabs that have not heard of each other yet. */
+function createId(newest: number): string {
+  const lowest = Math.max(newest + 1, Date.now() * IDS_PER_MS);
+  return String(lowest + Math.floor(Math.random() * IDS_PER_MS));
+}
+
+function listDrafts(byId: Readonly<Record<string, string>>): readonly CourseFile[] {
+  return Object.entries(byId)
+    .map(([id, text]) => ({ id, text }))
+    .sort((a, b) => Number(b.id) - Number(a.id));
 }

@@ -5,8 +5,16 @@ import { Mistake } from '../../../course/script/model/mistake.ts';
 import type { PhraseKind } from './edits.ts';
 
 export interface ReviewFinding {
-  /** A mistake stops the file from being played. The others are warnings. */
-  readonly kind: 'mistake' | 'nothing solves' | 'solution' | 'par' | 'misconception' | 'limit' | 'seed';
+  /** A mistake stops the file from being played. A missing goal stops it from being handed out. */
+  readonly kind:
+    | 'mistake'
+    | 'no goal'
+    | 'nothing solves'
+    | 'solution'
+    | 'par'
+    | 'misconception'
+    | 'limit'
+    | 'seed';
   readonly line: number;
   readonly text: string;
   /** The line of the head that would mend it. */
@@ -18,6 +26,11 @@ export interface Review {
   /** What was checked. */
   readonly says: string;
   readonly pictures?: readonly PictureNote[];
+}
+
+/** The first finding that keeps the file from being handed out. All others are only warnings. */
+export function findBlocker({ findings }: Review): ReviewFinding | undefined {
+  return findings.find(({ kind }) => kind === 'mistake' || kind === 'no goal');
 }
 
 /** Says which details the picture of a caption keeps. */

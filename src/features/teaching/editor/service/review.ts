@@ -18,6 +18,7 @@ import { Mistake } from '../../../course/script/model/mistake.ts';
 import { atLine } from '../../../course/script/service/at-line.ts';
 import { createBudget, type Spend } from '../../../course/script/service/budget.ts';
 import { type PictureNote, type Review, type ReviewFinding, toFinding } from '../model/review.ts';
+import { NO_GOAL } from '../model/templates.ts';
 
 const OTHER_SEEDS = [1, 2, 3, 4];
 
@@ -52,6 +53,11 @@ async function challengeReview(text: string): Promise<Review> {
   const challenge = readChallenge({ id: '', text });
   const { goal, par } = challenge;
   const begun = await beginGame(challenge);
+  const placeholder = goal.find(({ label }) => label.text === NO_GOAL.label);
+  if (placeholder !== undefined) {
+    const text = 'The challenge has no goal yet. Press “Goal” to insert one, or write your own here.';
+    return { findings: [{ kind: 'no goal', line: placeholder.label.line, text }], says: '' };
+  }
   const findings: ReviewFinding[] = [];
   const { spend } = createBudget('check');
   const idle = await idleEnd(begun);

@@ -3,10 +3,11 @@
  * whenever the writer rests.
  */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
 import { routes } from '../../../../app/routes/routes.ts';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
+import { useEngine } from '../../../../app/store/hooks/use-store.ts';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { useSize } from '../../../../app/widgets/use-size.ts';
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
@@ -60,11 +61,13 @@ const REST_MS = 400;
 
 export function Editor({ draft }: { readonly draft: CourseFile }) {
   const area = useRef<HTMLTextAreaElement>(null);
-  const [writing, setWriting] = useState<Writing>({ text: draft.text, from: 0, to: 0 });
+  const engine = useEngine();
+  const [selection, setSelection] = useState({ from: 0, to: 0 });
+  const writing = useMemo((): Writing => ({ text: draft.text, ...selection }), [draft.text, selection]);
   const { review, hash, isBusy, hasMistake } = useReview(writing);
-  const write = (next: Writing) => {
-    if (next.text !== writing.text) saveEdit({ id: draft.id, text: next.text }, writing.text);
-    setWriting(next);
+  const write = ({ text, from, to }: Writing) => {
+    saveEdit({ id: draft.id, text });
+    setSelection({ from, to });
   };
   const change = (editOf: (now: Writing) => Edit) => {
     if (area.current === null) return;
@@ -96,7 +99,11 @@ export function Editor({ draft }: { readonly draft: CourseFile }) {
         here={parseTitle(writing.text)}
         language={language}
       >
-        <HandOut text={writing.text} hasMistake={hasMistake} />
+        <HandOut
+          text={writing.text}
+          review={isBusy ? null : review}
+          check={(text) => reviewDraft(engine, text)}
+        />
       </Breadcrumbs>
       <section className="write-file surface box" aria-label="Text">
         <Insert writing={writing} apply={(edit) => change(() => edit)} />

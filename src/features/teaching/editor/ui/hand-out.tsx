@@ -1,4 +1,7 @@
-/** The ways out of the editor. The file holds everything. What students get has no solutions. */
+/**
+ * The ways out of the editor. The file holds everything. What students get has no solutions, and has been
+ * checked.
+ */
 import { Download, Link } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
@@ -9,41 +12,48 @@ import { groupDigits } from '../../../../core/text/names.ts';
 import { forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
 import { kindOfDraft, parseTitle } from '../model/places.ts';
+import { findBlocker, type Review } from '../model/review.ts';
 
 interface HandOutProps {
   readonly text: string;
-  readonly hasMistake: boolean;
+  /** Null while this text is being checked. */
+  readonly review: Review | null;
+  readonly check: (text: string) => Promise<Review>;
 }
 
-export function HandOut({ text, hasMistake }: HandOutProps) {
+export function HandOut({ text, review, check }: HandOutProps) {
   const kind = kindOfDraft(text);
   const hash = useMemo(() => hashOfFile(forStudents(text), kind), [text, kind]);
   const [said, say] = useState({ text, words: '' });
   const copy = async () => {
-    const words = hasMistake ? 'Correct the mistake first.' : await copyLink(hash);
+    say({ text, words: 'Checking the file …' });
+    const words = await copyLink(hash, check(text)).catch((error: Error) => error.message);
     say({ text, words });
   };
+  // The links keep their places during a check, but lead nowhere.
+  const linkTo = (href: string) => (review === null ? { 'aria-disabled': true } : { href });
+  const isBlocked = review !== null && findBlocker(review) !== undefined;
   const letters = parseTitle(text).normalize('NFKD').replace(/\p{M}/gu, '');
   const name = `${fileName(letters).toLowerCase() || 'my'}.${kind}.txt`;
   return (
     <div className="actions">
       <span role="status">{said.text === text && said.words}</span>
-      {hash !== null && !hasMistake && (
+      {hash !== null && !isBlocked && (
         <>
-          <a className="button quiet" href={hash} target="_blank" rel="noopener">
+          <a className="button quiet" {...linkTo(hash)} target="_blank" rel="noopener">
             Try it
           </a>
           {kind === 'lesson' && (
             <>
-              <a className="button quiet" href={`${hash}&present=1`}>
+              <a className="button quiet" {...linkTo(`${hash}&present=1`)}>
                 Present
               </a>
-              <a className="button quiet" href={`${hash}&handout=1`}>
+              <a className="button quiet" {...linkTo(`${hash}&handout=1`)}>
                 Handout
               </a>
             </>
           )}
-          <a className="button quiet" href={hash.replace(/^[^?]*/, '#/assign')}>
+          <a className="button quiet" {...linkTo(hash.replace(/^[^?]*/, '#/assign'))}>
             For a course site
           </a>
         </>
@@ -58,10 +68,16 @@ export function HandOut({ text, hasMistake }: HandOutProps) {
   );
 }
 
-async function copyLink(hash: string | null): Promise<string> {
+/** Says what came of it. If the review finds a reason to keep the text back, it throws that reason. */
+async function copyLink(hash: string | null, reviewing: Promise<Review>): Promise<string> {
   if (hash === null) return 'The text is too long for a link, so share the file instead.';
   const { href } = new URL(hash, location.href);
-  if (!(await copyText(href))) return 'The link could not be copied. Use the address of “Try it”.';
+  const checked = reviewing.then((review) => {
+    const blocker = findBlocker(review);
+    if (blocker !== undefined) throw new Error(`Correct line ${blocker.line} first.`);
+    return href;
+  });
+  if (!(await copyText(checked))) return 'The link could not be copied. Use the address of “Try it”.';
   const isLong = href.length > LINK_LIMITS.comfortable;
   return isLong
     ? `Copied. The link has ${groupDigits(href.length)} characters, so some chat programs may cut it off.`

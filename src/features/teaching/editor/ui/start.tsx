@@ -1,7 +1,6 @@
 /** The ways to begin a draft, and the drafts of this browser. */
 
 import { Trash2 } from 'lucide-react';
-import { useState } from 'react';
 import { ToolCard, ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
 import { routes } from '../../../../app/routes/routes.ts';
 import { SANDBOX } from '../../../../app/routes/screens.ts';
@@ -10,7 +9,7 @@ import { Alert } from '../../../../app/widgets/alert.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { sentenceCase, wholeSentence } from '../../../../core/text/names.ts';
-import { allDrafts, deleteDraft, draftHash } from '../../../course/path/ui/drafts.ts';
+import { deleteDraft, draftHash, useAllDrafts } from '../../../course/path/ui/drafts.ts';
 import { PickFile } from '../../../course/path/ui/pick-file.tsx';
 import { kindOfDraft, parseLanguage, parseTitle } from '../model/places.ts';
 import { builtInChoices, Choose } from './choose.tsx';
@@ -62,10 +61,9 @@ export function Start({ problem }: { readonly problem: string | null }) {
 }
 
 function Drafts() {
-  const [drafts, setDrafts] = useState(allDrafts);
+  const drafts = useAllDrafts();
   const remove = (id: string, title: string) => {
     if (confirm(`Delete the draft “${title}”?`)) deleteDraft(id);
-    setDrafts(allDrafts());
   };
   return (
     <section className="surface box">

@@ -4,7 +4,7 @@ import { redirect, useUnread } from '../../../../app/routes/mistake.ts';
 import { routes } from '../../../../app/routes/routes.ts';
 import { useHash, useReadRoute } from '../../../../app/routes/use-route.ts';
 import { textInLink } from '../../../course/path/model/file-link.ts';
-import { allDrafts, draftHash } from '../../../course/path/ui/drafts.ts';
+import { draftHash, useAllDrafts } from '../../../course/path/ui/drafts.ts';
 import { Editor } from './editor.tsx';
 import { findExample } from './manual.ts';
 import { Start } from './start.tsx';
@@ -13,6 +13,7 @@ import './editor.css';
 
 export function WriteScreen() {
   const hash = useHash();
+  const drafts = useAllDrafts();
   const read = useReadRoute(routes.write);
   const { draft: id, file, example } = read?.ok ? read.value : {};
   const linked = file === undefined ? null : textInLink(file);
@@ -23,7 +24,7 @@ export function WriteScreen() {
     if (text !== undefined) redirect(draftHash(text));
   }, [text]);
   if (text !== undefined) return null;
-  const draft = allDrafts().find((candidate) => candidate.id === id);
+  const draft = drafts.find((candidate) => candidate.id === id);
   if (draft !== undefined) return <Editor key={id} draft={draft} />;
   const gone = id === undefined ? null : `this browser has no draft ${id}`;
   return <Start problem={refused?.problem ?? gone} />;

@@ -75,6 +75,25 @@ test(
       await replace(page, /^seed: .*\n/m, '');
       await expect(finding(page)).toHaveCount(0);
     },
+    'a second tab follows the draft, so a key that is pressed there loses nothing': async (page) => {
+      const other = await page.context().newPage();
+      await other.goto(page.url());
+      const text = await file(page).inputValue();
+      await expect(file(other)).toHaveValue(text);
+      await file(page).fill(`${text}\n// From the first tab`);
+      await expect(file(other)).toHaveValue(/first tab$/);
+      await file(other).press('ControlOrMeta+End');
+      await file(other).press('!');
+      await expect(file(page)).toHaveValue(`${text}\n// From the first tab!`);
+      await other.close();
+    },
+    'a mistake is not copied, even before the check has found it': async (page) => {
+      const text = await file(page).inputValue();
+      await replace(page, /^par: .*/m, 'par: many');
+      await button(page, 'Copy the students’ link').dispatchEvent('click');
+      await expect(page.getByText(/^Correct line \d+ first/)).toBeVisible();
+      await file(page).fill(text);
+    },
     'a course takes the draft, and its link leads a student through it': async (page) => {
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
       await page.goto('./#/write?example=course');

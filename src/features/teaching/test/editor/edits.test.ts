@@ -6,7 +6,7 @@ import { parseLessonPlace } from '../../../course/frame/ui/lesson-place.ts';
 import { readCourse } from '../../../course/path/model/course.ts';
 import { loadLinkReader } from '../../../course/path/ui/texts.ts';
 import * as edits from '../../editor/model/edits.ts';
-import { solutionLines } from '../../editor/model/review.ts';
+import { findBlocker, solutionLines } from '../../editor/model/review.ts';
 import { ACTS, actLines, goalLines, goalsWith, NO_GOAL, RULES } from '../../editor/model/templates.ts';
 import { previewHash, reviewDraft } from '../../editor/ui/editor.tsx';
 import { describeKey, findExample } from '../../editor/ui/manual.ts';
@@ -51,6 +51,14 @@ it('every goal, act and rule of the menus can be played', async () => {
   for (const rule of Object.values(RULES)) text = applyEdit(text, '## Acts', edits.withHeadLine, rule);
   expect(await mistakes(text)).toEqual([]);
   expect(readChallenge({ id: '', text })).toMatchObject({ par: { moves: 2 }, seed: 'by name', tries: 2 });
+});
+
+it('a draft without a goal cannot be handed out, also inside a course', async () => {
+  const text = `# Mine\nscenario: first-light\ntask: Go.\nsuccess: Done.\npar: 1 move\n## Goal\n${goalLines(NO_GOAL)}
+## Acts\n${actLines('Crash', 'crash {it}')}`;
+  expect(findBlocker(await reviewDraft(engine, text))).toMatchObject({ kind: 'no goal', line: 7 });
+  const course = `# Week 1\ntext: Welcome.\n=== challenge\n${text}`;
+  expect(findBlocker(await reviewDraft(engine, course))).toMatchObject({ kind: 'no goal', line: 10 });
 });
 
 it('the turns of the preview replace the solution', () => {
