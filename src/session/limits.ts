@@ -67,7 +67,7 @@ export const limits = {
   reasonsTried: 16,
   /** The most rounds of resends and waiting that one Deliver passes over in the sandbox. */
   routineRounds: 24,
-  /** The most branches of one session, the open one included. A further branch removes the oldest. */
+  /** The most branches of one session, the open one included. The oldest makes room for a further one. */
   branches: fileLimits.branches,
   /** The most events that one look at another branch simulates there. */
   eventsBeside: 10_000,

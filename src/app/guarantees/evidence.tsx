@@ -50,7 +50,7 @@ export function TopicEvidence({
       <p>
         <Told text={summary.filter(Boolean).join(' ')} />
       </p>
-      {ours && <SaveRun info={moment.info} property={ours.property} />}
+      {ours && <SaveRun moment={moment} property={ours.property} />}
       <p className="guarantee-assumes">
         {topic === 'faults'
           ? guaranteeNames.map((name) => describeLimit(faulty, name)).join(' ')
@@ -61,11 +61,17 @@ export function TopicEvidence({
   );
 }
 
-function SaveRun({ info, property }: Pick<JudgedMoment, 'info'> & { readonly property: string }): ReactNode {
+function SaveRun({
+  moment,
+  property,
+}: {
+  readonly moment: JudgedMoment;
+  readonly property: string;
+}): ReactNode {
   const engine = useEngine();
   async function save(): Promise<void> {
     const file = await engine.reproduction(property);
-    if (file !== null) saveSession(info, file);
+    if (file !== null) saveSession(moment.info, moment.frame.cursor, file);
   }
   return (
     <div className="actions">

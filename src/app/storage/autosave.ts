@@ -1,12 +1,16 @@
 /**
  * Saves the open session in the browser's database. All acts, undos and branches belong to one entry, and a
  * restart begins another one. Opening a saved session again continues its entry. If another tab has the
- * session open, this tab starts an entry of its own as soon as the session changes.
+ * session open, this tab starts an entry of its own as soon as the session changes. A branch for which the
+ * session has no more room gets an entry too.
  */
 
+import { limits as fileLimits } from '../../core/scenario/limits.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
-import type { RunInfo } from '../../session/open/run-info.ts';
+import type { RemovedBranch, RunInfo } from '../../session/open/run-info.ts';
 import { formatCount, inMs } from '../format/names.ts';
+import { saveSession } from '../parts/save-session.ts';
+import { NOWHERE } from '../routes/place.ts';
 import { toSessionFile } from '../routes/session-link.ts';
 import { placeNow } from '../routes/view-state.ts';
 import { notifyOnce } from '../store/state/browser-notices.ts';
@@ -14,12 +18,13 @@ import { selectCursor, type UiState, type UiStore } from '../store/state/state.t
 import type { Sessions, StorageFailure } from './database.ts';
 import { limits } from './limits.ts';
 import { BLOCKED, fullText } from './local.ts';
-import { createRecord } from './record.ts';
+import { createRecord, type SessionRecord } from './record.ts';
 
 const INSTEAD = 'save a file or copy the link to keep this one.';
 
 export const TROUBLES: Readonly<Record<StorageFailure, string>> = {
   full: `${fullText('sessions')}: delete some of the recent ones, or ${INSTEAD}`,
+  limit: `Recent sessions is full, with ${limits.changed} runs that you changed: delete some, or ${INSTEAD}`,
   blocked: `${BLOCKED}: ${INSTEAD}`,
   newer: 'A newer version of this page keeps the sessions of this browser: reload to see them.',
 };
@@ -42,6 +47,8 @@ interface Entry {
   readonly id: string;
   /** The session file in this entry if another tab may have it open. Null if the entry is this tab's own. */
   readonly shared: string | null;
+  /** The kind that the entry had when this tab found it. Absent if an earlier release wrote it. */
+  readonly kind: SessionRecord['kind'];
 }
 
 /** A session from its opening until another one takes its place. */
@@ -66,6 +73,7 @@ export function startAutosave(options: Autosave): void {
   let waiting: (() => Promise<void>) | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let saving: Promise<void> = Promise.resolve();
+  let lastRemoved: number | undefined;
   const saveWaiting = (): Promise<void> => {
     clearTimeout(timer);
     if (waiting !== null) saving = saving.then(waiting);
@@ -79,6 +87,11 @@ export function startAutosave(options: Autosave): void {
       // The last changes of the old session go to its own entry.
       void saveWaiting();
       tracked = { generation: info.generation, opened: JSON.stringify(toSessionFile(info)), entry: null };
+    }
+    const { removedBranch } = info;
+    if (removedBranch !== undefined && removedBranch.number !== lastRemoved) {
+      lastRemoved = removedBranch.number;
+      saving = saving.then(() => saveBranch(options, removedBranch));
     }
     const session = tracked;
     if (waiting === null) timer = setTimeout(saveWaiting, limits.restMs);
@@ -96,21 +109,49 @@ export function startAutosave(options: Autosave): void {
 
 function isSameSession(a: RunInfo | null, b: RunInfo | null): boolean {
   if (a === b) return true;
-  return (
-    a?.generation === b?.generation && JSON.stringify(sessionContent(a)) === JSON.stringify(sessionContent(b))
-  );
+  if (a?.generation !== b?.generation || a?.removedBranch?.number !== b?.removedBranch?.number) return false;
+  return JSON.stringify(sessionContent(a)) === JSON.stringify(sessionContent(b));
 }
 
 async function save(options: Autosave, session: TrackedSession, state: UiState): Promise<void> {
   const { store, sessions } = options;
   const { info, frame } = state;
   if (info === null || !(isMade(info) || (frame?.at ?? 0) > 0)) return;
-  session.entry = await resolveEntry(options, session, JSON.stringify(toSessionFile(info)));
-  const words = `n = ${info.replicas}, ${summariseSession(info)}, t = ${inMs(frame?.at ?? 0)}`;
-  const record = createRecord(info, placeNow(state), { id: session.entry.id, words, savedAt: options.now() });
+  const file = toSessionFile(info);
+  const entry = await resolveEntry(options, session, JSON.stringify(file));
+  session.entry = entry;
+  // The entry of an earlier release stays as it is.
+  if (entry.kind === undefined) return;
+  const record = createRecord(file, placeNow(state), {
+    id: entry.id,
+    kind: info.isAsOpened ? entry.kind : 'changed',
+    title: info.scenario.title,
+    words: `n = ${info.replicas}, ${summariseSession(file)}, t = ${inMs(frame?.at ?? 0)}`,
+    savedAt: options.now(),
+  });
   if (record === null) return notifyOnce(store, tooLargeText(info.scenario.title));
   const kept = await sessions.put(record);
   if ('trouble' in kept) notifyOnce(store, TROUBLES[kept.trouble]);
+}
+
+/** If the browser does not keep the branch, it is downloaded, because nothing else holds it any more. */
+async function saveBranch(options: Autosave, branch: RemovedBranch): Promise<void> {
+  const { id, file, seen, scenario } = branch;
+  const place = { ...NOWHERE, at: seen };
+  const record = createRecord(file, place, {
+    id: options.newId(),
+    kind: 'changed',
+    title: scenario.title,
+    words: `branch ${id}, ${summariseSession(file)}`,
+    savedAt: options.now(),
+  });
+  const isKept = record !== null && 'value' in (await options.sessions.put(record));
+  if (!isKept) saveSession(branch, seen, file);
+  const where = isKept
+    ? 'has moved to Recent sessions, in the menu.'
+    : 'was saved as a file. Recent sessions could not keep it.';
+  const text = `A session holds ${fileLimits.branches} branches, so branch ${id} ${where}`;
+  options.store.getState().actions.notify('files', { tone: 'info', text });
 }
 
 async function resolveEntry(
@@ -120,15 +161,18 @@ async function resolveEntry(
 ): Promise<Entry> {
   if (entry?.shared === null) return entry;
   const found =
-    entry === null || entry.shared === file ? await findSessionId(options.sessions, opened) : null;
-  if (found !== null && (await options.claim(found))) return { id: found, shared: null };
-  if (found !== null && file === opened) return { id: found, shared: file };
+    entry === null || entry.shared === file ? await findRecord(options.sessions, opened) : undefined;
+  if (found !== undefined) {
+    const { id, kind } = found;
+    if (kind !== undefined && (await options.claim(id))) return { id, kind, shared: null };
+    if (file === opened) return { id, kind, shared: file };
+  }
   const id = options.newId();
   await options.claim(id);
-  return { id, shared: null };
+  return { id, kind: 'watched', shared: null };
 }
 
-/** True once the visitor has acted, added a note or changed a parameter. */
+/** True if the session holds more than a scenario of the catalogue. */
 function isMade(info: RunInfo): boolean {
   const { scenario, commands = [], notes = [], branches = [] } = sessionContent(info);
   return commands.length + notes.length + branches.length > 0 || typeof scenario !== 'string';
@@ -138,15 +182,15 @@ function sessionContent(info: RunInfo | null): Partial<SessionFile['session']> {
   return info === null ? {} : toSessionFile(info).session;
 }
 
-/** The id of the entry with exactly this session. */
-async function findSessionId(sessions: Sessions, file: string): Promise<string | null> {
+/** The entry with exactly this session. */
+async function findRecord(sessions: Sessions, file: string): Promise<SessionRecord | undefined> {
   const kept = await sessions.list();
-  return 'value' in kept ? (kept.value.find((record) => record.file === file)?.id ?? null) : null;
+  return 'value' in kept ? kept.value.find((record) => record.file === file) : undefined;
 }
 
 /** "2 interventions, 3 branches" */
-function summariseSession(info: RunInfo): string {
-  const { commands = [], notes = [], branches = [] } = sessionContent(info);
+function summariseSession({ session }: SessionFile): string {
+  const { commands = [], notes = [], branches = [] } = session;
   return [
     commands.length + branches.length === 0 ? 'nothing done' : formatCount(commands.length, 'intervention'),
     ...(branches.length === 0 ? [] : [formatCount(branches.length, 'branch', 'branches')]),

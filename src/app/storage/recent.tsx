@@ -40,6 +40,10 @@ export function RecentList({ before, onOpened }: RecentProps) {
     await before();
     if (await openRecord(store, record)) onOpened();
   };
+  const deleteAll = (): void => {
+    if (confirm('Delete all recent sessions, including the runs that you changed?'))
+      void sessions.clear().then(list);
+  };
   if (kept === null) return <p className="hint">Loading …</p>;
   if ('trouble' in kept) return <p className="hint">{TROUBLES[kept.trouble]}</p>;
   return (
@@ -51,20 +55,22 @@ export function RecentList({ before, onOpened }: RecentProps) {
         </EmptyState>
       ) : (
         <p className="hint">
-          {`This browser keeps your last ${limits.sessions} sessions.`}
+          {`This browser keeps up to ${limits.changed} runs that you changed, `}
+          {`and the last ${limits.watched} that you only watched.`}
           {mayBeDeleted && ` It may delete them ${WHEN_DELETED}, so save important ones as files.`}
           <KeepButton />
         </p>
       )}
       <ul className="menu-sessions">
         {kept.value.map((record) => (
-          <li key={record.id}>
+          <li key={`${record.id} ${record.savedAt}`}>
             <Button look="quiet" onClick={() => void onOpen(record)}>
               <strong>{record.title}</strong>
               <span className="hint">
                 {record.words}
                 <br />
                 {record.file === open ? 'open now' : formatDate(record.savedAt)}
+                {record.kind === 'watched' && ', only watched'}
               </span>
             </Button>
             <Button
@@ -78,7 +84,7 @@ export function RecentList({ before, onOpened }: RecentProps) {
           </li>
         ))}
       </ul>
-      {kept.value.length > 1 && <Button onClick={() => void sessions.clear().then(list)}>Delete all</Button>}
+      {kept.value.length > 1 && <Button onClick={deleteAll}>Delete all</Button>}
     </div>
   );
 }

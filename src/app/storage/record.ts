@@ -3,14 +3,19 @@
  * version or may have been edited, so they are checked like files.
  */
 
-import type { RunInfo } from '../../session/open/run-info.ts';
+import type { SessionFile } from '../../core/scenario/types.ts';
 import type { SessionSource } from '../../session/run/sources.ts';
 import { type LinkedView, placeText, readPlace } from '../routes/place.ts';
-import { toSessionFile } from '../routes/session-link.ts';
 import { limits } from './limits.ts';
+
+/** Whether the user has only watched a run, or has changed it. */
+export type SessionKind = 'watched' | 'changed';
+
 export interface SessionRecord {
   readonly version: 1;
   readonly id: string;
+  /** Absent in the entries of 0.8.0 and earlier, which may hold work. */
+  readonly kind?: SessionKind;
   readonly title: string;
   /** A summary such as "n = 4, 2 interventions, t = 430 ms". */
   readonly words: string;
@@ -28,13 +33,13 @@ export function createSessionId(): string {
 
 /** Null if the session is too large. */
 export function createRecord(
-  info: Pick<RunInfo, 'session' | 'savedBranches' | 'scenario'>,
+  session: SessionFile,
   place: LinkedView,
-  { id, words, savedAt }: Pick<SessionRecord, 'id' | 'words' | 'savedAt'>,
+  about: Required<Pick<SessionRecord, 'id' | 'kind' | 'title' | 'words' | 'savedAt'>>,
 ): SessionRecord | null {
-  const file = JSON.stringify(toSessionFile(info));
+  const file = JSON.stringify(session);
   if (file.length > limits.characters) return null;
-  return { version: 1, id, title: info.scenario.title, words, savedAt, file, place: placeText(place) };
+  return { version: 1, ...about, file, place: placeText(place) };
 }
 
 /** Null for anything that is not such a record. */

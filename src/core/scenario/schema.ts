@@ -305,9 +305,15 @@ function createSessionSchema<Commands extends v.GenericSchema>(commands: Command
     limits.branches,
     'All branches, if there are several. Only the page reads them.',
   );
+  const cursor = integer(0, limits.cursor, 'The number of events after which the page opens the session.');
   return object({
     version: orQuoted(v.literal(1, '1')),
-    session: object({ scenario, ...run, branches: v.exactOptional(branches) }),
+    session: object({
+      scenario,
+      ...run,
+      branches: v.exactOptional(branches),
+      cursor: v.exactOptional(cursor),
+    }),
     $schema,
   });
 }

@@ -84,7 +84,15 @@ export function checkScenario(value: unknown, known: Known): Validated<Scenario>
 export function checkSession(value: unknown, known: Known): Validated<SessionFile> {
   const checked = check(getSchemas(known.application).session, value);
   if ('fault' in checked) return checked;
-  const { scenario: given, seed, commands: written, notes = [], edition, branches } = checked.value.session;
+  const {
+    scenario: given,
+    seed,
+    commands: written,
+    notes = [],
+    edition,
+    branches,
+    cursor,
+  } = checked.value.session;
   const commands = resolveCommands(written);
   const rest = {
     ...(seed !== undefined && { seed }),
@@ -92,6 +100,7 @@ export function checkSession(value: unknown, known: Known): Validated<SessionFil
     ...(notes.length > 0 && { notes: sortedNotes(notes) }),
     ...(edition !== undefined && { edition }),
     ...(branches !== undefined && { branches }),
+    ...(cursor !== undefined && { cursor }),
   };
   if (typeof given === 'string') return { value: { version: 1, session: { scenario: given, ...rest } } };
   const inner = checkScenario(given, known);

@@ -34,14 +34,19 @@ export const loadingService = (session: OpenSession) => ({
     local: 'same',
   }),
   open: defineCall({
-    async full(source: SessionSource, host: HostKind, cursor?: number): Promise<Moved | Problem> {
+    async full(source: SessionSource, host: HostKind, wanted?: number): Promise<Moved | Problem> {
       const read =
         source.kind === 'checked'
           ? initialSession(source.scenario)
           : await (await loading()).loadSession(source);
       if ('problem' in read) return read;
       const isBare = source.kind === 'catalogue' && source.edition === 1;
-      const { branches: saved, ...opened } = isBare ? (await reading()).asSeenToday(read) : read;
+      const {
+        branches: saved,
+        cursor: savedCursor,
+        ...opened
+      } = isBare ? (await reading()).asSeenToday(read) : read;
+      const cursor = wanted ?? savedCursor;
       const branches = saved && (await (await restoring()).readBranches(opened, saved));
       if (branches && 'problem' in branches) return branches;
       session.host = host;
@@ -53,6 +58,7 @@ export const loadingService = (session: OpenSession) => ({
       const acts = opened.interventions.length > 0 ? await (await carrying()).actsInSession(run) : [];
       session.branches.startOver(run, acts);
       if (branches) await (await restoring()).restoreBranches(session, branches);
+      session.branches.opened = session.branches.all.map((branch) => branch.run.session);
       return {
         ...(await firstShown(session, at)),
         ...(corrected.length > 0 && { corrected }),

@@ -44,8 +44,22 @@ export interface RunWithout extends FaultLeftOut {
   readonly run: PageRun;
 }
 
+/** A branch for which the session had no more room. */
+export interface Removal {
+  /** Counts the removals of all sessions. */
+  readonly number: number;
+  readonly id: number;
+  readonly session: PageSession;
+  readonly seen: number;
+}
+
 export class Branches {
   without: RunWithout | null = null;
+  /** The last one in this session. The page saves it as a session of its own. */
+  removal: Removal | null = null;
+  /** What the branches held when the session was opened, before the user could change it. */
+  opened: readonly PageSession[] = [];
+  private removals = 0;
   private kept: KeptBranch[] = [];
   private open: KeptBranch | null = null;
   private count = 0;
@@ -81,6 +95,7 @@ export class Branches {
     for (const branch of this.kept) branch.run.close();
     this.kept = [];
     this.without = null;
+    this.removal = null;
     this.count = 0;
     this.add(run, { forkedCursor: 0, from: null, past: past.slice(-limits.undoDepth) });
   }
@@ -192,7 +207,18 @@ export class Branches {
     const branch = { id: ++this.count, run, seen: fork.forkedCursor, future: [], ...fork };
     this.open?.run.close();
     this.open = branch;
-    this.kept = [...this.kept, branch].slice(-limits.branches);
+    this.kept = [...this.kept, branch];
+    if (this.kept.length > limits.branches) this.removeOldest(fork.from);
+  }
+
+  /** @param parent stays, because Undo and a comparison return to it */
+  private removeOldest(parent: number | null): void {
+    const oldest = this.kept.find(({ id }) => id !== parent);
+    invariant(oldest !== undefined, 'expected several branches, found one');
+    const { id, run, seen } = oldest;
+    this.removals += 1;
+    this.removal = { number: this.removals, id, session: run.session, seen };
+    this.kept = this.kept.filter((branch) => branch !== oldest);
   }
 }
 

@@ -30,8 +30,8 @@ import { removedRules } from '../run/removed-rules.ts';
 import { chartsOfRun } from '../run/run-charts.ts';
 import { startCursor } from '../run/run-start.ts';
 import { isSameRun, sessionFile } from '../run/session-data.ts';
-import type { Branches, KeptBranch, Visit } from './branches.ts';
-import type { Branch, RunInfo, Sayable } from './run-info.ts';
+import type { Branches, KeptBranch, Removal, Visit } from './branches.ts';
+import type { Branch, RemovedBranch, RunInfo, Sayable } from './run-info.ts';
 import { describeSettings } from './settings-of.ts';
 import { branchWords, doneWords } from './text/acts.ts';
 
@@ -112,7 +112,14 @@ function summariseHistory(branches: Branches) {
     branches: branches.all.map((branch) => describeBranch(branch, branches.current)),
     savedBranches: savedBranches(branches),
     generation: branches.generation,
+    isAsOpened: branches.all.every(({ run }) => branches.opened.includes(run.session)),
+    ...(branches.removal && { removedBranch: describeRemoval(branches.removal) }),
   };
+}
+
+function describeRemoval({ session, ...removal }: Removal): RemovedBranch {
+  const { id, title } = session.scenario;
+  return { ...removal, scenario: { id, title }, seed: session.seed, file: sessionFile(session) };
 }
 
 /** These lies do nothing where there are no requests. */

@@ -10,7 +10,14 @@ import type { Threshold } from '../../core/kernel/shown/listing.ts';
 import type { ProblemName } from '../../core/kernel/spec.ts';
 import type { Neighbours, Topology } from '../../core/kernel/topology.ts';
 import type { NotPromised } from '../../core/kernel/verdicts/property.ts';
-import type { Note, Region, ReplicaBug, ReplicaOperator, SavedBranch } from '../../core/scenario/types.ts';
+import type {
+  Note,
+  Region,
+  ReplicaBug,
+  ReplicaOperator,
+  SavedBranch,
+  SessionFile,
+} from '../../core/scenario/types.ts';
 import type { ActionKind } from '../frames/action-kind.ts';
 import type { Ended } from '../frames/stop.ts';
 import type { InputTask } from '../frames/task.ts';
@@ -150,6 +157,10 @@ export interface RunInfo {
   readonly savedBranches?: readonly SavedBranch[];
   /** Changes when another session is opened or the run restarts, but not with acts or branches. */
   readonly generation: number;
+  /** False once the user has changed the session that was opened, also by a restart. */
+  readonly isAsOpened: boolean;
+  /** The last branch that had to make room for another one. */
+  readonly removedBranch?: RemovedBranch;
   readonly notes: readonly Note[];
   /** The replica whose local view is shown; absent: everything is shown. */
   readonly viewer?: ReplicaId;
@@ -233,4 +244,16 @@ export interface TimeoutSetting
   readonly isOwn: boolean;
   /** By replica. A short list repeats, so a single range holds for all. */
   readonly ranges: readonly TimeRange[];
+}
+
+export interface RemovedBranch {
+  /** Differs for each removal. */
+  readonly number: number;
+  readonly id: number;
+  readonly scenario: { readonly id: string; readonly title: string };
+  readonly seed: number;
+  /** The branch as a session of its own. */
+  readonly file: SessionFile;
+  /** The furthest cursor that was shown. */
+  readonly seen: number;
 }

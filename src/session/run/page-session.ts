@@ -48,6 +48,8 @@ export interface PageSession extends EditionSettings {
   readonly unplayed?: Unplayed;
   /** The branches in the file that it was read from, until it is opened. */
   readonly branches?: readonly SavedBranch[];
+  /** The moment that this file names, until it is opened. */
+  readonly cursor?: number;
 }
 
 /** It knows only what this thread has loaded. `loadSession()` loads what the source needs. */
@@ -285,13 +287,28 @@ function openScenario(value: unknown, rows: RowsUpload | undefined): PageSession
 function openFile(value: unknown, rows?: RowsUpload): PageSession | Problem {
   const checked = validateSession(value, known);
   if (!checked.ok) return { problem: checked.problem };
-  const { scenario: given, seed, commands, notes = [], edition = 1, branches } = checked.value.session;
+  const {
+    scenario: given,
+    seed,
+    commands,
+    notes = [],
+    edition = 1,
+    branches,
+    cursor,
+  } = checked.value.session;
   const scenario = typeof given === 'string' ? findScenario(given, known, edition) : given;
   if (scenario === null) return { problem: noSuchScenario(String(given), ', at /session/scenario') };
   const opened = createSession(scenario, typeof given === 'string', seed ?? scenario.seed, rows);
   const acted = 'problem' in opened ? opened : withInterventions(opened, commands);
   if ('problem' in acted) return acted;
-  return { ...acted, notes, edition, ...settingsOf(edition), ...(branches && { branches }) };
+  return {
+    ...acted,
+    notes,
+    edition,
+    ...settingsOf(edition),
+    ...(branches && { branches }),
+    ...(cursor !== undefined && { cursor }),
+  };
 }
 
 /** @param brought the rows file that the scenario names, if it names one and the user provided it */

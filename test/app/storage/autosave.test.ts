@@ -195,7 +195,7 @@ describe('autosave', () => {
     expect([...records.values()].map(({ place }) => place)).toEqual(['at=20']);
   });
 
-  it.each(['full', 'blocked', 'newer'] as const)(
+  it.each(['full', 'limit', 'blocked', 'newer'] as const)(
     'says once that storage is %s, goes on, and saves when it can again',
     async (trouble) => {
       const { actions, store, state, records } = page();
@@ -217,11 +217,11 @@ describe('autosave', () => {
 });
 
 describe('a record', () => {
-  const info = { scenario: { id: 'a', title: 'A', story: [] }, session: { version: 1 } };
-  const about = { id: 'x', words: '', savedAt: 1 };
+  const session = { version: 1 };
+  const about = { id: 'x', kind: 'changed', title: 'A', words: '', savedAt: 1 };
 
   it('comes back as it was kept', () => {
-    const record = createRecord(info, { ...NOWHERE, at: 7 }, about);
+    const record = createRecord(session, { ...NOWHERE, at: 7 }, about);
     const read = readRecord(structuredClone(record));
     expect(read).toEqual(record);
     expect(read && recordToSource(read)).toEqual({
@@ -236,12 +236,12 @@ describe('a record', () => {
   );
 
   it('with a damaged file says so', () => {
-    const record = createRecord(info, NOWHERE, about) as SessionRecord;
+    const record = createRecord(session, NOWHERE, about) as SessionRecord;
     expect(recordToSource({ ...record, file: '{"ver' })).toHaveProperty('problem');
   });
 
   it('of a session that is too large is not made', () => {
-    const huge = { ...info, session: { text: 'x'.repeat(5_000_000) } };
+    const huge = { ...session, session: { text: 'x'.repeat(5_000_000) } };
     expect(createRecord(huge, NOWHERE, about)).toBeNull();
   });
 });

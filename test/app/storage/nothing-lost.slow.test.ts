@@ -1,13 +1,19 @@
 /** What a visitor makes stays: each session in an entry of its own, with its branches. On the real engine. */
 import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { toSessionFile } from '../../../src/app/routes/session-link.ts';
 import { hashNow } from '../../../src/app/routes/view-state.ts';
 import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { savePending, startAutosave } from '../../../src/app/storage/autosave.ts';
 import type { SessionRecord } from '../../../src/app/storage/record.ts';
+import { download } from '../../../src/app/widgets/download.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
+
+vi.mock('../../../src/app/widgets/download.ts', async (original) => ({
+  ...(await original()),
+  download: vi.fn(),
+}));
 
 const FIRST = { kind: 'catalogue', id: 'first-light' } as const;
 let ids = 0;
@@ -21,7 +27,14 @@ function visit(records = new Map<string, SessionRecord>(), reducedMotion = true)
   startAutosave({ store, sessions, now: () => 1, newId: () => `${++ids}`, claim: async () => true });
   const info = () => store.getState().info ?? expect.unreachable();
   const savedFiles = () => savePending(store).then(() => [...records.values()].map(({ file }) => file));
-  return { ...page, records, info, saved: savedFiles, file: () => JSON.stringify(toSessionFile(info())) };
+  return {
+    ...page,
+    sessions,
+    records,
+    info,
+    saved: savedFiles,
+    file: () => JSON.stringify(toSessionFile(info())),
+  };
 }
 
 /** Branch 1 has two crashes. Branch 2 leaves at the start, and branch 3 leaves branch 2. */
@@ -67,6 +80,92 @@ describe('recent sessions', () => {
     await actions.undo();
     await actions.undo();
     expect(await saved()).toContain(before);
+  });
+});
+
+describe('the kind of a saved session', () => {
+  const crash = { do: 'crash', replica: 1 } as const;
+  const kinds = async (page: ReturnType<typeof visit>) => {
+    await page.saved();
+    return [...page.records.values()].map(({ kind }) => kind);
+  };
+
+  it.each([
+    ['an act', (actions) => actions.intervene(crash), ['changed']],
+    ['another seed', (actions) => actions.restart({ seed: 7 }), ['watched', 'changed']],
+    ['another size', (actions) => actions.restart({ replicas: 7 }), ['watched', 'changed']],
+  ])('is "watched" until %s', async (_, change, expected) => {
+    const page = visit();
+    await page.actions.open(FIRST, 14);
+    await page.actions.move({ kind: 'round' });
+    expect(await kinds(page)).toEqual(['watched']);
+    await change(page.actions);
+    await page.actions.move({ kind: 'round' });
+    expect(await kinds(page)).toEqual(expected);
+  });
+
+  it('stays "changed" when its author watches it, and is "watched" for somebody else', async () => {
+    const author = await withBranches();
+    await author.saved();
+    const visits = [visit(author.records), visit()];
+    for (const { actions } of visits)
+      await actions.open({ kind: 'json', value: JSON.parse(author.file()) }, 9);
+    expect(await Promise.all(visits.map(kinds))).toEqual([['changed'], ['watched']]);
+  });
+
+  it('is not guessed for an entry of an earlier release, which stays as it is', async () => {
+    const page = visit();
+    await page.actions.open(FIRST, 14);
+    await page.saved();
+    const [{ kind: _, ...released }] = page.records.values();
+    const later = visit(new Map([[released.id, released]]));
+    await later.actions.open(FIRST, 20);
+    await later.saved();
+    expect([...later.records.values()]).toEqual([released]);
+    await later.actions.intervene(crash);
+    expect(await kinds(later)).toEqual([undefined, 'changed']);
+  });
+});
+
+describe('a ninth branch', () => {
+  /** Each branch leaves the one before at the start. Branch 1 alone has a crash. */
+  async function withEightBranches() {
+    const page = visit();
+    await page.actions.open(FIRST);
+    await page.actions.move({ kind: 'round' });
+    await page.actions.intervene({ do: 'crash', replica: 3 });
+    const oldest = page.file();
+    const fork = async () => {
+      await page.actions.move({ kind: 'round' });
+      await page.actions.move({ kind: 'start' });
+      await page.actions.intervene({ do: 'pause', replica: 1 });
+    };
+    for (let count = 1; count < 8; count++) await fork();
+    return { ...page, oldest, fork, ids: () => page.info().branches.map(({ id }) => id) };
+  }
+
+  it('moves the oldest to the recent sessions, with a notice', async () => {
+    const { fork, ids, saved, file, oldest, records, store } = await withEightBranches();
+    await fork();
+    expect(ids()).toEqual([2, 3, 4, 5, 6, 7, 8, 9]);
+    expect(await saved()).toEqual([file(), oldest]);
+    expect([...records.values()].map(({ kind }) => kind)).toEqual(['changed', 'changed']);
+    expect(store.getState().notices.files?.text).toContain('branch 1');
+  });
+
+  it('downloads the oldest if the browser has no room for it', async () => {
+    const { fork, saved, oldest, sessions } = await withEightBranches();
+    sessions.put = async () => ({ trouble: 'full' });
+    await fork();
+    await saved();
+    expect(JSON.parse(vi.mocked(download).mock.lastCall[1])).toMatchObject(JSON.parse(oldest));
+  });
+
+  it('never takes the place of the open one', async () => {
+    const { actions, ids } = await withEightBranches();
+    await actions.switchBranch(1);
+    await actions.compareProtocol('raft');
+    expect(ids()).toEqual([1, 3, 4, 5, 6, 7, 8, 9]);
   });
 });
 

@@ -31,7 +31,7 @@ const COLUMNS = 'kind,account,to,asset,amount,nonce,id';
 test(
   'files',
   journeyOnNewPage({
-    'a saved session opens again at the same hash': async (page) => {
+    'a saved session opens again at the same moment and hash': async (page) => {
       await openPage(page, '#/pbft/fault-free?at=30');
       await crash(page, 3);
       await round(page);
@@ -41,10 +41,6 @@ test(
       await openPage(page);
       await openFile(page, saved.suggestedFilename(), await textOf(saved));
       await expect(page.getByRole('button', { name: /^Scenario: One transfer/ })).toBeHidden();
-      await page.evaluate(
-        (target) => quorumscope.store.getState().actions.move({ kind: 'event', target }),
-        at,
-      );
       expect([await cursor(page), await traceHash(page)]).toEqual([at, hash]);
     },
     'a file that cannot be opened says so, and the open session stays': async (page) => {

@@ -18,7 +18,18 @@ import {
   textOf,
   traceHash,
 } from '../support/page.ts';
-import { keptSessions } from '../support/sessions.ts';
+import { keptSessions, storeSessions } from '../support/sessions.ts';
+
+const DATABASE = 'quorumscope.sessions';
+const RELEASED_DATABASE = 'quorumscope';
+const GONE = {
+  version: 1,
+  title: 'Gone',
+  words: '',
+  savedAt: 1,
+  file: '{"version":1,"session":{"scenario":"gone","commands":[]}}',
+  place: 'at=3',
+};
 
 test(
   'recent sessions',
@@ -51,37 +62,42 @@ test(
     'a kept session of a scenario that is gone says so, and the open one stays': async (page) => {
       await openPage(page, '#/pbft/primary-crash?at=40');
       await expect.poll(() => keptPlaces(page)).toEqual([expect.stringContaining('at=40')]);
-      await page.evaluate(
-        () =>
-          new Promise<void>((resolve) => {
-            const opening = indexedDB.open('quorumscope');
-            opening.onsuccess = () => {
-              const change = opening.result.transaction('sessions', 'readwrite');
-              const file = '{"version":1,"session":{"scenario":"gone","commands":[]}}';
-              const record = {
-                version: 1,
-                id: 'old',
-                title: 'Of old',
-                words: '',
-                savedAt: 1,
-                file,
-                place: 'at=3',
-              };
-              change.objectStore('sessions').put(record);
-              change.objectStore('sessions').put({ id: 'odd', savedAt: 2 });
-              change.oncomplete = () => {
-                opening.result.close();
-                resolve();
-              };
-            };
-          }),
-      );
+      await storeSessions(page, RELEASED_DATABASE, [
+        { ...GONE, id: 'old', title: 'Of old' },
+        { id: 'odd', savedAt: 2 },
+      ]);
       await fromMenu(page, 'Recent sessions');
       const list = page.getByRole('dialog', { name: 'Recent sessions' });
       await expect(list.getByRole('listitem')).toHaveCount(2);
       await list.getByRole('button', { name: /^Of old/ }).click();
       await expect(page.getByText('Of old could not be opened')).toBeVisible();
       await expectCursor(page, 40);
+    },
+    'watched runs make room for each other, and changed ones are saved up to their limit': async (page) => {
+      const create = (kind: string, length: number) =>
+        Array.from({ length }, (_, index) => ({ ...GONE, id: `${kind} ${index}`, kind, savedAt: index + 2 }));
+      const keptIds = async (kind: string) =>
+        (await keptSessions(page)).filter((record) => record.kind === kind).map(({ id }) => id);
+      await page.keyboard.press('Escape');
+      await storeSessions(page, DATABASE, [...create('changed', 499), ...create('watched', 49)]);
+      await goTo(page, '#/pbft/fault-free?at=30');
+      await expect.poll(() => keptIds('watched')).not.toContain('watched 0');
+      expect([(await keptIds('watched')).length, (await keptIds('changed')).length]).toEqual([50, 499]);
+      await crash(page, 3);
+      await expect.poll(() => keptIds('changed')).toHaveLength(500);
+      const changed = await keptIds('changed');
+      await restartWith(page, { 'Replicas (n)': '7' });
+      await expect(areas(page, 'notice')).toContainText('Recent sessions is full');
+      expect(await keptIds('changed')).toEqual(changed);
+      await fromMenu(page, 'Recent sessions');
+      const list = page.getByRole('dialog', { name: 'Recent sessions' });
+      await expect(list).toContainText('Of old');
+      page.once('dialog', (question) => void question.accept());
+      await list.getByText('Delete all').click();
+      await expect(list).toContainText('no sessions yet');
+      await page.keyboard.press('Escape');
+      await crash(page, 1);
+      await expect.poll(() => keptIds('changed')).toHaveLength(1);
     },
     'a full database is one sentence, and the page goes on': async (page) => {
       const before = await keptFiles(page);
@@ -132,7 +148,9 @@ test(
       await expect(page.getByText('branch 2 of 2')).toBeVisible();
       await button(page, 'Menu').click();
       const file = await textOf(await savedBy(button(page, 'Save the session as a file')));
-      expect((await keptFiles(page)).map((text) => JSON.parse(text))).toEqual([JSON.parse(file)]);
+      const { version, session } = JSON.parse(file);
+      delete session.cursor;
+      expect((await keptFiles(page)).map((text) => JSON.parse(text))).toEqual([{ version, session }]);
     },
     'the run before a change of settings stays in the list, and Back returns to it': async (page) => {
       const [before] = await keptFiles(page);
@@ -191,6 +209,7 @@ test('storage that is forbidden is one sentence on each screen that saves, and t
     '#/challenge/stop-progress',
     '#/course',
     '#/write',
+    '#/practice',
     '#/learn',
   ]) {
     await goTo(page, hash);

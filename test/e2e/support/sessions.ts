@@ -6,9 +6,9 @@ import type { SessionRecord } from '../../../src/app/storage/record.ts';
 export function keptSessions(page: Page): Promise<SessionRecord[]> {
   return page.evaluate(async () => {
     // Opening it here first would make an empty one.
-    if (!(await indexedDB.databases()).some(({ name }) => name === 'quorumscope')) return [];
+    if (!(await indexedDB.databases()).some(({ name }) => name === 'quorumscope.sessions')) return [];
     return new Promise<SessionRecord[]>((resolve) => {
-      const opening = indexedDB.open('quorumscope');
+      const opening = indexedDB.open('quorumscope.sessions');
       opening.onsuccess = () => {
         const reading = opening.result
           .transaction('sessions')
@@ -22,6 +22,25 @@ export function keptSessions(page: Page): Promise<SessionRecord[]> {
       };
     });
   });
+}
+
+/** Writes entries into a database that the page has opened. */
+export function storeSessions(page: Page, database: string, records: readonly object[]): Promise<void> {
+  return page.evaluate(
+    ({ database, records }) =>
+      new Promise<void>((resolve) => {
+        const opening = indexedDB.open(database);
+        opening.onsuccess = () => {
+          const change = opening.result.transaction('sessions', 'readwrite');
+          for (const record of records) change.objectStore('sessions').put(record);
+          change.oncomplete = () => {
+            opening.result.close();
+            resolve();
+          };
+        };
+      }),
+    { database, records },
+  );
 }
 
 /** Waits until the sandbox has a session, and no move or act is under way. */

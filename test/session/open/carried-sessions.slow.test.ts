@@ -129,8 +129,7 @@ async function throughFile(_: EngineApi, session: unknown): Promise<SessionSourc
 }
 
 async function throughDatabase(_: EngineApi, session: unknown, at: number): Promise<SessionSource> {
-  const scenario = { id: 'a', title: 'A', story: [] };
-  const record = createRecord({ session, scenario }, { ...NOWHERE, at }, { id: 'x', words: '', savedAt: 1 });
+  const record = createRecord(session, { ...NOWHERE, at }, { id: 'x', title: 'A', words: '', savedAt: 1 });
   const read = readRecord(structuredClone(record));
   const found = read === null ? { problem: 'no record' } : recordToSource(read);
   if ('problem' in found) throw new Error(found.problem);

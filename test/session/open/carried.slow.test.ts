@@ -161,8 +161,7 @@ describe('an act of several parts', () => {
       return read.source.value;
     },
     'the database': async (session) => {
-      const scenario = { id: 'a', title: 'A', story: [] };
-      const record = createRecord({ session, scenario }, NOWHERE, { id: 'x', words: '', savedAt: 1 });
+      const record = createRecord(session, NOWHERE, { id: 'x', title: 'A', words: '', savedAt: 1 });
       const read = readRecord(structuredClone(record));
       const found = read === null ? null : recordToSource(read);
       if (found === null || 'problem' in found || found.source.kind !== 'json') throw new Error('no record');

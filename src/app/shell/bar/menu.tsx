@@ -11,8 +11,10 @@ import { findHelpPage } from '../../manual/help.ts';
 import { PackageHelp } from '../../manual/package-help.tsx';
 import { saveSession } from '../../parts/save-session.ts';
 import { screenForHash } from '../../routes/screens.ts';
+import { toSessionFile } from '../../routes/session-link.ts';
 import { RecentList } from '../../storage/recent.tsx';
 import { PageContext, type PageServices, useActions, useEngine, useUi } from '../../store/hooks/use-store.ts';
+import { selectCursor } from '../../store/state/state.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
@@ -122,6 +124,7 @@ interface ListProps {
 
 function List({ show, onOpenFile, onClose }: ListProps) {
   const info = useUi((state) => (screenForHash(location.hash) === 'sandbox' ? state.info : null));
+  const cursor = useUi(selectCursor);
   const engine = useEngine();
   const { showSide } = useActions();
   const isSituation = screenForHash(location.hash) === 'situation';
@@ -134,7 +137,13 @@ function List({ show, onOpenFile, onClose }: ListProps) {
     { title: 'Share a link, figure or video', Icon: Link, act: () => show('share') },
     { title: 'Open a file', Icon: FolderOpen, act: last(onOpenFile) },
     ...(info
-      ? [{ title: 'Save the session as a file', Icon: Download, act: last(() => saveSession(info)) }]
+      ? [
+          {
+            title: 'Save the session as a file',
+            Icon: Download,
+            act: last(() => saveSession(info, cursor, toSessionFile(info))),
+          },
+        ]
       : []),
     ...(isSituation
       ? [{ title: 'Save the situation as a file', Icon: Download, act: last(saveSituation) }]

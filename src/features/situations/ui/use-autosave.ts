@@ -30,6 +30,7 @@ export function useAutosave(situation: Situation, { form, examples }: LoadedForm
       version: 1,
       // Each entry of the browser's history has one record, so a paste or a link never overwrites another.
       id: entryId(),
+      kind: 'changed',
       title,
       words,
       savedAt: Date.now(),

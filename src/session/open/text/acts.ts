@@ -80,15 +80,7 @@ export function actWords(act: ActFrames, kept: string): string | null {
 export function keptWords(branches: readonly Branch[], known: ReadonlySet<number>): string {
   const open = branches.find(({ current }) => current);
   const isNew = open !== undefined && open.from !== null && !known.has(open.id) && known.size > 0;
-  if (!isNew) return '';
-  const gone = [...known].find((id) => !branches.some((branch) => branch.id === id));
-  if (gone === open.from) return `This is branch ${open.id}. ${goneWords(gone, branches)}`;
-  const kept = `What was seen stays as branch ${open.from}; this is branch ${open.id}.`;
-  return gone === undefined ? kept : `${kept} ${goneWords(gone, branches)}`;
-}
-
-function goneWords(id: number, kept: readonly Branch[]): string {
-  return `Branch ${id} had to go, because a session keeps ${kept.length}.`;
+  return isNew ? `What was seen stays as branch ${open.from}; this is branch ${open.id}.` : '';
 }
 
 /** A client sends one request at a time. If it queued the new one, this says what it waits for. */
