@@ -36,3 +36,9 @@ export function getManifest(protocol: string): Manifest {
   invariant(manifest !== undefined, `expected a protocol of the registry, found ${protocol}`);
   return manifest;
 }
+
+/** A user's protocol may have the name of a built-in one, whose pack does not apply to it. */
+export function findPack(protocol: string): Pack | undefined {
+  if (loaded.customIds.includes(protocol)) return undefined;
+  return loaded.packs.find(({ definition }) => definition.id === protocol);
+}

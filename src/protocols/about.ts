@@ -20,12 +20,6 @@ export interface About {
     | 'graph';
   /** It decides one value or delivers one broadcast, and keeps no log. Lists show these apart. */
   readonly classic?: true;
-  /** Its pack has the data for "Be a replica". */
-  readonly hasPractice?: true;
-  /** Its pack answers questions about a state that the user sets up. */
-  readonly hasSituations?: true;
-  /** Its pack has a model with a proof of agreement. */
-  readonly hasProof?: true;
   /** Its row in the table that compares the protocols, in a few words each. */
   readonly facts: Readonly<Record<'faults' | 'leader' | 'decision' | 'cut', string>>;
   /** Where its paper can be read. */

@@ -2,13 +2,9 @@
 
 import type { Manifest } from '../core/kernel/protocol.ts';
 import type { Argument } from '../core/proof/conditions.ts';
-import type { Proof } from '../core/proof/proof.ts';
 import type { StoredRuns } from '../core/scenario/planted.ts';
 import type { Questions } from '../core/scenario/questions.ts';
 import type { ScenarioSource } from '../core/scenario/schema.ts';
-import type { PackExam } from '../features/practice/model/pack/exam.ts';
-import type { PackPractice } from '../features/practice/model/pack/practice.ts';
-import type { Solver } from '../features/situations/model/solver.ts';
 
 export interface Pack<S = unknown> {
   /** The place in lists. The lowest comes first. */
@@ -51,16 +47,8 @@ export interface Pack<S = unknown> {
   readonly final?: 'later' | 'never';
   /** The runs that its row in the table of all protocols opens. */
   readonly shownBy?: ShownBy;
-  /** Loads its data for "Be a replica". Absent: it has no practice. */
-  readonly practice?: () => Promise<{ readonly practice: PackPractice }>;
-  /** Loads its exam questions about states and changed rules. Absent: a quiz asks only about steps. */
-  readonly exam?: () => Promise<{ readonly exam: PackExam }>;
-  /** Loads what answers questions about a state that the user sets up. Absent: it has no situations. */
-  readonly situations?: () => Promise<{ readonly solver: Solver<S> }>;
   /** Loads the conditions that its thresholds must meet, if it has any. */
   readonly conditions?: () => Promise<{ readonly argument: Argument }>;
-  /** Loads its model and the proof of agreement, if it has them. */
-  readonly proof?: () => Promise<{ readonly proof: Proof }>;
 }
 
 /** Ids of the pack's scenarios. */

@@ -26,6 +26,8 @@ export interface Feature {
   readonly featured?: readonly string[];
   /** Where the help lists the `commands` that its `cli/commands.ts` exports. Absent: it has none. */
   readonly commands?: 'checking' | 'teaching' | 'labs';
+  /** The protocols for which it has a proof, each in its `protocols/PROTOCOL/proof.ts`. */
+  readonly proves?: readonly string[];
   /** What it adds to the ledger. The module has the feature's id. */
   readonly ledger?: LedgerModule;
   /** True if its `narrator.ts` explains the runs that use its ledger module (src/session/run/narrator.ts). */

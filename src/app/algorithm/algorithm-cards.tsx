@@ -6,7 +6,7 @@ import type { Algorithm } from '../../session/algorithm/service.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import type { RestartWith } from '../../session/run/sources.ts';
 import { NoticeFor } from '../parts/notice-for.tsx';
-import { abouts } from '../routes/protocols.ts';
+import { hasProof } from '../routes/protocols.ts';
 import { useAsk } from '../store/hooks/use-ask.ts';
 import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
 import { selectCursor } from '../store/state/state.ts';
@@ -77,7 +77,7 @@ export function AlgorithmCards({ isAlone }: { readonly isAlone: boolean }): Reac
                 </LinkButton>
               )}{' '}
               {whyFixed ?? (!isChanged && suggestChange(info, algorithm))}{' '}
-              {!isChanged && abouts.get(info.protocol.id)?.hasProof && (
+              {!isChanged && hasProof(info.protocol.id) && (
                 <a href={`#/proof/${info.protocol.id}`}>Why is it safe?</a>
               )}
             </p>

@@ -13,12 +13,25 @@ export const abouts: ReadonlyMap<string, About> = new Map(
 /** The heading of the protocols without a log. */
 export const CLASSICS = 'The classics: one value, and no log';
 
+const tables = import.meta.glob<readonly string[]>('../../features/*/protocols/served.ts', {
+  eager: true,
+  import: 'served',
+});
+
+/** The protocols that a feature serves. Without the feature there are none. */
+export function protocolsServedBy(
+  feature: string,
+): readonly { readonly id: string; readonly title: string }[] {
+  const served = tables[`../../features/${feature}/protocols/served.ts`] ?? [];
+  return [...abouts].flatMap(([id, { title }]) => (served.includes(id) ? { id, title } : []));
+}
+
 /** The protocols whose state the user can set up. */
-export const situationProtocols = [...abouts].flatMap(([id, { title, hasSituations }]) =>
-  hasSituations ? { id, title } : [],
-);
+export const situationProtocols = protocolsServedBy('situations');
 
 /** The protocols that have a model with a proof of agreement. */
-export const proofProtocols = [...abouts].flatMap(([id, { title, hasProof }]) =>
-  hasProof ? { id, title } : [],
-);
+export const proofProtocols = protocolsServedBy('proofs');
+
+export function hasProof(protocol: string): boolean {
+  return proofProtocols.some(({ id }) => id === protocol);
+}

@@ -4,6 +4,7 @@
  */
 
 import { loaded } from '../../assembly/loaded.ts';
+import { loadProof } from '../../assembly/on-demand/proof.ts';
 import { checkRun } from '../../assembly/proof.ts';
 import { reportSoFar } from '../../assembly/run.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
@@ -92,11 +93,10 @@ async function checkModel(
   events: readonly TraceEvent[],
 ): Promise<Failure | null> {
   const { manifest, plan } = parts;
-  const pack = loaded.packs.find(({ definition }) => definition.id === manifest.id);
-  if (pack?.proof === undefined || loaded.customIds.includes(manifest.id)) return null;
+  const proof = await loadProof(manifest.id);
+  if (proof === undefined) return null;
   const liars = engine.state.replicas.filter(({ behaviour }) => behaviour !== 'honest');
   if (liars.length > manifest.cluster.faultsOf(plan.replicas)) return null;
-  const { proof } = await pack.proof();
   const rejected = checkRun(proof, { manifest, plan, events })?.rejected;
   // With too many faulty replicas, quorums need not overlap, and the model promises nothing.
   if (!rejected || rejected.guards.includes(QUORUM_SIZE)) return null;

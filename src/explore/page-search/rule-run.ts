@@ -1,4 +1,6 @@
 /** Tells a run that goes wrong without a rule, and finds the step at which it breaks a lemma of the proof. */
+
+import { loadProof } from '../../assembly/on-demand/proof.ts';
 import { checkRun } from '../../assembly/proof.ts';
 import { invariant } from '../../core/kernel/assert.ts';
 import type { TakenStep } from '../../core/proof/conformance.ts';
@@ -6,7 +8,6 @@ import { measureQuorums } from '../../core/proof/proof.ts';
 import { findResult } from '../../core/proof/results.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
 import { findHarm } from '../../core/sim/monitor.ts';
-import { loadProof } from '../../session/inspection/droppable-rules.ts';
 import { loopFrameAt } from '../../session/loop/loop-at.ts';
 import { PageRun } from '../../session/run/page-run.ts';
 import { readSession } from '../../session/run/page-session.ts';

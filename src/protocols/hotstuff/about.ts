@@ -6,7 +6,6 @@ export const about: About = {
   order: 7,
   says: 'Votes go to the next leader, and certificates of three consecutive views commit a block.',
   figure: 'star',
-  hasPractice: true,
   facts: {
     faults: 'liars, fewer than a third',
     leader: 'changes in turn, without a pause',

@@ -13,8 +13,6 @@ export const hotstuff = definePack({
   scenarios: [...runs, endlessRun, payment],
   opensOn: payment.id,
   featured: [payment.id, 'hotstuff-first'],
-  exam: () => import('../../features/practice/protocols/hotstuff/exam.ts'),
-  practice: () => import('../../features/practice/protocols/hotstuff/practice.ts'),
   shownBy: { finality: 'hotstuff-lock-holds', liars: 'hotstuff-fork' },
   conditions: () => import('./conditions.ts'),
   plantedBugs: bugs,

@@ -6,9 +6,6 @@ export const about: About = {
   order: 6,
   says: 'Any replica may propose, but it must first ask a majority, and keep what may have been chosen.',
   figure: 'logs',
-  hasPractice: true,
-  hasSituations: true,
-  hasProof: true,
   facts: {
     faults: 'crashes, fewer than half',
     leader: 'has a majority’s promises',

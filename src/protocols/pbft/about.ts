@@ -6,9 +6,6 @@ export const about: About = {
   order: 1,
   says: 'A leader proposes, and the replicas vote twice. Fewer than a third of them may lie.',
   figure: 'votes',
-  hasPractice: true,
-  hasSituations: true,
-  hasProof: true,
   facts: {
     faults: 'liars, fewer than a third',
     leader: 'stays until it fails',

@@ -6,8 +6,6 @@ export const about: About = {
   order: 3,
   says: 'An elected leader copies its log to a majority. Replicas may crash, but not lie.',
   figure: 'logs',
-  hasPractice: true,
-  hasSituations: true,
   facts: {
     faults: 'crashes, fewer than half',
     leader: 'is elected by a majority',

@@ -6,9 +6,6 @@ export const about: About = {
   order: 4,
   says: 'Leaders take turns, and a lock protects what may have been decided.',
   figure: 'lock',
-  hasPractice: true,
-  hasSituations: true,
-  hasProof: true,
   facts: {
     faults: 'liars, fewer than a third',
     leader: 'changes with every round',

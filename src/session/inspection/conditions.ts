@@ -1,12 +1,11 @@
 /** Evaluates the conditions of a protocol's argument for one cluster and its thresholds. */
-import { getManifest } from '../../assembly/loaded.ts';
+import { findPack, getManifest } from '../../assembly/loaded.ts';
 import {
   type Amount,
   type Condition,
   type ConditionSetting,
   createAmount,
 } from '../../core/proof/conditions.ts';
-import { findPack } from './droppable-rules.ts';
 
 export interface Evaluation {
   /** Empty if the protocol has no thresholds. */

@@ -1,8 +1,9 @@
 /** Lists a protocol's planted bugs as the rules that they drop, each with its run and its proof. */
-import { getManifest, loaded } from '../../assembly/loaded.ts';
+
+import { findPack, getManifest } from '../../assembly/loaded.ts';
 import { known } from '../../assembly/on-demand/known.ts';
 import { loadPack } from '../../assembly/on-demand/load.ts';
-import type { Proof } from '../../core/proof/proof.ts';
+import { loadProof } from '../../assembly/on-demand/proof.ts';
 import { findResult, type Outcome } from '../../core/proof/results.ts';
 import { people } from '../../core/scenario/builders.ts';
 import { plantedBugScenario, type StoredRun } from '../../core/scenario/planted.ts';
@@ -60,11 +61,6 @@ export async function loadDroppableRules(protocol: string): Promise<readonly Dro
   return Promise.all(rules);
 }
 
-/** The protocol's pack must be loaded. */
-export async function loadProof(protocol: string): Promise<Proof | undefined> {
-  return (await findPack(protocol)?.proof?.())?.proof;
-}
-
 export async function loadPreparedRun(protocol: string, bug: string): Promise<PreparedRun | undefined> {
   const pack = findPack(protocol);
   if (pack === undefined) return undefined;
@@ -96,10 +92,4 @@ function describeScenario({ scenario, stored }: PreparedRun): DroppableRule['sce
   const { id, until } = scenario;
   const source: SessionSource = stored ? { kind: 'json', value: scenario } : { kind: 'catalogue', id };
   return { id, source, isHarmless: until?.violated === undefined };
-}
-
-/** A user's protocol may have the name of a built-in one, whose pack does not apply to it. */
-export function findPack(protocol: string): (typeof loaded.packs)[number] | undefined {
-  if (loaded.customIds.includes(protocol)) return undefined;
-  return loaded.packs.find(({ definition }) => definition.id === protocol);
 }

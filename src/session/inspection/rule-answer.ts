@@ -1,5 +1,6 @@
 /** What can be said at once, without a search, about the rules and thresholds of a run. */
-import { getManifest } from '../../assembly/loaded.ts';
+import { findPack, getManifest } from '../../assembly/loaded.ts';
+import { loadProof } from '../../assembly/on-demand/proof.ts';
 import type { OwnValue } from '../../core/kernel/options.ts';
 import type { Condition, ConditionSetting } from '../../core/proof/conditions.ts';
 import { chooseProof, measureQuorums, replaceBugsByNumbers } from '../../core/proof/proof.ts';
@@ -7,13 +8,7 @@ import { findResult } from '../../core/proof/results.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
 import { listChangedOptions } from './changed-options.ts';
 import { type Evaluation, evaluateConditions } from './conditions.ts';
-import {
-  type DroppableRule,
-  findPack,
-  loadDroppableRules,
-  loadPreparedRun,
-  loadProof,
-} from './droppable-rules.ts';
+import { type DroppableRule, loadDroppableRules, loadPreparedRun } from './droppable-rules.ts';
 
 export interface RuleAnswer extends Evaluation, Safety {
   readonly title: string;
@@ -85,7 +80,7 @@ export async function answerRules(
     conditions: dropped.length > 0 ? failed : conditions,
     dropped,
     prepared: await describePreparedRun(protocol, own),
-    hasProof: pack?.proof !== undefined,
+    hasProof: (await loadProof(id)) !== undefined,
     plainScenario: pack ? { ...PLAIN, protocol, ...(workload && { workload }) } : null,
   };
 }

@@ -1,9 +1,9 @@
 /** Lists the scenarios of the catalogue and the stored runs of changed rules, each with its questions. */
-import { getManifest, loaded } from '../../assembly/loaded.ts';
+import { findPack, getManifest, loaded } from '../../assembly/loaded.ts';
 import { findLab } from '../../assembly/on-demand/catalogue.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { RunQuestions } from '../../core/scenario/questions.ts';
-import { findPack, loadPreparedRun } from '../inspection/droppable-rules.ts';
+import { loadPreparedRun } from '../inspection/droppable-rules.ts';
 import { loadEntries } from '../loading/load-session.ts';
 import type { CatalogueEntry, SessionSource } from '../run/sources.ts';
 

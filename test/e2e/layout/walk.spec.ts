@@ -5,11 +5,12 @@
  */
 
 import { expect, type Page } from '@playwright/test';
-import { packs } from '../../../src/assembly/protocols.ts';
 import { rulesId } from '../../../src/features/course/challenges/model/versions.ts';
 import { readLesson } from '../../../src/features/course/lessons/model/lesson.ts';
 import { DECISIONS } from '../../../src/features/practice/model/round.ts';
 import { listPractice } from '../../../src/features/practice/service/protocols.ts';
+import { served as withProof } from '../../../src/features/proofs/protocols/served.ts';
+import { served as withSituations } from '../../../src/features/situations/protocols/served.ts';
 import { ofToday } from '../../support/address.ts';
 import { challenges, solutionOf } from '../../support/challenges.ts';
 import { lessons } from '../../support/course.ts';
@@ -31,10 +32,8 @@ const WINDOWS = [
   [1366, 650],
 ] as const;
 
-const situationHashes = packs.flatMap(({ situations, definition }) =>
-  situations ? `#/situation/${definition.id}` : [],
-);
-const proofHashes = packs.flatMap(({ proof, definition }) => (proof ? `#/proof/${definition.id}` : []));
+const situationHashes = withSituations.map((id) => `#/situation/${id}`);
+const proofHashes = withProof.map((id) => `#/proof/${id}`);
 
 test.beforeEach(async ({ page }) => {
   await watchCanvases(page);

@@ -1,5 +1,7 @@
 /** The immediate answer to changed rules agrees with the models, and claims no more than they cover. */
+
 import { expect, it } from 'vitest';
+import { loadProof } from '../../../src/assembly/on-demand/proof.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { hasOverlap } from '../../../src/core/proof/overlap.ts';
 import { chooseProof } from '../../../src/core/proof/proof.ts';
@@ -25,7 +27,7 @@ async function answer(id: string, own: Own, more: object = {}) {
 
 it.each(['pbft', 'tendermint', 'paxos'])('every setting of %s agrees with its model', async (id) => {
   const pack = packs.find(({ definition }) => definition.id === id);
-  const { proof } = await pack.proof();
+  const proof = await loadProof(id);
   const { argument } = await pack.conditions();
   const liars = proof.model.hasNoLiars ? 0 : 1;
   for (const replicas of [4, 5]) {

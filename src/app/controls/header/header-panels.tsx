@@ -37,9 +37,11 @@ export function ScenarioPanel(props: PanelProps): ReactNode {
         current={info?.scenario.id ?? ''}
         onChoose={choose}
       >
-        <a className="button primary" href={`#/situation/${protocol?.id}`}>
-          <PencilLine size={16} /> Set up your own situation
-        </a>
+        {protocol && (
+          <a className="button primary" href={`#/situation/${protocol.id}`}>
+            <PencilLine size={16} /> Set up your own situation
+          </a>
+        )}
       </ScenarioList>
     </DropDownPanel>
   );

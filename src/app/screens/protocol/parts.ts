@@ -1,5 +1,5 @@
 /** The words of a protocol's page that the search also knows. */
-import type { About } from '../../../protocols/about.ts';
+import { hasProof } from '../../routes/protocols.ts';
 
 /** By the name that a part has in an address. */
 export const PART_TITLES = {
@@ -12,6 +12,6 @@ export const PART_TITLES = {
 export const LIES_INTRODUCTION =
   'A faulty replica can send false messages, or withhold true ones. The sandbox offers a liar that:';
 
-export function titleOfProof({ hasProof }: About): string {
-  return hasProof ? 'Why it is safe' : 'Why it works';
+export function titleOfProof(protocol: string): string {
+  return hasProof(protocol) ? 'Why it is safe' : 'Why it works';
 }

@@ -25,7 +25,7 @@ export function listProtocolSections(texts: readonly ProtocolText[]): readonly S
     return [
       differences,
       toSection('idea', PART_TITLES.idea, [...text.overview, ...messages]),
-      toSection('proof', titleOfProof(about), text.idea),
+      toSection('proof', titleOfProof(id), text.idea),
       { ...toSection('lies', PART_TITLES.lies, [LIES_INTRODUCTION, ...lies]), about: NAMES_OF_LIES },
       toSection('model', PART_TITLES.model, text.simplified),
     ];

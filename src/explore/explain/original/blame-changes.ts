@@ -3,11 +3,11 @@
  * every number of its cluster, so a change that is proved safe is tried only if no other explains it.
  */
 import { assemble } from '../../../assembly/assemble.ts';
+import { loadProof } from '../../../assembly/on-demand/proof.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import { chooseProof, measureQuorums } from '../../../core/proof/proof.ts';
 import { findResult } from '../../../core/proof/results.ts';
 import { drive } from '../../../core/run/drive.ts';
-import { loadProof } from '../../../session/inspection/droppable-rules.ts';
 import type { PageRun } from '../../../session/run/page-run.ts';
 import { limits } from '../limits.ts';
 import { listChanges, restoreRules } from './shadow.ts';

@@ -1,29 +1,36 @@
 /** Finds the protocols that have practice, and loads the data of one. */
 
-import { loaded } from '../../../assembly/loaded.ts';
+import { findPack } from '../../../assembly/loaded.ts';
 import { loadEverything, loadPack } from '../../../assembly/on-demand/load.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
 import { offerIds } from '../../../core/scenario/ids.ts';
 import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
+import type { Pack } from '../../../protocols/pack.ts';
+import type { PackExam } from '../model/pack/exam.ts';
 import type { PackPractice } from '../model/pack/practice.ts';
 import type { PracticeProtocol, PracticeRule, RoundRequest } from '../model/round.ts';
-
-type Pack = (typeof loaded.packs)[number];
+import { served } from '../protocols/served.ts';
 
 export interface LoadedPractice {
   readonly pack: Pack;
   readonly practice: PackPractice;
 }
 
-/** A user's protocol with the name of a pack has another state, so the pack's practice does not fit it. */
-async function loadData(pack: Pack | undefined): Promise<LoadedPractice | null> {
-  if (!pack?.practice || loaded.customIds.includes(pack.definition.id)) return null;
-  return { pack, practice: (await pack.practice()).practice };
+/** A user's protocol with the name of a pack has another state, so the practice does not fit it. */
+async function loadData(protocol: string): Promise<LoadedPractice | null> {
+  const pack = findPack(protocol);
+  if (pack === undefined || !served.includes(protocol)) return null;
+  return { pack, practice: (await import(`../protocols/${protocol}/practice.ts`)).practice };
+}
+
+/** The questions about states and changed rules, for a protocol that has practice. */
+export async function loadExam(protocol: string): Promise<PackExam> {
+  return (await import(`../protocols/${protocol}/exam.ts`)).exam;
 }
 
 export async function listPractice(): Promise<PracticeProtocol[]> {
   await loadEverything();
-  return (await Promise.all(loaded.packs.map(loadData))).flatMap((data) => {
+  return (await Promise.all(served.map(loadData))).flatMap((data) => {
     if (data === null) return [];
     const { id, title } = data.pack.definition;
     return { id, title, rules: Object.keys(data.practice.rules).map((name) => describeRule(data, name)) };
@@ -35,7 +42,7 @@ export async function loadPractice({ protocol, seed }: RoundRequest): Promise<Ch
   if (!Number.isSafeInteger(seed) || seed < 0)
     return refuse(`expected a whole number from 0 as the seed, found ${show(seed)}`);
   await loadPack(protocol);
-  const data = await loadData(loaded.packs.find(({ definition }) => definition.id === protocol));
+  const data = await loadData(protocol);
   if (data !== null) return accept(data);
   const ids = (await listPractice()).map(({ id }) => id);
   return refuse(`expected a protocol with practice (${offerIds(ids, protocol)}), found ${show(protocol)}`);

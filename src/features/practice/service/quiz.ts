@@ -11,7 +11,7 @@ import {
   type QuizRequest,
 } from '../model/quiz.ts';
 import { shortfallText } from '../text/questions.ts';
-import { loadPractice } from './protocols.ts';
+import { loadExam, loadPractice } from './protocols.ts';
 import { generateRuleQuestions } from './rule-questions.ts';
 import { generateStateQuestions } from './state-questions.ts';
 import { generateStepQuestions } from './step-questions.ts';
@@ -34,7 +34,7 @@ export async function drawQuiz(request: QuizRequest): Promise<Checked<Quiz>> {
   if (!Number.isInteger(count) || count < 1 || count > MAX_QUESTIONS)
     return refuse(`expected a count from 1 to ${MAX_QUESTIONS}, found ${show(count)}`);
   const { pack } = loaded.value;
-  const { topics = {}, changes = {} } = (await pack.exam?.())?.exam ?? {};
+  const { topics = {}, changes = {} } = await loadExam(protocol);
   const rng = createRng(seed);
   const sources = {
     state: generateStateQuestions(protocol, topics, rng),

@@ -2,6 +2,7 @@
  * Questions about a changed rule. The key follows from what the planted bug's scenario violates, or from the
  * pack's argument for a setting that no scenario shows.
  */
+import { loadProof } from '../../../assembly/on-demand/proof.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
 import { findResult } from '../../../core/proof/results.ts';
 import type { Rng } from '../../../explore/swarm/draw/rng.ts';
@@ -72,7 +73,7 @@ async function createQuestion(
   const { title, bugs, rules } = pack.definition;
   const bug = bugs[change.bug];
   invariant(bug?.drops && bug.instead, `expected a planted bug of ${title}, found ${change.bug}`);
-  const proof = (await pack.proof?.())?.proof;
+  const proof = await loadProof(pack.definition.id);
   const isProved = proof !== undefined && findResult(proof, [change.bug])?.result === 'proved';
   const mayLie = practice.runs.lies.length > 0;
   const outcomes = outcomeTexts(mayLie);

@@ -1,15 +1,21 @@
 /** Questions about a changed rule cannot be guessed, and their keys agree with the proofs. */
+
 import { describe, expect, it } from 'vitest';
+import { loadProof } from '../../../assembly/on-demand/proof.ts';
 import { packs } from '../../../assembly/protocols.ts';
 import { findResult } from '../../../core/proof/results.ts';
+import { served as withProof } from '../../proofs/protocols/served.ts';
+import { served as withSituations } from '../../situations/protocols/served.ts';
+import { served } from '../protocols/served.ts';
+import { loadExam } from '../service/protocols.ts';
 import { drawQuiz } from '../service/quiz.ts';
 import { outcomeTexts, STILL_PROVED } from '../text/questions.ts';
 
 const { harmless, stall } = outcomeTexts(true);
 const examined = await Promise.all(
   packs
-    .filter((pack) => pack.exam)
-    .map(async (pack) => ({ pack, id: pack.definition.id, ...(await pack.exam()).exam })),
+    .filter((pack) => served.includes(pack.definition.id))
+    .map(async (pack) => ({ pack, id: pack.definition.id, ...(await loadExam(pack.definition.id)) })),
 );
 
 async function draw(protocol: string, seed: number, count: number) {
@@ -34,7 +40,7 @@ describe.each(examined)('$id', ({ id, pack, changes }) => {
     expect(bestGuess((await drawMany()).map(({ key }) => key))).toBeLessThan(1 / 3);
   });
 
-  it.runIf(pack.situations)('has all four outcomes, and favours none', async () => {
+  it.runIf(withSituations.includes(id))('has all four outcomes, and favours none', async () => {
     const answers = (await drawMany()).map(answerOf);
     expect(new Set(answers).size).toBe(4);
     expect(bestGuess(answers)).toBeLessThan(0.35);
@@ -47,10 +53,10 @@ describe.each(examined)('$id', ({ id, pack, changes }) => {
       expect(text).toContain(pack.plantedBugs.find((bug) => bug.id === run).story.at(-1));
   });
 
-  it.runIf(pack.proof)(
+  it.runIf(withProof.includes(id))(
     'cites the proof just where it holds, and never calls such a change unsafe',
     async () => {
-      const { proof } = await pack.proof();
+      const proof = await loadProof(id);
       const questions = await draw(id, 1, 200);
       const proved = questions.filter(
         ({ topic }) => findResult(proof, [changes[topic].bug ?? topic])?.result === 'proved',

@@ -1,15 +1,15 @@
 /** The source of every rule that a quiz can print. Each line of the golden file is a claim about a paper. */
+
 import { describe, expect, it } from 'vitest';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
 import { goldenWords } from '../../../../test/support/golden-words.ts';
-import { packs } from '../../../assembly/protocols.ts';
 import { loadDroppableRules } from '../../../session/inspection/droppable-rules.ts';
-import { listPractice } from '../service/protocols.ts';
+import { listPractice, loadExam } from '../service/protocols.ts';
 
 const expectWords = goldenWords();
 
 async function listChangedRules(protocol: string) {
-  const { exam } = await packs.find(({ definition }) => definition.id === protocol).exam();
+  const exam = await loadExam(protocol);
   const bugs = Object.entries(exam.changes).map(([topic, { bug = topic }]) => bug);
   return (await loadDroppableRules(protocol)).filter(({ id }) => bugs.includes(id));
 }

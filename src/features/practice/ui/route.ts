@@ -1,14 +1,12 @@
 /** The addresses of practice, and the protocols that have it. Neither loads a protocol. */
 
 import * as v from 'valibot';
-import { abouts } from '../../../app/routes/protocols.ts';
+import { protocolsServedBy } from '../../../app/routes/protocols.ts';
 import { defineRoute, matching, wholeNumber } from '../../../app/routes/route.ts';
 import { listAssignedRounds } from '../model/assigned-list.ts';
 import { ROUND_VERSIONS } from '../model/round.ts';
 
-export const practiceProtocols = [...abouts].flatMap(([id, { title, hasPractice }]) =>
-  hasPractice ? { id, title } : [],
-);
+export const practiceProtocols = protocolsServedBy('practice');
 
 export const assignedRounds = listAssignedRounds(practiceProtocols);
 

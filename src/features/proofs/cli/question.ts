@@ -1,6 +1,7 @@
 /** Reads what `prove` is asked: a protocol, its planted bugs, and perhaps the numbers of one cluster. */
 
 import { getManifest } from '../../../assembly/loaded.ts';
+import { loadProof } from '../../../assembly/on-demand/proof.ts';
 import { packs } from '../../../assembly/protocols.ts';
 import type { Arguments } from '../../../cli/arguments.ts';
 import { readOptionFlags } from '../../../cli/option-flag.ts';
@@ -13,6 +14,7 @@ import { offerIds } from '../../../core/scenario/ids.ts';
 import { limits } from '../../../core/scenario/limits.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../../core/scenario/problem.ts';
 import { evaluateConditions } from '../../../session/inspection/conditions.ts';
+import { served } from '../protocols/served.ts';
 import { resolveSetting } from '../service/proof-sheet.ts';
 
 export interface Question {
@@ -39,16 +41,15 @@ export async function readQuestion(given: Arguments): Promise<Checked<Question>>
   const hasNumbers = given.has('--replicas') || given.has('--option');
   const bugs = [...new Set(given.value('--bug')?.split(','))].filter((bug) => bug !== 'none');
   const needsModel = !hasNumbers || bugs.length > 0 || given.has('--smt');
-  if (protocol === null || (needsModel ? pack?.proof : pack?.conditions) === undefined) {
-    const covered = packs.filter(({ proof }) => proof).map(({ definition }) => definition.id);
+  const proof = protocol === null ? undefined : await loadProof(protocol);
+  if (protocol === null || (needsModel ? proof : pack?.conditions) === undefined) {
     const found = protocol === null ? 'nothing' : show(protocol);
     const hint = pack?.conditions
       ? ', which has only its paper’s argument (--replicas alone shows the conditions)'
       : '';
-    const offered = offerIds(covered, protocol);
+    const offered = offerIds(served, protocol);
     return refuse(`expected a protocol that has a model (${offered}), found ${found}${hint}, at --protocol`);
   }
-  const proof = (await pack?.proof?.())?.proof;
   const uncovered = proof && bugs.find((bug) => !covers(proof.model, bug));
   if (proof && uncovered !== undefined) {
     const covered = offerIds(Object.keys(proof.model.bugs), uncovered);

@@ -1,6 +1,7 @@
 /** Applies a protocol's proof to a question about its rules and numbers, for the page and for `prove`. */
 import { getManifest } from '../../../assembly/loaded.ts';
 import { known } from '../../../assembly/on-demand/known.ts';
+import { loadProof } from '../../../assembly/on-demand/proof.ts';
 import type { Threshold } from '../../../core/kernel/shown/listing.ts';
 import type { Condition, ConditionSetting } from '../../../core/proof/conditions.ts';
 import { covers, QUORUM_SIZE } from '../../../core/proof/model.ts';
@@ -18,11 +19,7 @@ import { validateScenario } from '../../../core/scenario/validate.ts';
 import { buildListing, type Listing } from '../../../core/text/listing.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import { evaluateConditions } from '../../../session/inspection/conditions.ts';
-import {
-  type DroppableRule,
-  loadDroppableRules,
-  loadProof,
-} from '../../../session/inspection/droppable-rules.ts';
+import { type DroppableRule, loadDroppableRules } from '../../../session/inspection/droppable-rules.ts';
 import type { Problem } from '../../../session/open/call.ts';
 import { withSettingName } from '../../../session/run/problem.ts';
 

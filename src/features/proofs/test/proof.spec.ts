@@ -1,4 +1,5 @@
 /** "Why is it safe?" leads from a rule to its lemma and its run. */
+
 import { expect } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
 import { journeyOnNewPage, test } from '../../../../test/e2e/support/journey.ts';
@@ -6,6 +7,7 @@ import { listen } from '../../../../test/e2e/support/listen.ts';
 import { button } from '../../../../test/e2e/support/page.ts';
 import { visit } from '../../../../test/e2e/support/screens.ts';
 import { packs } from '../../../assembly/protocols.ts';
+import { served } from '../protocols/served.ts';
 
 test(
   'a dropped rule leads to a failed lemma and to a real run',
@@ -54,7 +56,10 @@ test(
       await expect(page.getByRole('columnheader', { name: 'View 2' })).toBeInViewport();
     },
     'an address without a model names what is covered': async (page) => {
-      await visit(page, `#/proof/${packs.find(({ proof }) => !proof).definition.id}`);
+      await visit(
+        page,
+        `#/proof/${packs.find(({ definition }) => !served.includes(definition.id)).definition.id}`,
+      );
       await expect(page.getByRole('alert')).toContainText('PBFT');
       await visit(page, '#/proof/pbft?without=first-reply-taken');
       await expect(page.getByRole('alert')).toContainText('no-commit-phase');

@@ -1,6 +1,8 @@
 /** The protocols that have a proof, and traces of real runs to check against their models. */
+
 import { assemble } from '../../../assembly/assemble.ts';
 import { known } from '../../../assembly/known.ts';
+import { loadProof } from '../../../assembly/on-demand/proof.ts';
 import { packs, protocols } from '../../../assembly/protocols.ts';
 import { workloadRows } from '../../../assembly/workload.ts';
 import { liarsTolerated } from '../../../core/kernel/cluster.ts';
@@ -9,11 +11,12 @@ import { drive } from '../../../core/run/drive.ts';
 import { drawScenario } from '../../../explore/swarm/draw/draw.ts';
 import { drawLie } from '../../../explore/swarm/draw/draw-lies.ts';
 import { createRng } from '../../../explore/swarm/draw/rng.ts';
+import { served } from '../protocols/served.ts';
 
 export const proofs = await Promise.all(
   packs
-    .filter((pack) => pack.proof)
-    .map(async (pack) => ({ id: pack.definition.id, pack, ...(await pack.proof()) })),
+    .filter((pack) => served.includes(pack.definition.id))
+    .map(async (pack) => ({ id: pack.definition.id, pack, proof: await loadProof(pack.definition.id) })),
 );
 
 export async function trace(scenario) {

@@ -1,8 +1,10 @@
 /** What "Why is it safe?" derives from the solver's stored results. */
+
 import { expect, it } from 'vitest';
 import { proofHash, proofRoute } from '../../../app/routes/proof-route.ts';
 import { proofProtocols } from '../../../app/routes/protocols.ts';
-import { packs } from '../../../assembly/protocols.ts';
+import { served } from '../protocols/served.ts';
+import '../../../assembly/protocols.ts';
 import { summarise } from '../../../core/proof/results.ts';
 import { loadDroppableRules } from '../../../session/inspection/droppable-rules.ts';
 import { loadProofSheet } from '../service/proof-sheet.ts';
@@ -12,8 +14,7 @@ const load = (query: string) => loadProofSheet(proofRoute.read(`#/proof/pbft?${q
 const sheet = await load('');
 
 it('links to exactly the protocols that have a proof', () => {
-  const proved = packs.filter(({ proof }) => proof).map(({ definition }) => definition.id);
-  expect(proofProtocols.map(({ id }) => id)).toEqual(proved);
+  expect(proofProtocols.map(({ id }) => id)).toEqual(served);
 });
 
 it('tells apart the rules that the proof needs, does not need and does not cover', async () => {

@@ -1,6 +1,6 @@
 /** Reads a situation and answers questions about it. The page, the quiz and `ask` all begin here. */
 
-import { loaded } from '../../../assembly/loaded.ts';
+import { findPack, loaded } from '../../../assembly/loaded.ts';
 import { known } from '../../../assembly/on-demand/known.ts';
 import { loadEverything, loadPack } from '../../../assembly/on-demand/load.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
@@ -27,6 +27,7 @@ import {
   type Solver,
   withoutQuestions,
 } from '../model/solver.ts';
+import { served } from '../protocols/served.ts';
 import { confirmClaim } from './confirm.ts';
 import { findFate, type Solved } from './fate.ts';
 import { solveWithOutcomes } from './outcomes.ts';
@@ -44,10 +45,10 @@ export interface AskedSituation {
 
 export async function loadSolver(protocol: string): Promise<Checked<Solver>> {
   await loadPack(protocol);
-  const pack = loaded.packs.find(({ definition }) => definition.id === protocol);
-  if (pack?.situations) return accept((await pack.situations()).solver);
+  if (served.includes(protocol) && findPack(protocol) !== undefined)
+    return accept((await import(`../protocols/${protocol}/solver.ts`)).solver);
   await loadEverything();
-  const ids = loaded.packs.flatMap(({ situations, definition }) => (situations ? definition.id : []));
+  const ids = served.filter((id) => findPack(id) !== undefined);
   return refuse(`expected a protocol with situations (${offerIds(ids, protocol)}), found ${show(protocol)}`);
 }
 

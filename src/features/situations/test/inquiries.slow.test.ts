@@ -1,11 +1,13 @@
 /** What the page gets from the solver, and how a search is stopped. */
+
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { packs } from '../../../assembly/protocols.ts';
+import { served } from '../protocols/served.ts';
+import '../../../assembly/protocols.ts';
 import { service } from '../service.ts';
 import { createSolverClient } from '../worker/client.ts';
 import { createInquirer } from '../worker/serve.ts';
 
-describe.each(packs.filter((pack) => pack.situations).map((pack) => pack.definition.id))('%s', (protocol) => {
+describe.each(served)('%s', (protocol) => {
   const inquire = createInquirer(() => undefined);
   const firstExample = async () => (await service().situationForm.full(protocol)).examples[0];
 

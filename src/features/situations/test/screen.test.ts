@@ -1,8 +1,10 @@
 /** The address of a situation, and the changes to its table. */
+
 import { describe, expect, it } from 'vitest';
 import { situationProtocols } from '../../../app/routes/protocols.ts';
 import { screenForHash } from '../../../app/routes/screens.ts';
-import { packs } from '../../../assembly/protocols.ts';
+import { served } from '../protocols/served.ts';
+import '../../../assembly/protocols.ts';
 import { repairHash } from '../../../core/scenario/links/repair.ts';
 import { writeSituationHash } from '../model/link.ts';
 import { findProtocol } from '../model/reader/lines.ts';
@@ -27,9 +29,8 @@ const list = { isList: true, columns: [{ unknown: '?' }, { unknown: '?' }] };
 const fixed = { columns: [{ choices: ['lies'] }, { input: 'name', unknown: '?' }] };
 
 describe('the address', () => {
-  it('exists for exactly the protocols whose pack has a solver', () => {
-    const ids = packs.flatMap(({ situations, definition }) => (situations ? definition.id : []));
-    expect(situationProtocols.map(({ id }) => id).sort()).toEqual(ids.sort());
+  it('exists for exactly the protocols that have a solver', () => {
+    expect(situationProtocols.map(({ id }) => id)).toEqual(served);
   });
 
   it.each(situationProtocols)('holds every example of $id', async ({ id }) => {

@@ -1,15 +1,15 @@
 /** For every protocol with situations, only a real run makes a "yes". The command `ask` prints that run. */
+
 import { describe, expect, it } from 'vitest';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
-import { packs } from '../../../assembly/protocols.ts';
+import { served as protocols } from '../protocols/served.ts';
+import '../../../assembly/protocols.ts';
 import { simulate } from '../../../cli/simulate.ts';
 import { decodeLink } from '../../../core/scenario/links/encoding.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { printSituation } from '../model/text.ts';
 import { askSituation, loadSolver, parseSituation } from '../service/ask.ts';
 import { confirmClaim } from '../service/confirm.ts';
-
-const protocols = packs.filter((pack) => pack.situations).map(({ definition }) => definition.id);
 
 describe.each(protocols)('%s', async (protocol) => {
   const solver = (await loadSolver(protocol)).value;
