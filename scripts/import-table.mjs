@@ -64,6 +64,7 @@ const APP_IMPORTS = [
   'protocols/about.ts',
   'protocols/*/about.ts',
   'protocols/*/subjects.ts',
+  'features/*/protocols/served.ts',
   'registry',
   'features/*/ui/subjects.ts',
   'features/*/ui/index.ts',
@@ -94,12 +95,12 @@ export const IMPORT_TABLE = [
   },
   { files: 'core/run', imports: ['core'], packages: [] },
   { files: 'protocols/registry.ts', imports: ['protocols/*/pack.ts'], packages: [], alone: true },
-  { files: 'protocols/pack.ts', imports: ['core (types)', 'features (types)'], packages: [], alone: true },
+  { files: 'protocols/pack.ts', imports: ['core (types)'], packages: [], alone: true },
   { files: 'protocols/about.ts', imports: [], packages: [], alone: true },
   { files: 'protocols/*/about.ts', imports: ['protocols/about.ts'], packages: [], alone: true },
   { files: 'protocols/*/subjects.ts', imports: ['protocols/about.ts'], packages: [], alone: true },
   { files: 'protocols/kit', imports: ['core/kernel', 'core/replica'], packages: ['xstate'] },
-  { files: 'protocols/*/pack.ts', imports: ['protocols/pack.ts', 'features'], packages: [] },
+  { files: 'protocols/*/pack.ts', imports: ['protocols/pack.ts'], packages: [] },
   { files: 'protocols/*/scenarios', imports: ['core/scenario'], packages: [] },
   { files: 'protocols/*/conditions.ts', imports: ['protocols/kit/index.ts', 'core/proof'], packages: [] },
   // Verdicts share no code with the protocol that they judge, only the shapes of its messages.
@@ -126,14 +127,11 @@ export const IMPORT_TABLE = [
       'protocols/*/pack.ts',
       'protocols/kit',
       'registry',
+      'features/*/protocols/*/proof.ts',
     ],
     packages: [],
   },
-  {
-    files: 'session',
-    imports: ['core', 'assembly', 'features'],
-    packages: ['birpc'],
-  },
+  { files: 'session', imports: ['core', 'assembly'], packages: ['birpc'] },
   {
     files: 'explore/explain',
     imports: ['explore', 'core', 'assembly', 'session', 'protocols/kit/small'],
@@ -162,8 +160,20 @@ export const IMPORT_TABLE = [
     packages: [],
   },
   {
+    files: 'features/practice/service/seat.ts',
+    imports: ['features/practice/model', 'core/kernel', 'protocols/kit'],
+    packages: [],
+  },
+  {
     files: 'features/**/ui',
-    imports: ['features', 'app', 'core', 'explore', 'engine/feature-calls.ts', ...APP_IMPORTS],
+    imports: [
+      'features',
+      'app',
+      'core/ledger/bytes/encoding.ts',
+      'explore/page-search/worker-count.ts',
+      'engine/feature-calls.ts',
+      ...APP_IMPORTS,
+    ],
     packages: [...PAGE_PACKAGES, ...EDITOR_PACKAGES, 'zustand', 'topojson-client', 'world-atlas'],
   },
   {
@@ -182,9 +192,9 @@ export const IMPORT_TABLE = [
       'core',
       'assembly',
       'session',
-      'features',
       'registry',
       'features/*/service.ts',
+      'features/*/*/service.ts',
       'features/*/narrator.ts',
       'features/*/scenarios/captions.ts',
       'protocols/*/scenarios/captions.ts',
@@ -219,7 +229,7 @@ export const IMPORT_TABLE = [
   },
   {
     files: 'cli',
-    imports: ['core', 'assembly', 'session', 'explore', 'features', 'registry', 'features/*/cli/commands.ts'],
+    imports: ['core', 'assembly', 'session', 'explore', 'registry', 'features/*/cli/commands.ts'],
     packages: ['node:*', 'workerpool', 'bullmq', 'ioredis'],
   },
   // The service worker is a separate program and shares no code with the page.
@@ -247,7 +257,7 @@ function toPatternSource(entry, star = '([^/]+)') {
   const path = entry
     .replace(' (types)', '')
     .replaceAll('.', '\\.')
-    .replace(/\*\*\/|\*/, (stars) => (stars === '*' ? star : '(?:[^/]+/)+'));
+    .replace(/\*\*\/|\*/g, (stars) => (stars === '*' ? star : '(?:[^/]+/)+'));
   return path.endsWith('\\.ts') || path.endsWith('\\.tsx') ? `${path}$` : `${path}/`;
 }
 

@@ -13,6 +13,9 @@ export const PROTOCOL = /^src\/protocols\/(?!kit\/)([^/]+)\//;
 /** A protocol or a feature, which holds its own tests. */
 const PACK = /^src\/(protocols|features)\/(?!kit\/)[^/]+\//;
 
+/** A part of a feature that is too large to test whole. It captures the feature and the part. */
+const PART = /^src\/features\/(course|teaching|situations(?=\/protocols))\/(?:protocols\/)?([^/]+?)s?\//;
+
 /** The shared tests that have a row for each protocol, with its id in the name. */
 const SHARED_TESTS = [
   'test/golden/trace-hashes',
@@ -27,11 +30,12 @@ const SHARED_TESTS = [
 ];
 
 /**
- * Changed files, and how the paths of their tests begin. `$1` and `$&` refer to the match.
+ * Changed files, and how the paths of their tests begin. `$1` and `$2` refer to the match.
  * @type {readonly (readonly [RegExp, string])[]}
  */
 const TESTS_OF = [
-  [PACK, '$&'],
+  [PART, 'src/features/$1/test/$2'],
+  [/^src\/features\/course\/(lessons|script)\/service/, 'src/features/course/test/lessons.'],
   [/^src\/([^/]+\/[^/]+)\//, 'test/$1'],
   [
     /^src\/(?:app|.*\/ui)\/|^(src\/main\.tsx|index\.html|(vite|playwright)\.config\.ts)$/,
@@ -72,7 +76,8 @@ export function affectedTests(changed, code) {
   const prefixes = changed.flatMap((path) => {
     if (isTest(path)) return [path, 'test/architecture/untimed'];
     if (path.endsWith('.md')) return MANUAL_TESTS;
-    return [...listPrefixes(path), ...(PACK.test(path) ? [] : findNearestTests(path, imports))];
+    const pack = PART.test(path) ? null : PACK.exec(path);
+    return [...listPrefixes(path), ...(pack === null ? findNearestTests(path, imports) : [pack[0]])];
   });
   return [...code.keys()].filter((path) => isTest(path) && prefixes.some((start) => path.startsWith(start)));
 }
@@ -96,7 +101,7 @@ export function affectedRows(changed, kitUsers = []) {
 function listPrefixes(path) {
   return TESTS_OF.flatMap(([pattern, prefix]) => {
     const match = pattern.exec(path);
-    return match === null ? [] : prefix.replace('$&', match[0]).replace('$1', match[1] ?? '');
+    return match === null ? [] : prefix.replace('$1', match[1] ?? '').replace('$2', match[2] ?? '');
   });
 }
 

@@ -142,7 +142,7 @@ function buildParts(
   );
   return [
     ['questions', 'Common questions', <QuestionCards key="" runs={selectCommonRuns(runs)} />],
-    ['proof', titleOfProof(text.protocol), idea],
+    ['proof', titleOfProof(protocol.id), idea],
     ['assumptions', 'Assumptions', <Assumptions key="" />],
     ['lessons', 'Lessons', cards(lessonEntries())],
     ['practice', 'Practice', cards([...practiceEntries(), findSituationEntry(protocol.id)])],
