@@ -9,12 +9,12 @@ import { offlinePlugin } from './scripts/offline.mjs';
 import { codeSplitting, selectPreloads, separateSha512, workersInOneBuild } from './scripts/page/chunks.mjs';
 import { classicScripts } from './scripts/page/classic.mjs';
 import { textExcerpts } from './scripts/page/excerpts.mjs';
+import { featureBuilds } from './scripts/page/features.mjs';
 import { firstScreens } from './scripts/page/first-screens/plugin.mjs';
 import { licencesPlugin, TYPEFACE } from './scripts/page/licences.mjs';
 import { manualPlugin } from './scripts/page/manual/plugin.mjs';
 import { precomputedModules } from './scripts/page/precomputed.mjs';
 import { preloadScript } from './scripts/page/preload.mjs';
-import { workshopModules, workshopPlugin } from './scripts/page/workshop.mjs';
 
 export default defineConfig({
   base: './',
@@ -25,12 +25,12 @@ export default defineConfig({
     separateSha512(),
     textExcerpts(),
     precomputedModules(),
-    workshopPlugin(),
-    licencesPlugin(workshopModules, [TYPEFACE]),
+    featureBuilds.flatMap(({ plugins = [] }) => plugins),
+    licencesPlugin(...featureBuilds.map(({ ownModules }) => ownModules ?? []), [TYPEFACE]),
     manualPlugin(),
     preloadScript(),
     classicScripts(),
-    firstScreens(),
+    featureBuilds.map((build) => build.firstScreens && firstScreens(build.firstScreens)),
     offlinePlugin(),
   ],
   build: {

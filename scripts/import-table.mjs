@@ -69,6 +69,7 @@ const APP_IMPORTS = [
   'features/*/ui/subjects.ts',
   'features/*/ui/index.ts',
   'features/*/ui/entry.tsx',
+  'features/*/ui/links',
 ];
 const ENGINE_IMPORTS = ['core', 'registry', 'assembly', 'session', 'explore'];
 const PAGE_PACKAGES = ['react', 'd3', 'radix-ui', 'lucide-react', 'valibot'];
@@ -202,16 +203,8 @@ export const IMPORT_TABLE = [
     ],
     packages: ['birpc'],
   },
-  {
-    files: 'app/screens',
-    imports: [...APP_IMPORTS, 'app', 'features'],
-    packages: [...PAGE_PACKAGES, 'zustand'],
-  },
-  {
-    files: 'app/shell',
-    imports: [...APP_IMPORTS, 'app', 'features'],
-    packages: PAGE_PACKAGES,
-  },
+  { files: 'app/screens', imports: [...APP_IMPORTS, 'app'], packages: [...PAGE_PACKAGES, 'zustand'] },
+  { files: 'app/shell', imports: [...APP_IMPORTS, 'app'], packages: PAGE_PACKAGES },
   { files: 'app/theme', imports: ['core/kernel (types)'], packages: ['react'] },
   {
     files: 'app',
@@ -234,7 +227,7 @@ export const IMPORT_TABLE = [
   },
   // The service worker is a separate program and shares no code with the page.
   { files: 'sw', imports: [], packages: [] },
-  { files: 'main.tsx', imports: ['*'], packages: ['*'] },
+  { files: 'main.tsx', imports: ['app', 'engine', 'explore'], alone: true, packages: ['*'] },
 ];
 
 /**

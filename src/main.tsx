@@ -7,7 +7,8 @@
 import './app/widgets/shared.css';
 import { type ReactNode, StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { screenForHash } from './app/routes/screens.ts';
+import { featureUis } from './app/routes/features.ts';
+import { SCREEN_FACTS, screenForHash } from './app/routes/screens.ts';
 import { App } from './app/shell/app.tsx';
 import { prepareEmbed } from './app/shell/embed/prepare.ts';
 import { startEmbed } from './app/shell/embed/start.ts';
@@ -26,7 +27,6 @@ import { createLoop } from './app/widgets/canvas/loop.ts';
 import { lazyPart, NotLoaded } from './app/widgets/lazy-part.tsx';
 import { retryLater, watchLoadFailures } from './app/widgets/load-failure.ts';
 import { createEngineClient } from './engine/client.ts';
-import { FIRST_LESSON } from './features/course/path/model/first-lesson.ts';
 import './app/theme/theme.css';
 import './app/theme/screens.css';
 import './app/theme/loading.css';
@@ -83,14 +83,15 @@ function startPage(): void {
   else if (scorm === undefined) {
     // Some screens never ask an engine.
     const loaded = Promise.race([waitForFirstAnswer(store, player.store), waitUntilIdle()]);
-    keepOffline(loaded.then(preloadFirstLesson));
+    keepOffline(loaded.then(preloadNextScreen));
   }
 }
 
 function startScorm(course: string, mount: (start: ReactNode) => void): void {
   const retry = retryLater(() => startScorm(course, mount));
-  void import('./features/teaching/sites/ui/start.tsx').then(
-    ({ startPackage }) => startPackage(course, player.engine).then(mount),
+  const load = [...featureUis.values()].find(({ loadPackage }) => loadPackage)?.loadPackage;
+  void load?.().then(
+    (startPackage) => startPackage(course, player.engine).then(mount),
     (error: unknown) => {
       retry(error);
       show(<NotLoaded />);
@@ -98,9 +99,10 @@ function startScorm(course: string, mount: (start: ReactNode) => void): void {
   );
 }
 
-/** Home's main button opens the first lesson, so its files come before the offline copy. */
-async function preloadFirstLesson(): Promise<void> {
-  if (screenForHash(location.hash) === 'home') await self.quorumscopePreload?.(`#/lesson/${FIRST_LESSON.id}`);
+/** The files of the screen that most visitors open next come before the offline copy. */
+async function preloadNextScreen(): Promise<void> {
+  const next = SCREEN_FACTS.get(screenForHash(location.hash))?.next;
+  if (next !== undefined) await self.quorumscopePreload?.(next);
 }
 
 /** Resolves when an engine has first answered. Until then, the network is left to the first picture. */

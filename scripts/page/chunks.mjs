@@ -6,16 +6,11 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { normalizePath } from 'vite';
 import { fromRoot } from '../run.mjs';
-import {
-  CHECKS,
-  HOME_PROTOCOL,
-  INTRODUCTION,
-  LESSON,
-  OTHER_STARTS,
-  REPLICA,
-  RUN,
-  SANDBOX,
-} from './first-visits.mjs';
+import { featureBuilds } from './features.mjs';
+import { CHECKS, EMBED, HOME_PROTOCOL, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
+
+const JOINED_SCREENS = featureBuilds.flatMap(({ joinedScreen }) => joinedScreen ?? []);
+const OTHER_STARTS = [EMBED, ...featureBuilds.flatMap(({ otherStarts = [] }) => otherStarts)];
 
 /** How the source starts a worker. The development server understands it by itself. */
 const WORKER = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
@@ -120,7 +115,7 @@ export function codeSplitting() {
 const PARTS = /\/src\/app\/(format|parts|routes|store\/hooks|widgets|widgets\/fields)\/[^/?]+$/;
 
 /** The cards of labs and tools. Each is tiny, and Learn would otherwise need a request for each. */
-const CARDS = /\/(ui\/entry|(figures|proofs|situations)\/ui\/entries|(lab|protocol)-entries)\.tsx?$/;
+const CARDS = /\/(ui\/entry|(figures|proofs|situations|workshop)\/ui\/entries|(lab|protocol)-entries)\.tsx?$/;
 
 /** Files that only pass on the exports of others. */
 const BARRELS = /\/(src\/protocols\/kit\/index\.ts|lucide-react\/dist\/esm\/lucide-react\.mjs)$/;
@@ -144,7 +139,7 @@ function createChunkGroups(graph) {
   const protocols = atOnce(...[...inWorkers].filter((id) => /\/src\/protocols\/[^/]+\/index\.ts$/.test(id)));
   const ledgerModules = atOnce('src/assembly/ledger-modules.ts');
   const run = atOnce(...RUN);
-  const lesson = atOnce(...LESSON.page, ...INTRODUCTION.page);
+  const joined = atOnce(...JOINED_SCREENS.flatMap(({ page, early }) => [...page, ...early]));
   const sharedFile = createSharedFiles(graph, [onPage, inWorkers]);
   const isPart = (/** @type {string} */ id) =>
     [...atOnce(id)].every((used) => home.has(used) || (PARTS.test(used) && !inWorkers.has(used)));
@@ -160,7 +155,7 @@ function createChunkGroups(graph) {
     if (/\/node_modules\/(react|react-dom|scheduler)\//.test(id)) return 'react';
     if (home.has(id)) return 'page';
     if (id.includes('/node_modules/lucide-react/') || (PARTS.test(id) && isPart(id)))
-      return lesson.has(id) || id.endsWith('.css') ? 'parts' : 'more-parts';
+      return joined.has(id) || id.endsWith('.css') ? 'parts' : 'more-parts';
     if (homeProtocol.has(id)) return HOME_PROTOCOL;
     if (protocols.has(id) || id.includes('/node_modules/')) return null;
     if (run.has(id)) return 'run';
@@ -170,23 +165,28 @@ function createChunkGroups(graph) {
 }
 
 /**
- * Joins the modules of the sandbox and of a lesson that the same screens and threads need. So no screen loads
- * a module for the sake of another screen.
+ * Joins the modules of the sandbox and of the joined screens that the same screens and threads need. So no
+ * screen loads a module for the sake of another screen.
  * @param {Graph} graph
  * @param {readonly Set<string>[]} threads the modules of the page, and those of its workers
  * @returns {(id: string) => string | null}
  */
 function createSharedFiles(graph, threads) {
   const atOnce = (/** @type {readonly string[]} */ starts) => importedBy(graph, starts, () => false);
-  const sandbox = atOnce([...SANDBOX.page, ...SANDBOX.workers]);
-  const lesson = atOnce([...LESSON.page, ...LESSON.workers]);
-  const screens = graph.getModuleInfo(moduleId('src/app/shell/app.tsx'))?.dynamicallyImportedIds ?? [];
-  const isOther = (/** @type {string} */ id) => !sandbox.has(id) && !lesson.has(id);
+  const joined = [{ ...SANDBOX, name: 'sandbox' }, ...JOINED_SCREENS];
+  const ofJoined = joined.map(({ page, workers }) => atOnce([...page, ...workers]));
+  const loadedBy = (/** @type {string} */ id) => graph.getModuleInfo(id)?.dynamicallyImportedIds ?? [];
+  const featureUis = graph.getModuleInfo(moduleId('src/app/routes/features.ts'))?.importedIds ?? [];
+  const screens = [
+    ...loadedBy(moduleId('src/app/shell/app.tsx')),
+    ...featureUis.flatMap(loadedBy).filter((id) => id.endsWith('-screen.tsx')),
+  ];
+  const isOther = (/** @type {string} */ id) => !ofJoined.some((modules) => modules.has(id));
   const others = [...screens.filter(isOther).map((id) => [id]), ...OTHER_STARTS].map(atOnce);
   const usersOf = (/** @type {string} */ id) =>
-    [sandbox, lesson, ...threads, ...others].map((users) => Number(users.has(id))).join('');
-  const named = Object.entries({ checks: CHECKS, sandbox: SANDBOX.page[0], 'lesson-screen': LESSON.page[0] });
-  const names = new Map(named.map(([name, path = '']) => [usersOf(moduleId(path)), name]));
+    [...ofJoined, ...threads, ...others].map((users) => Number(users.has(id))).join('');
+  const named = [['checks', CHECKS], ...joined.map(({ name, page }) => [name, page[0]])];
+  const names = new Map(named.map(([name = '', path = '']) => [usersOf(moduleId(path)), name]));
   return (id) => {
     if (isOther(id)) return null;
     const users = usersOf(id);

@@ -4,8 +4,10 @@
  */
 import { runnerImport } from 'vite';
 import { ROOT } from '../run.mjs';
+import { moduleId } from './chunks.mjs';
+import { featureBuilds } from './features.mjs';
 
-const MODULES = /\/src\/course\/\w+\/ui\/(contents|headings)\.ts$/;
+const MODULES = featureBuilds.flatMap(({ precomputed = [] }) => precomputed.map(moduleId));
 
 /** @returns {import('vite').Plugin} */
 export function precomputedModules() {
@@ -14,8 +16,8 @@ export function precomputedModules() {
     apply: 'build',
     enforce: 'pre',
     load: {
-      filter: { id: MODULES },
       async handler(id) {
+        if (!MODULES.includes(id)) return null;
         /** @type {{ module: Record<string, unknown> }} */
         const { module } = await runnerImport(id, { root: ROOT, logLevel: 'error' });
         const lines = Object.entries(module).map(([name, value]) => {

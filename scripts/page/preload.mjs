@@ -2,24 +2,11 @@
  * Writes `preload.js`: the code of src/app/shell/preload.ts with the files of each first visit. The lists
  * follow from the modules in first-visits.mjs and from the imports of the built files.
  */
-import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { moduleId } from './chunks.mjs';
 import { classic } from './classic.mjs';
-import {
-  BANK,
-  HOME,
-  HOME_PROTOCOL,
-  INTRODUCTION,
-  LESSON,
-  LISTS,
-  POINT,
-  REPLICA,
-  RUN,
-  SANDBOX,
-} from './first-visits.mjs';
-
-/** @typedef {import('./first-visits.mjs').Starts & { needs: readonly string[] }} List */
+import { featureBuilds } from './features.mjs';
+import { HOME_PROTOCOL, list, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
 
 const TAG = '<script async fetchpriority="high" src="./preload.js"></script>';
 
@@ -58,15 +45,12 @@ export function preloadScript() {
 }
 
 /**
- * The modules of each list. A list comes after those that it needs.
+ * The modules of each list. A list comes after those that it needs, and replaces one of the same name.
  * @param {readonly string[]} ids of all built modules
- * @returns {[string, List][]}
+ * @returns {import('./first-visits.mjs').List[]}
  */
 function listModules(ids) {
-  /** @type {(name: string, needs: string[], starts?: Partial<List>) => [string, List]} */
-  const list = (name, needs, starts) => [name, { needs, page: [], workers: [], ...starts }];
   const protocols = ids.flatMap((id) => /\/src\/protocols\/([^/]+)\/pack\.ts$/.exec(id)?.[1] ?? []).sort();
-  const lessons = ids.filter((id) => id.endsWith('.lesson.txt?raw&single')).sort();
   const packs = protocols.map((id) =>
     list(id, ['run'], { workers: [`src/protocols/${id}/index.ts`, `src/protocols/${id}/pack.ts`] }),
   );
@@ -74,30 +58,14 @@ function listModules(ids) {
     const captions = moduleId(`src/protocols/${id}/scenarios/captions.ts`);
     return list(`#/${id}/`, ['sandbox screen', id], { workers: ids.includes(captions) ? [captions] : [] });
   });
-  const texts = lessons.map((id) => {
-    const name = posix.basename(id).split('.')[0];
-    if (name === INTRODUCTION.id) {
-      const starts = { page: [id, ...INTRODUCTION.page], workers: INTRODUCTION.workers };
-      return list(`#/lesson/${name}`, ['lesson screen', HOME_PROTOCOL], starts);
-    }
-    const [head = '', firstStep = ''] = readFileSync(id.replace(/\?.*/, ''), 'utf8').split(/^## /m);
-    const [, protocol = ''] = /^protocol: (\S+)/m.exec(head) ?? [];
-    const screen = /^show: ring and accounts/m.test(firstStep) ? 'bank lesson' : 'lesson screen';
-    const needs = [screen, ...protocols.filter((known) => known === protocol)];
-    return list(`#/lesson/${name}`, needs, { page: [id], workers: [POINT] });
-  });
   return [
     list('run', [], { workers: [...RUN, REPLICA] }),
-    list('#/', ['run'], HOME),
-    ...Object.entries(LISTS).map(([name, screen]) => list(`#/${name}`, [], { page: [screen] })),
     list('sandbox screen', ['run'], SANDBOX),
-    list('lesson screen', ['run'], LESSON),
-    list('#/learn', [], { page: ['src/features/course/pages/ui/learn-screen.tsx'] }),
-    list('bank lesson', ['lesson screen'], BANK),
     ...packs,
     ...links,
     list('#/sandbox', [`#/${HOME_PROTOCOL}/`]),
-    ...texts,
+    list('#/', ['#/sandbox']),
+    ...featureBuilds.flatMap(({ listVisits }) => listVisits?.(ids, protocols) ?? []),
   ];
 }
 
@@ -119,7 +87,7 @@ function listFiles(chunks) {
   const inHtml = filesOf(['src/main.tsx']);
   /** @type {Map<string, string[]>} */
   const covered = new Map();
-  const lists = listModules(chunks.flatMap(({ moduleIds }) => moduleIds)).map(([name, list]) => {
+  const lists = listModules(chunks.flatMap(({ moduleIds }) => moduleIds)).map(({ name, ...list }) => {
     const had = [...inHtml, ...list.needs.flatMap((needed) => covered.get(needed) ?? [])];
     const files = filesOf([...list.page, ...list.workers]).filter((file) => !had.includes(file));
     const modules = filesOf(list.page).filter((file) => files.includes(file) && file.endsWith('.js'));

@@ -1,4 +1,6 @@
-/** What `show:` may name in a lesson or a challenge. src/app/lab/shown.tsx draws each one. */
+/**
+ * What `show:` may name in a lesson or a challenge. src/features/course/picture/ui/shown.tsx draws each one.
+ */
 import { labs } from '../registry/features.ts';
 
 export const shownNames: readonly string[] = [

@@ -96,7 +96,8 @@ describe('the documents', () => {
 
   test('a folder imports only those above it in the map', () => {
     const layerOf = (path: string) => layers.indexOf(path.split(/[/ ]/)[0]);
-    const downwards = IMPORT_TABLE.flatMap(({ files, imports }) =>
+    // The composition root stands above all layers.
+    const downwards = IMPORT_TABLE.filter(({ files }) => files !== 'main.tsx').flatMap(({ files, imports }) =>
       imports
         .filter((to) => !to.startsWith('features') && layerOf(to) > layerOf(files))
         .map((to) => `${files} → ${to}`),

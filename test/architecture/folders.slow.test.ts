@@ -36,7 +36,7 @@ test('the folders of the page have no cycle, at any depth', () => {
   expect(circles).toEqual([]);
 });
 
-test.each(['src/core', 'src/explore', 'src/features/course', 'src/features/teaching'])(
+test.each(['src/core', 'src/explore', 'src/features', 'src/features/course', 'src/features/teaching'])(
   'the folders of %s have no cycle',
   (folder) => {
     expect(onCircles(folder, sources)).toEqual([]);

@@ -1,7 +1,7 @@
 /**
- * Writes copies of Home and of the introduction's first step into `index.html`, and the script that shows
- * them (src/app/shell/first-screen/). To make a copy, it runs the built page itself in Node, so it needs to
- * know none of the components.
+ * Writes copies of the first screens that a feature names into `index.html`, and the feature's script that
+ * shows them. To make a copy, it runs the built page itself in Node, so it needs to know none of the
+ * components.
  */
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,20 +9,19 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { fromRoot } from '../../run.mjs';
 import { classic } from '../classic.mjs';
-import { INTRODUCTION } from '../first-visits.mjs';
 import { usedStyles } from './styles.mjs';
 
 /** @typedef {{ hash: string, html: string, sheets: string[] }} Copy */
 
-const HASHES = ['#/', `#/lesson/${INTRODUCTION.id}`];
 const SCRIPT = 'first-screen.js';
 const SHEETS = /<link rel="stylesheet"[^>]*>/g;
 
 /**
  * It must follow `classicScripts()`, whose script it runs.
+ * @param {NonNullable<import('../features.mjs').FeatureBuild['firstScreens']>} screens
  * @returns {import('vite').Plugin}
  */
-export function firstScreens() {
+export function firstScreens(screens) {
   return {
     name: 'first-screens',
     apply: 'build',
@@ -38,12 +37,12 @@ export function firstScreens() {
             this.warn(`The first screen of ${hash} was left out: ${error.stack}`);
             return [];
           });
-        const copies = (await Promise.all(HASHES.map(tryRender))).flat();
+        const copies = (await Promise.all(screens.hashes.map(tryRender))).flat();
         const typeface = Object.keys(bundle).find((name) => name.endsWith('.woff2'));
         const page = join(dir, 'index.html');
         const html = addRequests(readFileSync(page, 'utf8'), `${base}${typeface}`);
-        writeFileSync(page, addCopies(html, copies));
-        const code = await classic({ input: fromRoot('src/app/shell/first-screen/main.ts') });
+        writeFileSync(page, addCopies(html, copies, screens.styles));
+        const code = await classic({ input: fromRoot(screens.script) });
         writeFileSync(join(dir, SCRIPT), code);
       },
     },
@@ -78,13 +77,13 @@ function addRequests(html, typeface) {
 
 /**
  * The copies come last, so they arrive while the browser waits for the answers to its first requests.
- * @type {(html: string, copies: readonly Copy[]) => string}
+ * @type {(html: string, copies: readonly Copy[], ownStyles: string) => string}
  */
-function addCopies(html, copies) {
+function addCopies(html, copies, ownStyles) {
   const screens = copies.map((copy) => `<template data-hash="${copy.hash}">${copy.html}</template>`).join('');
   const sheets = new Set(copies.flatMap((copy) => copy.sheets));
   const used = usedStyles([...sheets].join(''), screens).replaceAll(':root', '.copy');
-  const own = readFileSync(fromRoot('src/app/shell/first-screen/copy.css'), 'utf8');
+  const own = readFileSync(fromRoot(ownStyles), 'utf8');
   const styles = `<style>${used}${own.replace(/\/\*.*?\*\/|\n */gs, '')}</style>`;
   return html.replace('</body>', () => `<template id="first-screens">${styles}${screens}</template></body>`);
 }

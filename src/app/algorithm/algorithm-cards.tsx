@@ -1,4 +1,5 @@
 /** The sandbox's listing, in which the rules can be changed, and the answer that then covers the stage. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { listLines, listPhrases } from '../../core/text/listing.ts';
 import { formatCount } from '../../core/text/names.ts';
@@ -15,6 +16,7 @@ import { CloseButton } from '../widgets/close-button.tsx';
 import { Loading } from '../widgets/loading.tsx';
 import { ALGORITHM_BUTTON, selectHasChangedRules } from './algorithm-button.tsx';
 import { Answer } from './answer/answer.tsx';
+import { proofLinks } from './answer/proof-links.ts';
 import { RunningListing } from './running-listing.tsx';
 import { useAlgorithm } from './use-algorithm.ts';
 import './algorithm-cards.css';
@@ -77,8 +79,10 @@ export function AlgorithmCards({ isAlone }: { readonly isAlone: boolean }): Reac
                 </LinkButton>
               )}{' '}
               {whyFixed ?? (!isChanged && suggestChange(info, algorithm))}{' '}
-              {!isChanged && hasProof(info.protocol.id) && (
-                <a href={`#/proof/${info.protocol.id}`}>Why is it safe?</a>
+              {!isChanged && proofLinks && hasProof(info.protocol.id) && (
+                <a href={proofLinks.hashOfProof({ protocol: info.protocol.id, without: [] })}>
+                  Why is it safe?
+                </a>
               )}
             </p>
           )}

@@ -4,7 +4,8 @@ import { NAV_PAGES, type NavPage } from '../routes/screens.ts';
 import { useTitle } from '../widgets/use-title.ts';
 
 interface BreadcrumbsProps {
-  readonly navPage: NavPage;
+  /** Null for a screen that belongs under no link of the bar. */
+  readonly navPage: NavPage | null;
   readonly here: string;
   /** The language of `here`. */
   readonly language?: string | undefined;
@@ -18,13 +19,20 @@ interface BreadcrumbsProps {
 
 export function Breadcrumbs({ navPage, here, language, up, children }: BreadcrumbsProps) {
   useTitle(here, language);
+  const label = navPage && NAV_PAGES[navPage];
+  const above = up ?? (label ? { label, hash: `#/${navPage}` } : null);
   return (
     <div className="crumbs flex-line">
       <nav aria-label="You are here">
-        <a href={up?.hash ?? `#/${navPage}`} lang={up?.language}>
-          {up?.label ?? NAV_PAGES[navPage]}
-        </a>{' '}
-        › {language ? <span lang={language}>{here}</span> : here}
+        {above && (
+          <>
+            <a href={above.hash} lang={up?.language}>
+              {above.label}
+            </a>{' '}
+            ›{' '}
+          </>
+        )}
+        {language ? <span lang={language}>{here}</span> : here}
       </nav>
       {children}
     </div>

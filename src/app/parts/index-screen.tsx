@@ -12,18 +12,21 @@ interface IndexProps {
   readonly action?: ReactNode;
   /** The names that its address may have in the query. */
   readonly settings?: readonly string[];
+  /** True if the screen checks the rest of its path itself. */
+  readonly hasParts?: true;
   readonly children?: ReactNode;
 }
 
-export function IndexScreen({ navPage, says, action, settings, children }: IndexProps) {
-  useTitle(NAV_PAGES[navPage]);
+export function IndexScreen({ navPage, says, action, settings, hasParts, children }: IndexProps) {
+  const title = NAV_PAGES[navPage] ?? '';
+  useTitle(title);
   const [, part] = /^#\/\w+\/?(.*)$/.exec(usePath(settings)) ?? [];
-  if (part && navPage !== 'learn') return <UnknownAddress />;
+  if (part && !hasParts) return <UnknownAddress />;
   return (
     <main className="reading">
       <header className="index-head">
         <div>
-          <h1>{NAV_PAGES[navPage]}</h1>
+          <h1>{title}</h1>
           <p className="lead">{says}</p>
         </div>
         {action}

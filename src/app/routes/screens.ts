@@ -1,65 +1,70 @@
 /** Which screen an address shows. Each screen reads the rest of its address itself. */
 
 import { CUSTOM_ANSWER } from '../../explore/custom/text/news.ts';
-import { parseLabId } from './labs.ts';
+import { featureScreens, labPages, parseLabId, type ScreenFacts } from './features.ts';
 import { useMistakes } from './mistake.ts';
 import { parseProtocolPlace } from './protocol-place.ts';
+import { ROOT } from './root.ts';
 import { useHash } from './use-route.ts';
 
-/** The links of the bar, in their order. Each has the address `#/ID`. */
-export const NAV_PAGES = {
-  learn: 'Learn',
-  challenges: 'Challenges',
-  labs: 'Labs',
-  sandbox: 'Sandbox',
-  teach: 'Teach',
-} as const;
+/** The name of a screen. */
+export type Screen = string;
+/** The name of a screen that has a link in the bar. */
+export type NavPage = string;
 
-export type NavPage = keyof typeof NAV_PAGES;
-export type Screen =
-  | NavPage
-  | 'home'
-  | 'lesson'
-  | 'challenge'
-  | 'course'
-  | 'write'
-  | 'lab'
-  | 'protocol'
-  | 'practice'
-  | 'workshop'
-  | 'proof'
-  | 'terms'
-  | 'manual'
-  | 'figure'
-  | 'situation'
-  | 'assign'
-  | 'grade'
-  | 'embed'
-  | 'quiz'
-  | 'unknown'
-  | 'own';
+/** The screens that are found by their addresses. */
+const ADDRESSED = new Map<Screen, ScreenFacts>([
+  ['sandbox', { bar: { title: 'Sandbox', order: 40 }, help: 'experiment/sandbox', namesReplicas: true }],
+  ['terms', { help: 'learn/glossary' }],
+  ['manual', {}],
+  ...featureScreens,
+]);
+if (labPages.size > 0) ADDRESSED.set('labs', { bar: { title: 'Labs', order: 30 } });
+
+export const SCREEN_FACTS = new Map<Screen, ScreenFacts>([
+  ...ADDRESSED,
+  ['lab', { under: 'labs' }],
+  ['protocol', { namesReplicas: true }],
+  ['own', { help: 'experiment/your-own-protocol' }],
+]);
+
+/** The titles of the bar's links, in their order. Each has the address `#/NAME`. */
+export const NAV_PAGES: Readonly<Record<NavPage, string>> = Object.fromEntries(
+  [...ADDRESSED]
+    .flatMap(([name, { bar }]) => (bar === undefined ? [] : { name, ...bar }))
+    .sort((a, b) => a.order - b.order)
+    .map(({ name, title }) => [name, title]),
+);
 
 /** Opens the sandbox with the session that waits there. */
 export const SANDBOX = '#/sandbox';
 
 /** The sandbox gets every other address that may name a run, until it finds that one is unknown. */
 export function screenForHash(hash: string): Screen {
-  if (/^(#?\/?|#\/\?.*)$/.test(hash)) return 'home';
+  if (ROOT.test(hash)) return findByAddress(hash) ?? 'sandbox';
   if (hash === useMistakes.getState().unknown) return 'unknown';
   if (hash === CUSTOM_ANSWER) return 'own';
   // The first run of a protocol file, which may have the name of a screen.
   if (/^#\/([^/?]+)\/\1-first(\?|$)/.test(hash)) return 'sandbox';
   if (parseLabId(hash) !== null) return 'lab';
-  const [, first = '', rest = ''] = /^#\/([^/?]+)\/?(.*)$/.exec(hash) ?? [];
-  if (first === 'teach' && /^grade\b/.test(rest)) return 'grade';
-  if (first === 'teach' && /^embed\/?(\?|$)/.test(rest)) return 'embed';
-  if (first === 'teach' && /^quiz\/?(\?|$)/.test(rest)) return 'quiz';
-  if (isNavPage(first) || first === 'practice' || first === 'workshop' || first === 'situation') return first;
-  if ((first === 'lesson' || first === 'challenge' || first === 'figure') && rest !== '') return first;
-  if (first === 'terms' || first === 'course' || first === 'assign' || first === 'write') return first;
-  if (first === 'proof' || first === 'manual') return first;
+  const [, first = ''] = /^#\/([^/?]+)/.exec(hash) ?? [];
+  const screen = findByAddress(hash) ?? findByName(first);
+  if (screen !== undefined) return screen;
   if (parseProtocolPlace(hash) !== null) return 'protocol';
   return mayNameRun(first) ? 'sandbox' : 'unknown';
+}
+
+function findByAddress(hash: string): Screen | undefined {
+  return [...ADDRESSED].find(([, { address }]) => address?.test(hash))?.[0];
+}
+
+function findByName(first: string): Screen | undefined {
+  return [...ADDRESSED].find(([name, { address }]) => address === undefined && name === first)?.[0];
+}
+
+/** True if the address opens the sandbox, and names no run. */
+export function isBareSandbox(hash: string): boolean {
+  return hash === SANDBOX || ROOT.test(hash);
 }
 
 /** The address of a run begins with its protocol, or with the id of a scenario, which is never one word. */
@@ -76,31 +81,7 @@ export function useScreen(): Screen {
 
 /** The link of the bar that is marked on a screen. */
 export function navPageOf(screen: Screen): NavPage | null {
-  const behind = {
-    home: null,
-    protocol: 'learn',
-    practice: 'learn',
-    workshop: 'learn',
-    proof: 'learn',
-    terms: 'learn',
-    figure: 'learn',
-    lesson: 'learn',
-    course: 'learn',
-    write: 'teach',
-    challenge: 'challenges',
-    lab: 'labs',
-    assign: 'teach',
-    grade: 'teach',
-    embed: 'teach',
-    quiz: 'teach',
-    situation: 'learn',
-    own: null,
-    manual: null,
-    unknown: null,
-  } as const;
-  return isNavPage(screen) ? screen : behind[screen];
-}
-
-function isNavPage(name: string): name is NavPage {
-  return Object.hasOwn(NAV_PAGES, name);
+  const isAbove = ([name, { bar }]: [Screen, ScreenFacts]) =>
+    bar !== undefined && (name === screen || bar.marks?.includes(screen));
+  return SCREEN_FACTS.get(screen)?.under ?? [...ADDRESSED].find(isAbove)?.[0] ?? null;
 }

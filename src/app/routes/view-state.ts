@@ -10,7 +10,7 @@ import { isTool, type SideView } from '../store/state/side.ts';
 import { selectCursor, type UiState, type UiStore } from '../store/state/state.ts';
 import { isLabOverlay } from '../store/state/tools.ts';
 import { formatBesideParam } from './beside-link.ts';
-import { availableOverlays } from './labs.ts';
+import { availableOverlays } from './features.ts';
 import { type LinkedView, NOWHERE } from './place.ts';
 import { encodeSessionHash, toSessionFile } from './session-link.ts';
 

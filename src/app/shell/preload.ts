@@ -11,7 +11,7 @@ export interface Files {
   readonly others: readonly string[];
 }
 
-/** By the name of a screen, by the id of a protocol, and by the address of a lesson. */
+/** By the name of a screen, by the id of a protocol, and by an address. */
 export type FileLists = Readonly<Record<string, Files & { readonly needs: readonly string[] }>>;
 
 declare global {
@@ -30,7 +30,7 @@ export function listsFor(hash: string, lists: FileLists): readonly Files[] {
   // A session in a link is compressed, so its protocol is not known yet.
   if (/^#\d+\./.test(hash)) return withNeeds('sandbox screen');
   if (second === undefined) return withNeeds(`#/${first}`);
-  return withNeeds(first === 'lesson' ? `#/lesson/${second}` : `#/${first}/`);
+  return [...withNeeds(`#/${first}/`), ...withNeeds(`#/${first}/${second}`)];
 }
 
 /** True if the address alone says which screen to prepare. */

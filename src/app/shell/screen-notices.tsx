@@ -4,9 +4,9 @@
  */
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { isKeptInBrowser } from '../../features/course/path/ui/stored.ts';
+import type { SavedWork } from '../routes/features.ts';
 import { useMistakes } from '../routes/mistake.ts';
-import type { Screen } from '../routes/screens.ts';
+import { SCREEN_FACTS, type Screen } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';
 import { BLOCKED, fullText, useLocalTrouble } from '../storage/local.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
@@ -14,33 +14,10 @@ import { useOffline } from '../store/state/offline.ts';
 import { type LocalFailure, useSettingTrouble } from '../store/state/web-storage.ts';
 import { Button } from '../widgets/button.tsx';
 import { InNoticePlace } from '../widgets/notice-place.tsx';
-import { lookForUpdate } from './offline/start.ts';
 
-interface SavedNotice {
-  readonly what: string;
-  readonly advice: string;
-}
-
-const PROGRESS: SavedNotice = {
-  what: 'your progress',
-  advice: 'export your progress in Learn before you leave.',
-};
-
-const DRAFTS: SavedNotice = { what: 'drafts', advice: 'save your draft as a file before you leave.' };
+type SavedNotice = Pick<SavedWork, 'what' | 'advice'>;
 
 const SETTINGS: SavedNotice = { what: 'your settings', advice: 'your choice lasts until you leave.' };
-
-/** What each screen saves. The sandbox saves in the database, and has a notice of its own. */
-const SAVED: Partial<Record<Screen, SavedNotice>> = {
-  learn: { ...PROGRESS, advice: 'export your progress below before you leave.' },
-  lesson: PROGRESS,
-  challenges: PROGRESS,
-  challenge: PROGRESS,
-  course: PROGRESS,
-  practice: PROGRESS,
-  write: DRAFTS,
-  workshop: DRAFTS,
-};
 
 const AWAITED = {
   none: 'Checking whether this link needs a newer version of Quorumscope …',
@@ -48,26 +25,18 @@ const AWAITED = {
   ready: 'This version of Quorumscope cannot open your link, but a newer one is ready.',
 };
 
-const BEFORE_GRADING = {
-  loading:
-    'A newer version is loading. Wait for it before you grade, because your students may have used it.',
-  ready:
-    'Reload before you grade, because your students may have used the newer version. Then add your files.',
-};
-
 export function ScreenNotices({ screen }: { readonly screen: Screen }) {
   const hash = useHash();
   const mistake = useMistakes(({ unread, sentence }) => (unread === hash ? sentence : null));
-  const saved = isKeptInBrowser() ? SAVED[screen] : undefined;
+  const saved = SCREEN_FACTS.get(screen)?.saves;
   const waitingHash = useOffline((state) => state.waitingHash);
   // A screen that has only ignored a part of its address stays in use.
   if (waitingHash === hash && mistake === null) return <AwaitedVersion />;
   return (
     <>
       {mistake !== null && <Line key={hash} about="Address" text={mistake} />}
-      {screen === 'grade' && <GradingUpdate />}
       <UnopenedFile key={`file ${hash.split('?')[0]}`} />
-      {saved === undefined ? <SettingWarning /> : <StorageWarning {...saved} />}
+      {saved?.isInBrowser() ? <StorageWarning {...saved} /> : <SettingWarning />}
     </>
   );
 }
@@ -85,19 +54,6 @@ function AwaitedVersion(): ReactNode {
         </Button>
       )}
     </div>
-  );
-}
-
-/** Grade looks for a newer version when it opens, because students may already be using one. */
-function GradingUpdate(): ReactNode {
-  const update = useOffline((state) => state.update);
-  useEffect(() => void lookForUpdate(), []);
-  if (update === 'none') return null;
-  return (
-    <aside className="screen-notice" aria-label="Update">
-      <p role="status">{BEFORE_GRADING[update]}</p>
-      {update === 'ready' && <Button onClick={() => location.reload()}>Reload the page</Button>}
-    </aside>
   );
 }
 

@@ -33,7 +33,8 @@ export function RecentList({ before, onOpened }: RecentProps) {
   const open = useUi(({ info }) => info && JSON.stringify(toSessionFile(info)));
   const mayBeDeleted = useMayBeDeleted();
   const onOpen = async (record: SessionRecord) => {
-    if (record.file.startsWith('#/situation/')) {
+    // A screen that keeps all of its state in its address saves only that.
+    if (record.file.startsWith('#/')) {
       location.assign(record.file);
       return onOpened();
     }

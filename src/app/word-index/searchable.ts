@@ -68,3 +68,10 @@ export function weigh(place: Searchable, protocols: readonly string[]): number {
   const kindWeight = kind === 'scenario' ? scenario : WEIGHTS[kind];
   return kindWeight * courseWeight * (protocols.includes(protocol) ? own : other);
 }
+
+export function asKind(
+  kind: Searchable['kind'],
+  entries: readonly Omit<Searchable, 'kind'>[],
+): readonly Searchable[] {
+  return entries.map((entry) => ({ ...entry, kind }));
+}

@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { isKept } from '../../../scripts/offline.mjs';
 import { buildManual } from '../../../scripts/page/manual/site.mjs';
 import { parseManualHash } from '../../../src/app/manual/address.ts';
-import { findHelpPage, HELP_PAGES } from '../../../src/app/manual/help.ts';
-import { labPages } from '../../../src/app/routes/labs.ts';
+import { findHelpPage } from '../../../src/app/manual/help.ts';
+import { labPages } from '../../../src/app/routes/features.ts';
 import { abouts } from '../../../src/app/routes/protocols.ts';
 import { questionHash } from '../../../src/app/routes/scenario-hash.ts';
-import { screenForHash } from '../../../src/app/routes/screens.ts';
+import { SCREEN_FACTS, screenForHash } from '../../../src/app/routes/screens.ts';
 import { listManualPlaces } from '../../../src/app/shell/search/manual-places.ts';
 import { createSearch } from '../../../src/app/shell/search/ranking.ts';
 import { isInScorm } from '../../../src/features/teaching/sites/model/packages.ts';
@@ -64,7 +64,8 @@ describe('the real manual', () => {
 
   it('has the help of every screen, lab and protocol', () => {
     const own = [...labPages.keys(), ...abouts.keys()].map((name) => findHelpPage(`#/${name}`));
-    expect([...Object.values(HELP_PAGES), ...own].filter((id) => !ids.includes(id))).toEqual([]);
+    const pages = [...SCREEN_FACTS.values()].flatMap(({ help }) => help ?? []);
+    expect([findHelpPage('#/'), ...pages, ...own].filter((id) => !ids.includes(id))).toEqual([]);
     expect(own.filter((id) => !/^(labs|protocols)\//.test(id))).toEqual([]);
     expect(findHelpPage('#/pbft?part=rules')).toBe('protocols/pbft');
     expect(findHelpPage('#/pbft/primary-crash?at=4')).toBe('experiment/sandbox');

@@ -1,11 +1,11 @@
 /** How ring, board and caption follow the focus of a step. */
 import { expect, it } from 'vitest';
 import { fitGrid, withoutColumns } from '../../../src/app/board/grid/fit.ts';
-import { TextWithNames } from '../../../src/app/picture/focus/named.tsx';
 import { Figures } from '../../../src/app/stage/figures.tsx';
 import { byFocus } from '../../../src/app/stage/messages/in-focus.ts';
 import type { MessageMark } from '../../../src/app/stage/messages/mark.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
+import { TextWithNames } from '../../../src/features/course/picture/ui/named.tsx';
 import type { StepFocus } from '../../../src/session/frames/step-focus.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { markup } from '../../support/app/render.ts';

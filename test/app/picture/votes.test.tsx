@@ -1,7 +1,7 @@
 /** The table of votes for two rival values, on the real engine. */
 import { expect, it } from 'vitest';
-import { findVoteSplit, Votes } from '../../../src/app/picture/votes/votes.tsx';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { findVoteSplit, Votes } from '../../../src/features/course/picture/ui/votes.tsx';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { markup, textOf } from '../../support/app/render.ts';

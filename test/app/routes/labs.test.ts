@@ -1,7 +1,7 @@
 /** The page finds the labs by their folders, and must find those of the registry. */
 import { expect, it } from 'vitest';
+import { featureUis, labPages, parseLabId } from '../../../src/app/routes/features.ts';
 import { labEntries } from '../../../src/app/routes/lab-entries.ts';
-import { labPages, labUis, parseLabId } from '../../../src/app/routes/labs.ts';
 import { shownNames } from '../../../src/assembly/figures.ts';
 import { labs, pathsOf } from '../../../src/registry/features.ts';
 
@@ -31,7 +31,7 @@ it('gives a lab the addresses that begin with its path', () => {
 });
 
 it('has a figure on the page for each name that a lesson may show, and no name twice', () => {
-  const drawn = [...labUis.values()].flatMap(({ figures = {} }) => Object.keys(figures));
+  const drawn = [...featureUis.values()].flatMap(({ figures = {} }) => Object.keys(figures));
   const general = ['ring', 'board', 'both', 'votes', 'ring and votes', 'diagram', 'loop', 'majorities'];
   expect(shownNames.toSorted()).toEqual([...new Set([...general, ...drawn])].sort());
 });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { defineRoute, numberAmong, settingNames, wordAmong } from '../../../src/app/routes/route.ts';
-import { routes } from '../../../src/app/routes/routes.ts';
+import { routes } from '../../../src/features/course/path/ui/routes.ts';
 
 it.each([
   ['lesson', '#/lesson/one-decision', { lesson: 'one-decision' }],

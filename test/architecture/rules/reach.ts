@@ -14,8 +14,8 @@ export const ENTRIES = [
   'src/cli/simulate.ts',
   'src/sw/sw.ts',
   'src/app/shell/preload.ts',
-  'src/app/shell/first-screen/main.ts',
-  'src/app/shell/first-screen/copy.css',
+  'src/features/course/first-screen/ui/main.ts',
+  'src/features/course/first-screen/ui/copy.css',
   'src/app/shell/embed/element.ts',
 ];
 

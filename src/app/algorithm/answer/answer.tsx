@@ -11,7 +11,6 @@ import { valueColour } from '../../format/value-colours.ts';
 import { AttackTableView } from '../../lab/attack/table.tsx';
 import type { AttackSearch } from '../../lab/attack/use-search.ts';
 import { GroupsDrawing } from '../../parts/groups-drawing.tsx';
-import { proofHash } from '../../routes/proof-route.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
@@ -22,6 +21,7 @@ import { NotLoaded } from '../../widgets/lazy-part.tsx';
 import { Loading } from '../../widgets/loading.tsx';
 import { useNamed } from '../../widgets/names.ts';
 import { ConditionList } from './condition-list.tsx';
+import { proofLinks } from './proof-links.ts';
 import {
   createQuestion,
   findCover,
@@ -115,8 +115,8 @@ function Card({ answer, topic, onShowStage }: CardProps): ReactNode {
           </Button>
         )}
         <Button onClick={tryIt}>Try it yourself</Button>
-        {isCoveredByProof(answer) && (
-          <a className="button quiet" href={proofHash(listChanges(answer))}>
+        {proofLinks && isCoveredByProof(answer) && (
+          <a className="button quiet" href={proofLinks.hashOfProof(listChanges(answer))}>
             The whole proof
           </a>
         )}

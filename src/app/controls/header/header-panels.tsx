@@ -1,8 +1,8 @@
 /** The panels below the header's buttons. They load with their forms when the first one is opened. */
-import { PencilLine } from 'lucide-react';
+
 import type { ComponentProps, ReactNode } from 'react';
 import type { ListedRun } from '../../../session/questions/prepared-runs.ts';
-import { situationProtocols } from '../../routes/protocols.ts';
+import type { ButtonLinks } from '../../routes/links.ts';
 import { useRuns } from '../../store/hooks/use-catalogue.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { OPENING } from '../../store/state/opening.ts';
@@ -13,6 +13,11 @@ import { RivalsForm } from '../operations/rivals-form.tsx';
 import { SettingsForm } from '../settings/settings-form.tsx';
 import { ScenarioList } from './scenario-list.tsx';
 
+const buttons = import.meta.glob<ButtonLinks>('../../../features/*/ui/links/scenarios.tsx', {
+  eager: true,
+  import: 'links',
+});
+
 type PanelProps = ComponentProps<typeof DropDownPanel>;
 
 export function ScenarioPanel(props: PanelProps): ReactNode {
@@ -20,7 +25,6 @@ export function ScenarioPanel(props: PanelProps): ReactNode {
   const info = useUi((state) => state.info);
   const { open, showQuestion } = useActions();
   if (entries === null) return null;
-  const protocol = situationProtocols.find(({ id }) => id === info?.protocol.id) ?? situationProtocols[0];
   const choose = async ({ id, source, questions: [shown = ''] }: ListedRun): Promise<void> => {
     // The filter leaves a run only the question that fits best, which may be its second.
     const isSecond = entries.some((run) => run.source === source && run.questions[1] === shown);
@@ -37,11 +41,9 @@ export function ScenarioPanel(props: PanelProps): ReactNode {
         current={info?.scenario.id ?? ''}
         onChoose={choose}
       >
-        {protocol && (
-          <a className="button primary" href={`#/situation/${protocol.id}`}>
-            <PencilLine size={16} /> Set up your own situation
-          </a>
-        )}
+        {Object.entries(buttons).map(([file, { Button }]) => (
+          <Button key={file} />
+        ))}
       </ScenarioList>
     </DropDownPanel>
   );

@@ -6,7 +6,7 @@ import { shortenName } from '../../../core/text/display-names.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { Guarantees } from '../../guarantees/guarantees.tsx';
 import { NoticeFor } from '../../parts/notice-for.tsx';
-import { availableOverlays } from '../../routes/labs.ts';
+import { availableOverlays } from '../../routes/features.ts';
 import { isUnchanged } from '../../routes/session-link.ts';
 import { useCatalogue, useRuns } from '../../store/hooks/use-catalogue.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';

@@ -16,7 +16,7 @@ import {
   livenessStatus,
   safetyStatus,
 } from '../../guarantees/status.ts';
-import { labUis } from '../../routes/labs.ts';
+import { featureUis } from '../../routes/features.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useEnding } from '../../store/hooks/use-ending.ts';
 import { useCursor, useEngine, useUi } from '../../store/hooks/use-store.ts';
@@ -113,7 +113,7 @@ function orderTopics(moment: JudgedMoment): readonly GuaranteeTopic[] {
 function VerdictLinks(run: { readonly protocol: string; readonly bugs: readonly string[] }) {
   // These links carry planted bugs, but no options.
   const losesThresholds = useUi(({ info }) => info?.setsThresholds === true);
-  const offered = [...labUis.values()].flatMap((ui) => ui.besideVerdicts?.(run) ?? []);
+  const offered = [...featureUis.values()].flatMap((ui) => ui.besideVerdicts?.(run) ?? []);
   return offered.map(({ text, hash }) => (
     <p key={hash}>
       <a className="button" href={hash}>

@@ -1,6 +1,6 @@
 /** The page of a lab. It loads when it is first shown. */
 
-import { labPages, parseLabId } from '../../routes/labs.ts';
+import { labPages, parseLabId } from '../../routes/features.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { lazyScreen } from '../../widgets/lazy-part.tsx';
 

@@ -2,8 +2,8 @@
 import { useEffect } from 'react';
 import { Cards } from '../../parts/cards.tsx';
 import { IndexScreen } from '../../parts/index-screen.tsx';
+import { labPages } from '../../routes/features.ts';
 import { labEntries } from '../../routes/lab-entries.ts';
-import { labPages } from '../../routes/labs.ts';
 
 export function LabsScreen() {
   useEffect(() => void loadLabs(), []);

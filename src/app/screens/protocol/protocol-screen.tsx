@@ -2,6 +2,7 @@
  * The page of a protocol, which a course links to: how it works beside a live run, and the details
  * below them. Each run and each part has an address.
  */
+
 import { useId } from 'react';
 import type { About } from '../../../protocols/about.ts';
 import type { ListedRun } from '../../../session/questions/prepared-runs.ts';
@@ -16,6 +17,7 @@ import { replaceAddress } from '../../routes/history.ts';
 import { useUnread } from '../../routes/mistake.ts';
 import { type ProtocolPlace, parseProtocolPlace, protocolHash } from '../../routes/protocol-place.ts';
 import { abouts } from '../../routes/protocols.ts';
+import { navPageOf } from '../../routes/screens.ts';
 import { useHash, usePath } from '../../routes/use-route.ts';
 import { useRuns } from '../../store/hooks/use-catalogue.ts';
 import { selectMainPart } from '../../store/hooks/use-description.ts';
@@ -67,7 +69,7 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
   return (
     <main className="protocol" aria-busy={!isOpen}>
       <div className="protocol-first flex-column" id="run" tabIndex={-1}>
-        <Breadcrumbs navPage="learn" here={about.title}>
+        <Breadcrumbs navPage={navPageOf('protocol')} here={about.title}>
           {chosen && (
             <RunChoice
               runs={runs}

@@ -3,11 +3,6 @@
 import { type ReactNode, useEffect } from 'react';
 import { guaranteeNames } from '../../../core/kernel/verdicts/assumptions.ts';
 import { describeAssumptions } from '../../../core/text/assumptions.ts';
-import { lessonEntries } from '../../../features/course/pages/ui/course.ts';
-import { challengeEntries } from '../../../features/course/pages/ui/entries.ts';
-import { practiceEntries } from '../../../features/practice/ui/entries.tsx';
-import { proofEntries } from '../../../features/proofs/ui/entries.tsx';
-import { findSituationEntry } from '../../../features/situations/ui/entries.tsx';
 import type { About } from '../../../protocols/about.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { ListedRun } from '../../../session/questions/prepared-runs.ts';
@@ -15,8 +10,8 @@ import { useAlgorithm } from '../../algorithm/use-algorithm.ts';
 import { GLOSSARY, termHash } from '../../format/glossary.ts';
 import { sentenceCase } from '../../format/names.ts';
 import { Cards } from '../../parts/cards.tsx';
-import type { NavEntry } from '../../routes/entry.ts';
 import { labEntries } from '../../routes/lab-entries.ts';
+import type { ProtocolLinks } from '../../routes/links.ts';
 import { useMistake } from '../../routes/mistake.ts';
 import { type ProtocolPlace, protocolHash } from '../../routes/protocol-place.ts';
 import { abouts } from '../../routes/protocols.ts';
@@ -28,6 +23,13 @@ import { Idea, Model } from './explanation.tsx';
 import { Overview } from './overview.tsx';
 import { LIES_INTRODUCTION, PART_TITLES, titleOfProof } from './parts.ts';
 import { QuestionCards, selectCommonRuns } from './questions.tsx';
+
+const featureCards = Object.values(
+  import.meta.glob<ProtocolLinks>('../../../features/*/ui/links/protocol.ts', {
+    eager: true,
+    import: 'links',
+  }),
+);
 
 interface ReadingProps {
   readonly place: ProtocolPlace;
@@ -112,7 +114,8 @@ function buildParts(
   sentences: readonly string[],
   runs: readonly ListedRun[],
 ): readonly Part[] {
-  const cards = (all: readonly NavEntry[]) => {
+  const cards = (part: keyof ProtocolLinks) => {
+    const all = featureCards.flatMap((links) => links[part]?.(protocol.id) ?? []);
     const entries = all.filter((entry) => entry.protocol === protocol.id);
     return entries.length === 0 ? null : <Cards entries={entries} />;
   };
@@ -120,7 +123,7 @@ function buildParts(
   const idea = (
     <div className="proto">
       <Idea idea={sentences} />
-      {cards(proofEntries)}
+      {cards('proof')}
     </div>
   );
   const lies = (
@@ -144,9 +147,9 @@ function buildParts(
     ['questions', 'Common questions', <QuestionCards key="" runs={selectCommonRuns(runs)} />],
     ['proof', titleOfProof(protocol.id), idea],
     ['assumptions', 'Assumptions', <Assumptions key="" />],
-    ['lessons', 'Lessons', cards(lessonEntries())],
-    ['practice', 'Practice', cards([...practiceEntries(), findSituationEntry(protocol.id)])],
-    ['challenges', 'Challenges', cards(challengeEntries())],
+    ['lessons', 'Lessons', cards('lessons')],
+    ['practice', 'Practice', cards('practice')],
+    ['challenges', 'Challenges', cards('challenges')],
     ['differences', PART_TITLES.differences, <Differences key="" id={protocol.id} about={about} />],
     ['lies', PART_TITLES.lies, lies],
     ['bugs', 'Planted bugs', own('bugs').length === 0 ? null : bugs],

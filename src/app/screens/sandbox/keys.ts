@@ -9,7 +9,7 @@ import {
   swapPicture,
   toggleLecture,
   toggleReveal,
-} from '../../../features/course/lecture/ui/lecture-actions.ts';
+} from '../../lecture/lecture-actions.ts';
 import { selectOpenChoice } from '../../store/state/choosing.ts';
 import type { SideView } from '../../store/state/side.ts';
 import { selectPlaying, type UiState, type UiStore } from '../../store/state/state.ts';

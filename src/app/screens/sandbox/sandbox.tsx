@@ -4,12 +4,12 @@
  */
 
 import { useEffect, useMemo } from 'react';
-import { replayCaughtLiars } from '../../../features/course/path/ui/caught-liars.ts';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage } from '../../parts/skip-to-stage.tsx';
 import { DescriptionContext, SANDBOX_PICTURE } from '../../store/hooks/use-description.ts';
 import { usePreparedWorkers } from '../../store/hooks/use-prepared.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { runQueuedCalls } from '../../store/state/sandbox-queue.ts';
 import { selectPlaying, type UiStore } from '../../store/state/state.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useMedia } from '../../widgets/use-media.ts';
@@ -27,10 +27,10 @@ import './sandbox.css';
 const PLAYING = 'quorumscope playing';
 
 const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');
-const CreateDraftMenu = lazyPart(() => import('./cards/controls.ts'), 'CreateDraftMenu');
+const FeatureButtons = lazyPart(() => import('./cards/controls.ts'), 'FeatureButtons');
 const AlgorithmButton = lazyPart(() => import('./cards/controls.ts'), 'AlgorithmButton');
 const FaultMenu = lazyPart(() => import('../../controls/faults/faults.tsx'), 'FaultMenu');
-const LectureHall = lazyPart(() => import('../../../features/course/lecture/ui/lecture.tsx'), 'LectureHall');
+const LectureHall = lazyPart(() => import('../../lecture/lecture.tsx'), 'LectureHall');
 
 export function Sandbox() {
   const page = usePage();
@@ -47,8 +47,8 @@ export function Sandbox() {
     setOffersChoices(true);
     return () => setOffersChoices(false);
   }, [setOffersChoices]);
-  // The replay must start before the URL's session opens, because the engine handles requests in order.
-  useEffect(() => replayCaughtLiars(page.engine), [page]);
+  // These calls must start before the URL's session opens, because the engine handles requests in order.
+  useEffect(() => runQueuedCalls(page.engine), [page]);
   useEffect(() => syncWithUrl(page), [page]);
   useEffect(() => listenForKeys(page.store), [page]);
   useEffect(() => pauseDownloadWhilePlaying(page.store), [page]);
@@ -86,7 +86,7 @@ function Laboratory() {
       <SkipToStage />
       <div className="sandbox-head">
         <HeaderBar rules={<AlgorithmButton />} listsFaults={!showsFaults}>
-          <CreateDraftMenu />
+          <FeatureButtons />
         </HeaderBar>
       </div>
       <SandboxCards />

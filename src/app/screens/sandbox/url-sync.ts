@@ -6,7 +6,7 @@
 
 import { writeAddress } from '../../routes/history.ts';
 import { markUnread } from '../../routes/mistake.ts';
-import { SANDBOX, screenForHash } from '../../routes/screens.ts';
+import { isBareSandbox, SANDBOX, screenForHash } from '../../routes/screens.ts';
 import type { PageServices } from '../../store/hooks/use-store.ts';
 import { notifyOnce, SENTENCES } from '../../store/state/browser-notices.ts';
 import { OPENING } from '../../store/state/opening.ts';
@@ -77,7 +77,7 @@ export function syncWithUrl(page: PageServices): () => void {
 async function open(page: PageServices, entry: Entry): Promise<void> {
   const { store } = page;
   const { info, actions } = store.getState();
-  if (entry.hash === SANDBOX) return void (info === null && (await actions.open(OPENING)));
+  if (isBareSandbox(entry.hash)) return void (info === null && (await actions.open(OPENING)));
   // Until the address has opened whole, it must not be replaced.
   entry.instead = sessionAddress(store.getState());
   await (await import('./open-address.ts')).openAddress(page, entry.hash);

@@ -1,10 +1,12 @@
 /** The glossary. An address such as `#/terms/quorum` marks one term and brings it into view. */
+
 import * as v from 'valibot';
+import type { GlossaryLinks } from '../../routes/links.ts';
+import { navPageOf } from '../../routes/screens.ts';
 import { UnknownAddress } from '../../routes/unknown-address.ts';
 import { EmptyState } from '../../widgets/empty-state.tsx';
 import { mayTakeFocus } from '../../widgets/may-take-focus.ts';
 import '../../parts/cards.css';
-import { findMoment } from '../../../features/course/pages/ui/moments.ts';
 import { SENSES, titleForHash } from '../../format/glossary.ts';
 import type { GlossaryTerm } from '../../format/glossary-file.ts';
 import { Breadcrumbs } from '../../parts/breadcrumbs.tsx';
@@ -12,6 +14,13 @@ import { useEntryState } from '../../routes/kept.ts';
 import { abouts } from '../../routes/protocols.ts';
 import { usePath } from '../../routes/use-route.ts';
 import './terms.css';
+
+const [examples] = Object.values(
+  import.meta.glob<GlossaryLinks>('../../../features/*/ui/links/glossary.ts', {
+    eager: true,
+    import: 'links',
+  }),
+);
 
 const filterSchema = v.object({ hash: v.string(), typed: v.string() });
 
@@ -34,9 +43,9 @@ export function TermsScreen() {
     <main className="reading">
       <header className="index-head">
         <div>
-          <Breadcrumbs navPage="learn" here="Glossary" />
+          <Breadcrumbs navPage={navPageOf('terms')} here="Glossary" />
           <h1>Glossary</h1>
-          <p className="lead">Each term links to a run in which you can see what it means.</p>
+          {examples && <p className="lead">Each term links to a run in which you can see what it means.</p>}
         </div>
         <input
           className="input"
@@ -71,7 +80,7 @@ export function TermsScreen() {
 
 function Sense({ term }: { readonly term: GlossaryTerm }) {
   const protocol = abouts.get(term.owner ?? '')?.title;
-  const moment = findMoment(term);
+  const moment = examples?.findExample(term) ?? null;
   return (
     <dd className="flex-column">
       <p className="muted">

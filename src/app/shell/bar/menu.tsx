@@ -2,14 +2,15 @@
  * The bar's menu: share, files, notes, recent sessions, keys, help and theme. A choice with more to say
  * replaces the list.
  */
+
 import { BookOpen, CircleQuestionMark, Download, FolderOpen, History, Link, NotebookPen } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
-import { saveSituationFile } from '../../../features/situations/ui/files.ts';
 import { manualHash } from '../../manual/address.ts';
 import { hasManual } from '../../manual/files.ts';
 import { findHelpPage } from '../../manual/help.ts';
 import { PackageHelp } from '../../manual/package-help.tsx';
 import { saveSession } from '../../parts/save-session.ts';
+import type { MenuLinks } from '../../routes/links.ts';
 import { screenForHash } from '../../routes/screens.ts';
 import { toSessionFile } from '../../routes/session-link.ts';
 import { RecentList } from '../../storage/recent.tsx';
@@ -23,6 +24,10 @@ import { toSandbox } from './open-files.ts';
 import { Share } from './share.tsx';
 import '../../widgets/controls.css';
 import './menu.css';
+
+const savers = Object.values(
+  import.meta.glob<MenuLinks>('../../../features/*/ui/links/menu.ts', { eager: true, import: 'links' }),
+);
 
 /** Labels of the keys and what they do; keys.ts handles them. */
 const keys: readonly (readonly [readonly string[], string])[] = [
@@ -127,8 +132,6 @@ function List({ show, onOpenFile, onClose }: ListProps) {
   const cursor = useUi(selectCursor);
   const engine = useEngine();
   const { showSide } = useActions();
-  const isSituation = screenForHash(location.hash) === 'situation';
-  const saveSituation = () => void saveSituationFile(engine);
   const last = (act: () => void) => () => {
     act();
     onClose();
@@ -145,9 +148,9 @@ function List({ show, onOpenFile, onClose }: ListProps) {
           },
         ]
       : []),
-    ...(isSituation
-      ? [{ title: 'Save the situation as a file', Icon: Download, act: last(saveSituation) }]
-      : []),
+    ...savers
+      .filter(({ screen }) => screen === screenForHash(location.hash))
+      .map(({ title, save }) => ({ title, Icon: Download, act: last(() => void save(engine)) })),
     ...(info ? [{ title: 'Notes and lecture', Icon: NotebookPen, act: last(() => showSide('notes')) }] : []),
     { title: NAMES.recent, Icon: History, act: () => show('recent') },
     { title: NAMES.keys, Icon: CircleQuestionMark, act: () => show('keys') },

@@ -1,11 +1,20 @@
 /**
- * Opens the files that are picked or dropped. A lesson or a challenge is played, progress is added, and a
- * situation is shown. All others go to the sandbox: a scenario or session (JSON) is opened, and rows (CSV or
- * JSON) become the load of the open scenario.
+ * Opens the files that are picked or dropped. The features are asked first, each in its `ui/links/files.ts`.
+ * All other files go to the sandbox: a scenario or session (JSON) is opened, and rows (CSV or JSON) become
+ * the load of the open scenario.
  */
 import { SANDBOX, screenForHash } from '../../routes/screens.ts';
-import type { Pages } from '../../store/hooks/use-store.ts';
+import type { PageServices, Pages } from '../../store/hooks/use-store.ts';
 import type { Notice, UiStore } from '../../store/state/state.ts';
+
+export interface FileLinks {
+  /** Returns false if the file is none of this feature's. */
+  readonly open: (page: PageServices, file: File, tell: (notice: Notice) => void) => Promise<boolean>;
+}
+
+const openers = Object.values(
+  import.meta.glob<FileLinks>('../../../features/*/ui/links/files.ts', { import: 'links' }),
+);
 
 export async function openFiles({ sandbox, player }: Pages, all: readonly File[]): Promise<void> {
   const tell = (notice: Notice | null): void => {
@@ -14,10 +23,9 @@ export async function openFiles({ sandbox, player }: Pages, all: readonly File[]
   };
   tell(null);
   const [only] = all.length === 1 ? all : [];
-  const course = only && (await import('../../../features/course/pages/ui/open-file.ts'));
-  if (only && (await course?.openCourseFile(player, only, undefined, tell))) return;
-  const situations = only && (await import('../../../features/situations/ui/files.ts'));
-  if (only && (await situations?.openSituationFile(player.engine, only, tell))) return;
+  for (const load of openers) {
+    if (only && (await (await load()).open(player, only, tell))) return;
+  }
   const { takeFiles } = await import('../../controls/files/take-files.ts');
   await takeFiles({ ...sandbox, tell, showSandbox: () => toSandbox(sandbox.store) }, all);
 }

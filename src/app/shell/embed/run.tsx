@@ -1,10 +1,10 @@
 /** A scenario or a session in an embed: caption, picture and the player's buttons. */
 
-import { NoteStrip } from '../../../features/course/lecture/ui/note-strip.tsx';
+import { NoteStrip } from '../../lecture/note-strip.tsx';
 import { Announcer } from '../../picture/announcer/announcer.tsx';
 import { Caption } from '../../picture/caption.tsx';
 import { RunControls } from '../../player/player.tsx';
-import { SANDBOX } from '../../routes/screens.ts';
+import { isBareSandbox } from '../../routes/screens.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { openAddress } from '../../screens/sandbox/open-address.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
@@ -52,7 +52,7 @@ export function EmbeddedRun() {
 
 /** Returns where the link puts the playhead. */
 async function openLink(page: PageServices, hash: string): Promise<number | { readonly problem: string }> {
-  const problem = await openAddress(page, hash === SANDBOX ? '' : hash).catch(
+  const problem = await openAddress(page, isBareSandbox(hash) ? '' : hash).catch(
     () => 'The run could not be opened.',
   );
   return problem === null ? selectCursor(page.store.getState()) : { problem };

@@ -2,8 +2,10 @@
  * Says that a newer version is ready, or that the site has moved. It takes spare room in the bar, so it
  * neither moves nor covers a part of the screen. A lecture has no bar, and so is not interrupted.
  */
+
 import { CircleAlert } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import type { MovedLinks } from '../../routes/links.ts';
 import { usePage } from '../../store/hooks/use-store.ts';
 import { useOffline } from '../../store/state/offline.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -12,6 +14,10 @@ import { useMedia } from '../../widgets/use-media.ts';
 import { askWorker } from './ask-worker.ts';
 import '../../widgets/controls.css';
 import './site-notice.css';
+
+const [kept] = Object.values(
+  import.meta.glob<MovedLinks>('../../../features/*/ui/links/moved.ts', { eager: true, import: 'links' }),
+);
 
 const UPDATE = { word: 'Update', title: 'A newer version of this page is ready' };
 const MOVE = { word: 'Moved', title: 'This site may have moved' };
@@ -63,8 +69,6 @@ export function SiteNotice({ isShort = false }: { readonly isShort?: boolean }):
 
 function MoveActions(): ReactNode {
   const page = usePage();
-  const exportProgress = async (): Promise<void> =>
-    (await import('../../../features/course/pages/ui/open-file.ts')).saveProgress(page);
   const leave = async (): Promise<void> => {
     await askWorker('skip the copy once');
     location.reload();
@@ -75,13 +79,13 @@ function MoveActions(): ReactNode {
         You are using the copy in your browser, because this address leads to another page. That can also be
         your network’s login page.
       </p>
-      <p>
-        Your progress stays at this address, so export it first, and import it under Learn at the new one.
-      </p>
+      {kept && <p>{kept.says}</p>}
       <div className="actions">
-        <Button look="primary" onClick={() => void exportProgress()}>
-          Export my progress
-        </Button>
+        {kept && (
+          <Button look="primary" onClick={() => void kept.save(page)}>
+            {kept.action}
+          </Button>
+        )}
         <Button onClick={() => void leave()}>Go to the other page</Button>
       </div>
     </>

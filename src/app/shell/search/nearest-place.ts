@@ -1,24 +1,14 @@
 /** Finds the place that a mistyped address probably means. */
+
 import { closestName } from '../../../core/scenario/closest-name.ts';
-import { practiceOverview } from '../../../features/practice/ui/entries.tsx';
-import { proofOverview } from '../../../features/proofs/ui/entries.tsx';
-import { situationOverview } from '../../../features/situations/ui/entries.tsx';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { isSameName } from '../../format/words.ts';
 import { manualHash } from '../../manual/address.ts';
+import { parseLabId } from '../../routes/features.ts';
 import { labEntries } from '../../routes/lab-entries.ts';
-import { parseLabId } from '../../routes/labs.ts';
 import { NAV_PAGES } from '../../routes/screens.ts';
+import { type Place, searchLinks } from './feature-places.ts';
 import { listAllPlaces } from './places.ts';
-
-export interface Place {
-  readonly hash: string;
-  readonly title: string;
-  readonly says?: string;
-  readonly also?: readonly string[];
-  /** The address that leads here, if it differs from `hash`. */
-  readonly from?: string;
-}
 
 const MAX_LETTERS = 120;
 const MAX_PARTS = 4;
@@ -28,11 +18,7 @@ const LETTERS_PER_TYPO = 3;
 const OVERVIEWS: readonly Place[] = [
   ...Object.entries(NAV_PAGES).map(([id, title]) => ({ hash: `#/${id}`, title })),
   ...labEntries.map((lab) => ({ ...lab, from: `#/${parseLabId(lab.hash)}` })),
-  practiceOverview,
-  situationOverview,
-  proofOverview,
-  { from: '#/lesson', hash: '#/learn', title: 'All lessons' },
-  { from: '#/figure', hash: '#/learn', title: 'Learn' },
+  ...searchLinks.flatMap(({ overviews = [] }) => overviews),
   { hash: '#/manual', title: 'Manual' },
   { hash: '#/terms', title: 'Glossary' },
 ];

@@ -1,15 +1,22 @@
 /** Store actions for a replica's seat: the page then shows only what that replica knows. */
 
 import type { EngineApi } from '../../../engine/engine.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
 import { sentenceCase } from '../../format/names.ts';
-import { selectCursor, type UiState, type UiStore } from '../state/state.ts';
+import { selectCursor, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
 
-/** A link to the challenge of naming this run's hidden liar; null if there is no such challenge. */
-function namingChallenge({ info }: Pick<UiState, 'info'>) {
-  if (info?.scenario.id !== 'hidden-liar') return null;
-  return { text: 'Name the liar', hash: `#/challenge/name-the-liar?seed=${info.seed}` };
+/** A feature's `ui/links/hidden-liar.ts`: a way to find out who the run's hidden liar is. */
+export interface HiddenLiarLinks {
+  readonly findOffer: (run: RunInfo) => { readonly text: string; readonly hash: string } | null;
 }
+
+const [liarLinks] = Object.values(
+  import.meta.glob<HiddenLiarLinks>('../../../features/*/ui/links/hidden-liar.ts', {
+    eager: true,
+    import: 'links',
+  }),
+);
 
 /** Resolves when no move is under way. A move that arrives later would show the state from before. */
 function untilArrived({ getState, subscribe }: UiStore): Promise<void> {
@@ -32,7 +39,8 @@ export function createLocalViewActions(engine: EngineApi, store: UiStore): Pick<
       const seen = await engine.setLocalView(viewer, cursor);
       if ('problem' in seen) {
         const text = `${sentenceCase(seen.problem)}.`;
-        const offer = viewer === null ? namingChallenge(get()) : null;
+        const { info } = get();
+        const offer = viewer === null && info !== null ? liarLinks?.findOffer(info) : null;
         get().actions.notify('page', { tone: 'info', text, ...(offer && { offer }) });
         return;
       }

@@ -7,8 +7,8 @@ import {
   returnToCue,
   toggleReveal,
   walkCue,
-} from '../lecture/ui/lecture-actions.ts';
-import { saveNotes } from '../lecture/ui/note-actions.ts';
+} from '../../../app/lecture/lecture-actions.ts';
+import { saveNotes } from '../../../app/lecture/note-actions.ts';
 
 let page: ReturnType<typeof coursePage>;
 const now = () => page.store.getState();

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
 import { QUIET } from '../../../../test/support/custom-challenge.ts';
-import { routes } from '../../../app/routes/routes.ts';
 import { repairHash } from '../../../core/scenario/links/repair.ts';
 import { hashOfFile, textInLink } from '../path/model/file-link.ts';
+import { routes } from '../path/ui/routes.ts';
 
 const OWN = hashOfFile(QUIET) ?? '';
 

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newStorage } from '../../../../test/support/app/storage.ts';
+import { nextCue, noteAt } from '../../../app/lecture/note-actions.ts';
 import { sessionKey } from '../../../app/store/state/teaching.ts';
-import { nextCue, noteAt } from '../lecture/ui/note-actions.ts';
 import { chapterEntries, lessonEntries, lessonToResume } from '../pages/ui/course.ts';
 import { readProgress } from '../path/model/progress.ts';
 import { releasedSteps } from '../path/model/released-steps.ts';

@@ -4,7 +4,7 @@ import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabCard, LabPage, NoFigure } from '../../../app/lab/lab-page.tsx';
 import { LabPicture } from '../../../app/lab/lab-picture.tsx';
 import { Player } from '../../../app/player/player.tsx';
-import { labUis } from '../../../app/routes/labs.ts';
+import { featureUis } from '../../../app/routes/features.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useActions } from '../../../app/store/hooks/use-store.ts';
@@ -148,7 +148,7 @@ function Details({ runs, shown }: { readonly runs: readonly CutRun[]; readonly s
             <li key={reason}>{reason}</li>
           ))}
         </ol>
-        {labUis.has('mining') && <a href="#/mining">{cutWords.mining}</a>}
+        {featureUis.has('mining') && <a href="#/mining">{cutWords.mining}</a>}
       </Fold>
       <Fold title={cutWords.all}>
         <Runs runs={runs} cut={shown} />

@@ -1,6 +1,6 @@
 /** What files and links name of the released market. The shared tests cannot miss it: a lab may be absent. */
 import { expect, it } from 'vitest';
-import { labOverlays, parseLabId } from '../../../app/routes/labs.ts';
+import { labOverlays, parseLabId } from '../../../app/routes/features.ts';
 import { catalogueIds } from '../../../assembly/catalogue/catalogue.ts';
 import { marketModule } from '../model/ledger.ts';
 import { parseDealHash } from '../ui/contracts/deals.ts';

@@ -1,8 +1,8 @@
 /** What this lab adds to the page. The first visit loads this file, so the rest comes with `import()`. */
 import { Scale } from 'lucide-react';
-import type { LabUi } from '../../../app/routes/labs.ts';
+import type { FeatureUi } from '../../../app/routes/features.ts';
 
-export const ui: LabUi = {
+export const ui: FeatureUi = {
   page: async () => (await import('./lab/market-page.tsx')).MarketPage,
   furtherPages: {
     contracts: async () => (await import('./contracts/contracts-page.tsx')).ContractsPage,

@@ -1,7 +1,6 @@
 /** What "Why is it safe?" derives from the solver's stored results. */
 
 import { expect, it } from 'vitest';
-import { proofHash, proofRoute } from '../../../app/routes/proof-route.ts';
 import { proofProtocols } from '../../../app/routes/protocols.ts';
 import { served } from '../protocols/served.ts';
 import '../../../assembly/protocols.ts';
@@ -9,6 +8,7 @@ import { summarise } from '../../../core/proof/results.ts';
 import { loadDroppableRules } from '../../../session/inspection/droppable-rules.ts';
 import { loadProofSheet } from '../service/proof-sheet.ts';
 import { findCentral, hasIdea, listLemmas } from '../ui/lemmas.ts';
+import { proofHash, proofRoute } from '../ui/route.ts';
 
 const load = (query: string) => loadProofSheet(proofRoute.read(`#/proof/pbft?${query}`).value);
 const sheet = await load('');

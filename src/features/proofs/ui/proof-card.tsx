@@ -4,12 +4,12 @@ import type { ReactNode } from 'react';
 import { ListingView } from '../../../app/algorithm/listing-view.tsx';
 import { LabCard } from '../../../app/lab/lab-page.tsx';
 import { replaceAddress } from '../../../app/routes/history.ts';
-import { type ProofView, proofHash } from '../../../app/routes/proof-route.ts';
 import { abouts } from '../../../app/routes/protocols.ts';
 import { Button, LinkButton } from '../../../app/widgets/button.tsx';
 import type { ProofQuestion } from '../../../core/proof/proof.ts';
 import type { ProofSheet } from '../service/proof-sheet.ts';
 import { hasIdea, IDEA, isChanged, type ShownLemma } from './lemmas.ts';
+import { type ProofView, proofHash } from './route.ts';
 import { ScrollBox } from './scroll-box.tsx';
 import { describeStatus, SCOPE } from './words.ts';
 

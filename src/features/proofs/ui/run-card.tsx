@@ -4,9 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { valueColour } from '../../../app/format/value-colours.ts';
 import { AttackTableView } from '../../../app/lab/attack/table.tsx';
 import { LabCard } from '../../../app/lab/lab-page.tsx';
-import { SearchProgress } from '../../../app/tools/rules/search-progress.tsx';
 import { describeDanger, describeOutcome, describeSearch } from '../../../app/tools/rules/search-words.ts';
-import { useKeptFocus } from '../../../app/tools/rules/use-kept-focus.ts';
 import { useRuleSearch } from '../../../app/tools/rules/use-rule-search.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
@@ -18,6 +16,8 @@ import type { DroppableRule } from '../../../session/inspection/droppable-rules.
 import type { ProofSheet } from '../service/proof-sheet.ts';
 import { findDropped, type ShownLemma } from './lemmas.ts';
 import { ScrollBox } from './scroll-box.tsx';
+import { SearchProgress } from './search-progress.tsx';
+import { useKeptFocus } from './use-kept-focus.ts';
 
 const WatchDialog = lazyPart(() => import('./watch-dialog.tsx'), 'WatchDialog');
 

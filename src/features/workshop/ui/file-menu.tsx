@@ -7,11 +7,11 @@ import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button } from '../../../app/widgets/button.tsx';
 import { download, fileName } from '../../../app/widgets/download.ts';
 import { DropDown } from '../../../app/widgets/drop-down.tsx';
+import { useFileDrop } from '../../../app/widgets/use-window-event.ts';
 import { refuse } from '../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import { isStageFile } from '../../course/path/model/stage-file.ts';
 import { PickFile, readPicked } from '../../course/path/ui/pick-file.tsx';
-import { useDrop } from '../../teaching/grading/ui/drop.ts';
 import { replaceCode, useDrafts } from './drafts.ts';
 import { EarlierDrafts } from './earlier-drafts.tsx';
 import { type OpenedStage, openStageFile } from './stages.ts';
@@ -43,15 +43,16 @@ export function FileMenu({ opened, code }: { readonly opened: OpenedStage; reado
     const mistake = openStageFile(text);
     if (mistake !== null) report(wholeSentence(mistake.problem));
   };
-  useDrop(async (dropped) => {
-    const [first, ...others] = await dropped;
-    const read =
-      first?.file instanceof File && others.length === 0
-        ? await readPicked(first.file)
-        : refuse('Drop one file at a time.');
+  const take = async ({ files, items }: DataTransfer) => {
+    const [first, ...others] = files;
+    const isOneFile =
+      first !== undefined && others.length === 0 && !items[0]?.webkitGetAsEntry()?.isDirectory;
+    const read = isOneFile ? await readPicked(first) : refuse('Drop one file at a time.');
     if (read.ok) open(read.value);
     else report(read.problem);
-  });
+  };
+  // On this screen, a drop is not for the rest of the page.
+  useFileDrop(take, { capture: true });
   const offer = (label: string, text: string) =>
     text !== code && (
       <Button key={label} look="quiet" onClick={() => replace(text)}>

@@ -1,7 +1,7 @@
 /** What a learner can read beside the code: the stage's rules, the API, and the hints with the solution. */
 import { useMemo } from 'react';
-import { routes } from '../../../app/routes/routes.ts';
 import { Button } from '../../../app/widgets/button.tsx';
+import { routes } from '../../course/path/ui/routes.ts';
 import { apiReference } from '../model/api-reference.ts';
 import type { WorkshopStage } from '../model/stage.ts';
 import { CodeEditor } from './editor/code-editor.tsx';

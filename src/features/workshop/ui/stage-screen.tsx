@@ -10,7 +10,7 @@ import { CodePane } from './code-pane.tsx';
 import { mapLines } from './debugger/lines.ts';
 import { useDebugger } from './debugger/use-debugger.ts';
 import { keepVersion, recordStage, useDrafts } from './drafts.ts';
-import { workshopEntry } from './entry.tsx';
+import { workshopEntry } from './entries.tsx';
 import { StagePanels } from './panels.tsx';
 import { workshopRoute } from './route.ts';
 import { RunCard } from './run-card.tsx';

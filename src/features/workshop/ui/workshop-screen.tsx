@@ -12,7 +12,7 @@ import { lazyScreen } from '../../../app/widgets/lazy-part.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
 import { aboutWorkshop } from '../model/about.ts';
 import { useDrafts } from './drafts.ts';
-import { workshopEntry } from './entry.tsx';
+import { workshopEntry } from './entries.tsx';
 import { workshopRoute } from './route.ts';
 import { StageFigure } from './stage-figure.tsx';
 import { FREE, numberedStages, openBuiltIn, openLink, stageEntry } from './stages.ts';

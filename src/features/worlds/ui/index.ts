@@ -1,7 +1,7 @@
 /** What this lab adds to the page. The first visit loads this file, so the rest comes with `import()`. */
-import type { LabUi } from '../../../app/routes/labs.ts';
+import type { FeatureUi } from '../../../app/routes/features.ts';
 
-export const ui: LabUi = {
+export const ui: FeatureUi = {
   page: async () => (await import('./worlds-page.tsx')).WorldsPage,
   figures: {
     worlds: async () => (await import('./worlds.tsx')).WorldsFigure,

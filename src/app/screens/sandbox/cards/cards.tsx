@@ -10,7 +10,7 @@ import { Announcer } from '../../../picture/announcer/announcer.tsx';
 import { Caption } from '../../../picture/caption.tsx';
 import { Picture } from '../../../picture/picture.tsx';
 import { fillParent, RingPicture } from '../../../picture/ring-picture.tsx';
-import { labOverlays } from '../../../routes/labs.ts';
+import { labOverlays } from '../../../routes/features.ts';
 import { StageFoot } from '../../../stage/stage-foot.tsx';
 import { selectMainPart } from '../../../store/hooks/use-description.ts';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
@@ -46,10 +46,7 @@ const ChoiceQuestion = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceQu
 const ChoiceButtons = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceButtons');
 const ReplyButton = lazyPart(() => import('./reply-choice.tsx'), 'ReplyButton');
 const AlgorithmCards = lazyPart(() => import('../../../algorithm/algorithm-cards.tsx'), 'AlgorithmCards');
-const NoteStrip = lazyPart(
-  () => import('../../../../features/course/lecture/ui/note-strip.tsx'),
-  'NoteStrip',
-);
+const NoteStrip = lazyPart(() => import('../../../lecture/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
 const WholeRunView = lazyPart(() => import('../../../timeline/whole-run/whole-run.tsx'), 'WholeRunView');
 const LoopPanel = lazyPart(() => import('../../../loop/loop-panel.tsx'), 'LoopPanel');

@@ -2,10 +2,8 @@
 
 import { Lightbulb, RotateCcw, Undo2 } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { useHasSeen } from '../../../../app/player/clip-controls.tsx';
 import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { isEmbedded } from '../../../../app/routes/embed.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { UnknownAddress } from '../../../../app/routes/unknown-address.ts';
 import { useHash, useReadRoute } from '../../../../app/routes/use-route.ts';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
@@ -25,7 +23,9 @@ import {
   NOT_BUILT_IN,
 } from '../../path/ui/linked.ts';
 import { isPreview } from '../../path/ui/preview.ts';
+import { routes } from '../../path/ui/routes.ts';
 import { useText } from '../../path/ui/texts.ts';
+import { useHasSeen } from '../../picture/ui/clip-controls.tsx';
 import { type Challenge, readChallenge } from '../model/challenge.ts';
 import { DELIVER, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
 import { scoreWords } from '../model/score.ts';

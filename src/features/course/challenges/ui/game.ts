@@ -10,7 +10,6 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { isCustomId } from '../../path/model/custom-file.ts';
-import { queueCaughtLiar } from '../../path/ui/caught-liars.ts';
 import { isPreview, notifyEditor } from '../../path/ui/preview.ts';
 import type { Challenge } from '../model/challenge.ts';
 import { type ChallengeState, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
@@ -20,6 +19,7 @@ import type { Presentation, Repair } from '../model/presentation.ts';
 import { compareScores, type Score, withHints } from '../model/score.ts';
 import { isSimilarTitle, likeliestFirst, rulesId } from '../model/versions.ts';
 import { challengeCalls } from './calls.ts';
+import { queueCaughtLiar } from './caught-liars.ts';
 import { challengeProgress, noteGame, type SavedGame, savedProgress } from './challenge-progress.ts';
 import { bestSolution, fitsName, ownSeed, player, titleOfSeed } from './student.ts';
 

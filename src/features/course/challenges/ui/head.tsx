@@ -3,12 +3,12 @@
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { abouts } from '../../../../app/routes/protocols.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
 import { Feedback } from '../../frame/ui/answers.tsx';
 import { Prose } from '../../lessons/ui/prose.tsx';
 import { lessonHeadings } from '../../path/ui/headings.ts';
+import { routes } from '../../path/ui/routes.ts';
 import type { Challenge } from '../model/challenge.ts';
 import type { TryOutcome } from '../model/challenge-state.ts';
 import { compareScores, scoreWords } from '../model/score.ts';

@@ -1,9 +1,10 @@
 /** Where a solved challenge leads: to one that needs nothing new, or else to the lesson that comes next. */
-import { routes } from '../../../../app/routes/routes.ts';
+
 import { arrangeLessons, BANKS, CORE_ENDING, summaryHash } from '../../path/model/curriculum.ts';
 import { listedLessons } from '../../path/ui/contents.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
 import type { CourseLink } from '../../path/ui/linked.ts';
+import { routes } from '../../path/ui/routes.ts';
 import { solvedChallenges } from './challenge-progress.ts';
 import { type ListedChallenge, levels, listedChallenges } from './contents.ts';
 

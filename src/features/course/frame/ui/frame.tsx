@@ -9,7 +9,7 @@ import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
 import { SiteNoticeSlot } from '../../../../app/parts/site-notice-slot.ts';
 import { ToSandbox } from '../../../../app/parts/to-sandbox.tsx';
 import { Announcer } from '../../../../app/picture/announcer/announcer.tsx';
-import { ClipControls, useClip } from '../../../../app/player/clip-controls.tsx';
+import { usePlayerKeys } from '../../../../app/player/use-keys.ts';
 import { useUnread } from '../../../../app/routes/mistake.ts';
 import { NAV_PAGES, type NavPage } from '../../../../app/routes/screens.ts';
 import { useHash } from '../../../../app/routes/use-route.ts';
@@ -18,7 +18,7 @@ import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { Loading } from '../../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import type { CourseLink } from '../../path/ui/linked.ts';
-import { usePlayerKeys } from './use-keys.ts';
+import { ClipControls, useClip } from '../../picture/ui/clip-controls.tsx';
 import './frame.css';
 import './small-frame.css';
 

@@ -2,14 +2,14 @@
 
 import { ChevronLeft, Presentation, X } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
-import { FocusStatus } from '../../../../app/picture/focus/named.tsx';
+import { useKeys } from '../../../../app/player/use-keys.ts';
 import { useActions } from '../../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { Select } from '../../../../app/widgets/fields/select.tsx';
 import { describePosition, listedPositions, pathPositions } from '../../path/model/step-path.ts';
+import { FocusStatus } from '../../picture/ui/named.tsx';
 import { Frame, type FrameProps, type Press, Progress } from './frame.tsx';
 import { type LessonPlace, progressShares, replacePlace } from './lesson-place.ts';
-import { useKeys } from './use-keys.ts';
 
 interface LessonFrameProps extends Pick<FrameProps, 'head' | 'main' | 'second' | 'busy' | 'children'> {
   readonly place: LessonPlace;

@@ -1,7 +1,6 @@
 /** The address of a lesson. */
 
 import { isEmbedded } from '../../../../app/routes/embed.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { arrangeLessons, SEQUEL, summaryHash } from '../../path/model/curriculum.ts';
 import { OWN } from '../../path/model/custom-file.ts';
@@ -11,6 +10,7 @@ import { useReported } from '../../path/ui/course-site.ts';
 import { type LessonHeading, lessonHeadings } from '../../path/ui/headings.ts';
 import { progressOf } from '../../path/ui/lesson-progress.ts';
 import { findLinkedItem, type InCourse } from '../../path/ui/linked.ts';
+import { routes } from '../../path/ui/routes.ts';
 import type { Press } from './frame.tsx';
 
 export interface LessonPlace {

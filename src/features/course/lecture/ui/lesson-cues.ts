@@ -3,6 +3,8 @@
  * plays, and a reload loses nothing.
  */
 
+import { inBothWindows, sendToPlayer } from '../../../../app/lecture/channel.ts';
+import type { Cues } from '../../../../app/lecture/presenter.tsx';
 import { END, getClipPlayer } from '../../../../app/player/clip-player.ts';
 import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import {
@@ -15,8 +17,7 @@ import { answeredAt, cueOnPathAfter, isSameShot, markedAt } from '../../lessons/
 import { backCue } from '../../lessons/ui/given-answers.ts';
 import { playedSteps } from '../../lessons/ui/lesson-actions.ts';
 import { readOnIfMore } from '../../lessons/ui/use-reading.ts';
-import { inBothWindows, sendToPlayer } from './channel.ts';
-import type { Cues } from './presenter.tsx';
+import type { Cue } from '../../path/model/path.ts';
 
 let walking: Promise<unknown> = Promise.resolve();
 
@@ -25,9 +26,10 @@ export function cuesFromLesson(page: PageServices, place: LessonPlace): Cues {
     walk: (isBack, send) =>
       pressMainButton(page, isBack, () => inBothWindows(getClipPlayer(page), send).seek(END)),
     speakerHash: (speaker) => hashOfPlace({ ...place, speaker }, place.cue),
+    // The speaker's window shows the same lesson, so it sends one of this lesson's cues.
     onMessage: (message) =>
       message.kind === 'choose'
-        ? replacePlace(place, message.cue)
+        ? replacePlace(place, message.cue as Cue)
         : sendToPlayer(getClipPlayer(page), message),
   };
 }

@@ -4,11 +4,10 @@
  */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { Shown } from '../../../../app/lab/shown.tsx';
+import { inBothWindows, type NoteCue, sendToPlayer, useChannel } from '../../../../app/lecture/channel.ts';
 import { WithNames } from '../../../../app/parts/with-names.tsx';
-import { StillRun } from '../../../../app/picture/still-run.tsx';
-import { ClipControls } from '../../../../app/player/clip-controls.tsx';
 import { getClipPlayer } from '../../../../app/player/clip-player.ts';
+import { remoteKeys, useKeys } from '../../../../app/player/use-keys.ts';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
 import { readJson, tabStorage, tryWrite } from '../../../../app/store/state/web-storage.ts';
@@ -16,14 +15,15 @@ import { Button } from '../../../../app/widgets/button.tsx';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { NotOpen } from '../../frame/ui/frame.tsx';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
-import { remoteKeys, useKeys } from '../../frame/ui/use-keys.ts';
 import { cueOnPathAfter, mainBeat, shotAt, shownAnswers } from '../../lessons/model/cues.ts';
 import { currentShot, type OpenStep, playedStep } from '../../lessons/ui/lesson-actions.ts';
 import { Question, Result, Running } from '../../lessons/ui/question.tsx';
 import { StepPicture } from '../../lessons/ui/step-picture.tsx';
 import { useStep } from '../../lessons/ui/use-step.ts';
 import { describePosition } from '../../path/model/step-path.ts';
-import { inBothWindows, type NoteCue, sendToPlayer, useChannel } from './channel.ts';
+import { ClipControls } from '../../picture/ui/clip-controls.tsx';
+import { Shown } from '../../picture/ui/shown.tsx';
+import { StillRun } from '../../picture/ui/still-run.tsx';
 import './speaker.css';
 
 const KEY = 'quorumscope.lecture.began';
@@ -54,7 +54,7 @@ export function NotesSpeaker({ hall: name }: { readonly hall: string }) {
       <p>{still?.caption}</p>
       <div className="speaker-picture" aria-live="off">
         {still && (
-          <StillRun {...still}>
+          <StillRun {...still} focus={null}>
             <WithNames>
               <Shown name="both" />
             </WithNames>

@@ -4,10 +4,10 @@ import { Fragment, type ReactNode, useState } from 'react';
 import { formsOf } from '../../../../app/format/terms.ts';
 import { Term, Told } from '../../../../app/parts/term.tsx';
 import { ValueChip } from '../../../../app/parts/value-chip.tsx';
-import { TextWithNames } from '../../../../app/picture/focus/named.tsx';
 import { useCluster } from '../../../../app/store/hooks/use-cluster.ts';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { registerTips } from '../../../../app/widgets/tips.ts';
+import { TextWithNames } from '../../picture/ui/named.tsx';
 import { findLetters, findTerm, keepFormulasWhole, type Word } from '../../script/model/caption.ts';
 import type { Shot } from '../model/played.ts';
 

@@ -1,11 +1,11 @@
 /** The run in the picture of a step. With `beside:`, it shows two runs together. */
 
 import type { ComponentProps } from 'react';
-import { Shown } from '../../../../app/lab/shown.tsx';
-import { StillRun } from '../../../../app/picture/still-run.tsx';
 import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { useMedia } from '../../../../app/widgets/use-media.ts';
+import { Shown } from '../../picture/ui/shown.tsx';
+import { StillRun } from '../../picture/ui/still-run.tsx';
 import { showsAccounts } from '../../script/model/accounts.ts';
 import { showsAlgorithm } from '../../script/model/algorithm.ts';
 import { figureNameOf } from '../../script/model/figures/names.ts';

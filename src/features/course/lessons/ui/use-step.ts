@@ -1,10 +1,10 @@
 /** Follows the address of a lesson, and tells the picture what the current cue shows and hides. */
 import { useLayoutEffect } from 'react';
-import { useHasSeen } from '../../../../app/player/clip-controls.tsx';
 import { useActions, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../../app/store/state/state.ts';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
 import { type PlayState, usePlay } from '../../frame/ui/use-play.ts';
+import { useHasSeen } from '../../picture/ui/clip-controls.tsx';
 import { hasPoint, mainBeat, markedAt, shotAt } from '../model/cues.ts';
 import type { Shot } from '../model/played.ts';
 import { listLaterTerms } from './later-terms.ts';

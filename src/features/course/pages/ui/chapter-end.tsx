@@ -3,10 +3,10 @@
 import { termHash } from '../../../../app/format/glossary.ts';
 import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
 import { Cards } from '../../../../app/parts/cards.tsx';
-import { routes } from '../../../../app/routes/routes.ts';
 import { CORE_ENDING, summaryHash } from '../../path/model/curriculum.ts';
 import { stepsOnPath } from '../../path/model/step-path.ts';
 import { missedSteps } from '../../path/ui/lesson-progress.ts';
+import { routes } from '../../path/ui/routes.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
 import { type LessonEntry, type LessonGroup, OPTIONAL_TOPICS } from './course.ts';
 import { challengesAfter, exercisesAfter } from './entries.ts';

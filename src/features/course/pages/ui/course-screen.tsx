@@ -1,7 +1,6 @@
 /** The first page of a teacher's course: its words, its lessons and challenges, and what is done. */
 
 import { Flag } from 'lucide-react';
-import { routes } from '../../../../app/routes/routes.ts';
 import { useReadRoute } from '../../../../app/routes/use-route.ts';
 import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
 import { useTitle } from '../../../../app/widgets/use-title.ts';
@@ -18,6 +17,7 @@ import { textInLink } from '../../path/model/file-link.ts';
 import { parseOutline } from '../../path/model/path.ts';
 import { stepsOnPath } from '../../path/model/step-path.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
+import { routes } from '../../path/ui/routes.ts';
 import '../../path/ui/built-in.ts';
 import { readItem } from '../../path/ui/linked.ts';
 import { toProblem } from '../../script/model/mistake.ts';

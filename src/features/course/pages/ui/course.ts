@@ -2,7 +2,6 @@
 
 import type { ReactNode } from 'react';
 import type { NavEntry } from '../../../../app/routes/entry.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { formatCount } from '../../../../core/text/names.ts';
 import { chapterNumber, listChapters } from '../../path/model/chapters.ts';
 import { arrangeLessons, summaryHash, type Unit } from '../../path/model/curriculum.ts';
@@ -12,6 +11,7 @@ import type { StepOutcomes } from '../../path/model/progress.ts';
 import { stepsOnPath } from '../../path/model/step-path.ts';
 import { listedLessons } from '../../path/ui/contents.ts';
 import { lessonProgress, openStep, wasRevised } from '../../path/ui/lesson-progress.ts';
+import { routes } from '../../path/ui/routes.ts';
 import { chapterFigures } from './chapter-figures.tsx';
 
 /** The address that brings the optional topics into view. */

@@ -6,12 +6,12 @@
 import { Check, Landmark, ShieldCheck } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
-import { routes } from '../../../../app/routes/routes.ts';
-import { workshopEntry } from '../../../workshop/ui/entry.tsx';
+import { featureScreens } from '../../../../app/routes/features.ts';
 import { solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { listedChallenges } from '../../challenges/ui/contents.ts';
 import { BANKS, CORE_ENDING, SEQUEL } from '../../path/model/curriculum.ts';
 import { learningPaths, listedLessons } from '../../path/ui/contents.ts';
+import { routes } from '../../path/ui/routes.ts';
 import { type Attack, ENDINGS, PAYMENT_COSTS, endingWords as words } from '../model/endings.ts';
 import { AttackFigure } from './attack-figure.tsx';
 import { enterAtTop } from './chapter-end.tsx';
@@ -65,8 +65,12 @@ function AfterCore(): ReactNode {
       </FinalTask>
       <p>
         Afterwards, go on <a href={sequel ?? OPTIONAL_TOPICS}>{words.sequel}</a>,{' '}
-        <a href={workshopEntry.hash}>{words.workshop}</a>, or{' '}
-        <a href={OPTIONAL_TOPICS}>choose an optional topic</a>.
+        {featureScreens.has('workshop') && (
+          <>
+            <a href="#/workshop">{words.workshop}</a>,{' '}
+          </>
+        )}
+        or <a href={OPTIONAL_TOPICS}>choose an optional topic</a>.
       </p>
     </>
   );

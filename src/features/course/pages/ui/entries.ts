@@ -1,12 +1,13 @@
 /** Challenges and exercises as cards and as results of the search, with what this browser has done. */
+
 import type { NavEntry } from '../../../../app/routes/entry.ts';
-import { routes } from '../../../../app/routes/routes.ts';
-import { practiceAfter } from '../../../practice/ui/entries.tsx';
 import { solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { type ListedChallenge, listedChallenges } from '../../challenges/ui/contents.ts';
 import { FIGURE_ENTRIES } from '../../figures/ui/entries.tsx';
 import { chapterNumber } from '../../path/model/chapters.ts';
+import { routes } from '../../path/ui/routes.ts';
 import type { LessonEntry } from './course.ts';
+import { exercises } from './exercises.ts';
 
 /** The figure that shows a term of the glossary. */
 const FIGURE_OF_TERM = new Map([
@@ -42,6 +43,7 @@ export function exercisesAfter(lessons: readonly LessonEntry[]): readonly NavEnt
   const last = lessons.at(-1);
   const chapter = last && chapterNumber(last.outline);
   // Every round of PBFT's practice asks about COMMIT, which its first lessons leave out.
-  const practice = chapter === '1' ? [] : practiceAfter(lessons, chapter);
+  const practice =
+    chapter === '1' ? [] : exercises.flatMap(({ cardsAfter }) => cardsAfter?.(lessons, chapter) ?? []);
   return [...new Set(terms.flatMap((term) => FIGURE_OF_TERM.get(term) ?? [])), ...practice];
 }

@@ -14,11 +14,6 @@ import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { lazyScreen } from '../../../../app/widgets/lazy-part.tsx';
-import { practiceOverview } from '../../../practice/ui/entries.tsx';
-import { practiceProgress } from '../../../practice/ui/progress.ts';
-import { proofOverview } from '../../../proofs/ui/entries.tsx';
-import { situationOverview } from '../../../situations/ui/entries.tsx';
-import { workshopEntry } from '../../../workshop/ui/entry.tsx';
 import { challengeProgress } from '../../challenges/ui/challenge-progress.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
 import { CORE_ENDING, SEQUEL, summaryHash } from '../../path/model/curriculum.ts';
@@ -35,6 +30,7 @@ import {
   unitEntries,
 } from './course.ts';
 import { EraseButton } from './erase-button.tsx';
+import { exercises } from './exercises.ts';
 import { learningPathEntries } from './learning-paths.ts';
 import { FoldedGroup, GroupCard } from './lesson-group.tsx';
 import { OpenFile } from './open-button.tsx';
@@ -74,6 +70,7 @@ function Overview({ units }: { readonly units: readonly LessonGroup[] }) {
   return (
     <IndexScreen
       navPage="learn"
+      hasParts
       says="Each lesson explains one idea with a real run."
       action={
         <a className="button large primary" href={main.hash}>
@@ -106,10 +103,12 @@ function Overview({ units }: { readonly units: readonly LessonGroup[] }) {
           <span>Look back on your attacks, and then audit three banks that you have not seen.</span>
         </a>
       </section>
-      <section className="learn-practice">
-        <h2>Practise</h2>
-        <Cards entries={[practiceOverview, situationOverview, proofOverview, workshopEntry]} />
-      </section>
+      {exercises.length > 0 && (
+        <section className="learn-practice">
+          <h2>Practise</h2>
+          <Cards entries={exercises.map(({ card }) => card)} />
+        </section>
+      )}
       <OptionalTopics topics={ofKind('optional')} next={next} />
       <section>
         <h2>Play with a figure</h2>
@@ -187,7 +186,8 @@ function enter(topics: HTMLElement | null): void {
 function Footer() {
   const page = usePage();
   const hasProgress =
-    Object.keys(lessonProgress()).length + challengeProgress().games.length + practiceProgress().length > 0;
+    Object.keys(lessonProgress()).length + challengeProgress().games.length > 0 ||
+    exercises.some(({ isBegun }) => isBegun?.());
   return (
     <div className="learn-foot cards large">
       <section className="surface box">

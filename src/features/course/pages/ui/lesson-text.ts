@@ -4,10 +4,10 @@
  */
 
 import type { NavEntry } from '../../../../app/routes/entry.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { listProse, PROSE_BLANK } from '../../lessons/model/prose-lines.ts';
 import type { LessonOutline } from '../../path/model/path.ts';
 import { path } from '../../path/ui/built-in.ts';
+import { routes } from '../../path/ui/routes.ts';
 import { readScript } from '../../script/model/lines.ts';
 import blanks from './blanks.txt?raw';
 

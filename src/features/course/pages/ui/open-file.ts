@@ -8,8 +8,6 @@ import { EDITION } from '../../../../core/scenario/edition.ts';
 import { formatCount } from '../../../../core/text/names.ts';
 import type { FeatureCaller } from '../../../../engine/feature-calls.ts';
 import type { Problem } from '../../../../session/open/call.ts';
-import { mergePracticeProgress, practiceProgress } from '../../../practice/ui/progress.ts';
-import { mergeDrafts, useDrafts } from '../../../workshop/ui/drafts.ts';
 import {
   challengeProgress,
   mergeChallengeProgress,
@@ -17,13 +15,27 @@ import {
 } from '../../challenges/ui/challenge-progress.ts';
 import { type CustomKind, forStudents } from '../../path/model/custom-file.ts';
 import { hashOfFile } from '../../path/model/file-link.ts';
-import { MAX_PROGRESS_BYTES, readProgressFile } from '../../path/model/progress-file.ts';
+import { MAX_PROGRESS_BYTES, type ProgressFile, readProgressFile } from '../../path/model/progress-file.ts';
 import { allDrafts, draftHash } from '../../path/ui/drafts.ts';
-import { firstMistake } from '../../path/ui/first-mistake.ts';
 import { importProgress, lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { destinationFor } from '../model/destination.ts';
 import { detectFileKind, type FileKind } from '../model/file-kind.ts';
 import { lessonEntries } from './course.ts';
+import { firstMistake } from './first-mistake.ts';
+
+/** What another feature adds to these files, in its `ui/links/course-files.ts`. */
+export interface CourseFileLinks {
+  /** Its keys of the progress file. */
+  readonly exportProgress: () => object;
+  /** Returns the sentences that the learner should read about the import. */
+  readonly importProgress: (file: ProgressFile) => readonly string[];
+  /** Returns the file's mistake, or null. */
+  readonly openStage?: (text: string) => Promise<Problem | null>;
+}
+
+const others = Object.values(
+  import.meta.glob<CourseFileLinks>('../../../*/ui/links/course-files.ts', { eager: true, import: 'links' }),
+);
 
 /**
  * @param expected what a file of no known kind is read as, so that its first mistake is named
@@ -66,14 +78,9 @@ function addProgress(text: string): Problem | { readonly summary: string } {
   const { edition = 3, lessons } = read.value;
   importProgress(lessons, [edition]);
   mergeChallengeProgress(read.value.challenges);
-  mergePracticeProgress(read.value.practice ?? []);
-  const conflicts = mergeDrafts(read.value.workshop ?? {});
+  const remarks = others.flatMap((other) => other.importProgress(read.value));
   for (const draft of read.value.drafts ?? []) draftHash(draft);
-  const done = `You have completed ${doneWords()}.`;
-  const code =
-    `This browser had different code for ${formatCount(conflicts, 'stage')} of the workshop. ` +
-    'The newer code opens, and the other is under File, as “Earlier draft 1”.';
-  return { summary: conflicts === 0 ? done : `${done} ${code}` };
+  return { summary: [`You have completed ${doneWords()}.`, ...remarks].join(' ') };
 }
 
 function doneWords(): string {
@@ -83,8 +90,6 @@ function doneWords(): string {
 }
 
 export function progressText(): string {
-  const practice = practiceProgress();
-  const workshop = useDrafts.getState();
   const drafts = allDrafts()
     .map(({ text }) => text)
     .reverse();
@@ -93,8 +98,7 @@ export function progressText(): string {
     edition: EDITION,
     lessons: lessonProgress(),
     challenges: challengeProgress(),
-    ...(practice.length > 0 && { practice }),
-    ...(Object.keys(workshop).length > 0 && { workshop }),
+    ...Object.assign({}, ...others.map((other) => other.exportProgress())),
     ...(drafts.length > 0 && { drafts }),
   };
   return `${JSON.stringify(file, null, 2)}\n`;
@@ -108,13 +112,18 @@ export function saveProgress({ store }: PageServices): void {
   else download('quorumscope-progress.json', file, file.type);
 }
 
+async function openStage(text: string): Promise<Problem | null> {
+  const open = others.find((other) => other.openStage)?.openStage;
+  return open ? open(text) : { problem: 'expected a lesson, a challenge or a course, found a stage' };
+}
+
 /** Opens a teacher's file at the address that carries it. */
 async function openCustom(
   engine: FeatureCaller,
   kind: CustomKind | 'stage',
   text: string,
 ): Promise<Problem | null> {
-  if (kind === 'stage') return (await import('../../../workshop/ui/stages.ts')).openStageFile(text);
+  if (kind === 'stage') return openStage(text);
   const mistake = await firstMistake(engine, kind, text);
   if (mistake !== null) return mistake;
   const hash = hashOfFile(forStudents(text), kind);

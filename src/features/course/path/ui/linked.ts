@@ -2,13 +2,14 @@
  * Finds the lesson or challenge of an address: a built-in one, the file in the link, or one of its course.
  * `useText()` must be ready for it (texts.ts).
  */
-import { routes } from '../../../../app/routes/routes.ts';
+
 import type { Problem } from '../../../../session/open/call.ts';
 import { Mistake, toProblem, unknownItemError } from '../../script/model/mistake.ts';
 import { type Course, type CourseItem, readCourse } from '../model/course.ts';
 import { isSequel } from '../model/curriculum.ts';
 import { customId, type ItemKind, OWN } from '../model/custom-file.ts';
 import type { CourseFile } from '../model/path.ts';
+import { routes } from './routes.ts';
 import { linkedText, listBuiltIn, loadedText } from './texts.ts';
 
 export interface CourseLink {

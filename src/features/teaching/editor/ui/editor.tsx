@@ -5,7 +5,6 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
-import { routes } from '../../../../app/routes/routes.ts';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
 import { useEngine } from '../../../../app/store/hooks/use-store.ts';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
@@ -22,6 +21,7 @@ import type { CourseFile } from '../../../course/path/model/path.ts';
 import { draftHash, isKept, readBackup, saveEdit } from '../../../course/path/ui/drafts.ts';
 import { readItem } from '../../../course/path/ui/linked.ts';
 import { PREVIEW, type Solved } from '../../../course/path/ui/preview.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
 import { type Edit, type Writing, withHeadLine, withSolution } from '../model/edits.ts';
 import {
   kindOfDraft,

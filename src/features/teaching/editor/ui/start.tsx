@@ -1,8 +1,6 @@
 /** The ways to begin a draft, and the drafts of this browser. */
 
 import { Trash2 } from 'lucide-react';
-import { ToolCard, ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
-import { routes } from '../../../../app/routes/routes.ts';
 import { SANDBOX } from '../../../../app/routes/screens.ts';
 import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
 import { Alert } from '../../../../app/widgets/alert.tsx';
@@ -11,6 +9,8 @@ import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { sentenceCase, wholeSentence } from '../../../../core/text/names.ts';
 import { deleteDraft, draftHash, useAllDrafts } from '../../../course/path/ui/drafts.ts';
 import { PickFile } from '../../../course/path/ui/pick-file.tsx';
+import { routes } from '../../../course/path/ui/routes.ts';
+import { ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { kindOfDraft, parseLanguage, parseTitle } from '../model/places.ts';
 import { builtInChoices, Choose } from './choose.tsx';
 

@@ -1,10 +1,11 @@
 /** The address `#/write`: a draft in the editor, or else the ways to begin one. */
+
 import { useEffect } from 'react';
 import { redirect, useUnread } from '../../../../app/routes/mistake.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { useHash, useReadRoute } from '../../../../app/routes/use-route.ts';
 import { textInLink } from '../../../course/path/model/file-link.ts';
 import { draftHash, useAllDrafts } from '../../../course/path/ui/drafts.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
 import { Editor } from './editor.tsx';
 import { findExample } from './manual.ts';
 import { Start } from './start.tsx';

@@ -1,7 +1,6 @@
 /** The screen for grading: it takes hand-ins, an assignment and a class list, and shows what came of them. */
 
 import { type ReactNode, useEffect, useMemo } from 'react';
-import { ToolCard, ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
 import { redirect } from '../../../../app/routes/mistake.ts';
 import { useHash, usePath } from '../../../../app/routes/use-route.ts';
 import { Alert } from '../../../../app/widgets/alert.tsx';
@@ -10,6 +9,7 @@ import { FileButton } from '../../../../app/widgets/fields/file-button.tsx';
 import { formatCount, groupDigits } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
+import { ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { readClassList } from '../model/class/class-list.ts';
 import { typedWords } from '../model/class/encodings.ts';
 import { EXAMPLE_CHALLENGE, EXAMPLE_LIST, exampleClass } from '../model/example.ts';
@@ -18,6 +18,7 @@ import { itemsWords } from '../model/summary.ts';
 import { AssignedChoice } from './assigned-choice.tsx';
 import { ClassListPanel } from './class-list-panel.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
+import { GradingUpdate } from './grading-update.tsx';
 import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
 import { HomeworkKey, Replay, RoundReplay } from './replay.tsx';
 import { Results } from './results.tsx';
@@ -26,6 +27,15 @@ import { type GradingProgress, useGrading } from './use-grading.ts';
 import './grade.css';
 
 export function GradeScreen() {
+  return (
+    <>
+      <GradingUpdate />
+      <GradeView />
+    </>
+  );
+}
+
+function GradeView() {
   const hash = useHash();
   usePath(['example', 'hand-in', 'key', 'show']);
   const { inputs, assignment, progress, all, add, change } = useGrading();

@@ -6,7 +6,6 @@ import * as v from 'valibot';
 import { Choice } from '../../../../app/lab/choice.tsx';
 import { heightFor, LARGE, SMALL } from '../../../../app/parts/export/frame.ts';
 import { FrameField } from '../../../../app/parts/export/frame-field.tsx';
-import { ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
 import { embedLink, fullLink } from '../../../../app/routes/embed.ts';
 import { replaceAddress } from '../../../../app/routes/history.ts';
 import { useEntryState } from '../../../../app/routes/kept.ts';
@@ -15,6 +14,7 @@ import { scenarioHash } from '../../../../app/routes/scenario-hash.ts';
 import { useRoute } from '../../../../app/routes/use-route.ts';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { EXAMPLE } from '../../../course/pages/model/example.ts';
+import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import '../../../../app/lab/lab.css';
 import './embed-screen.css';
 

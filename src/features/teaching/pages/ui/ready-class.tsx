@@ -3,11 +3,11 @@
  */
 
 import type { ReactNode } from 'react';
-import { routes } from '../../../../app/routes/routes.ts';
 import { listedChallenges } from '../../../course/challenges/ui/contents.ts';
 import { readyClasses } from '../../../course/pages/ui/contents.ts';
 import type { ClassPart } from '../../../course/path/model/ready-class.ts';
 import { listedLessons } from '../../../course/path/ui/contents.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
 
 /** A class is left out if it needs a lesson of a lab that has been removed. */
 export function ReadyClasses(): ReactNode {

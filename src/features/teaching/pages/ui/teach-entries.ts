@@ -1,8 +1,9 @@
 /** The teacher's tools, as Teach and the search list them. */
-import { toolFigures } from '../../../../app/parts/teach/tool-figures.tsx';
+
 import type { NavEntry } from '../../../../app/routes/entry.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { EXAMPLE } from '../../../course/pages/model/example.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
+import { toolFigures } from '../../tools/ui/tool-figures.tsx';
 
 export const teachEntries: readonly (NavEntry & { readonly also?: readonly string[] })[] = [
   {

@@ -3,12 +3,12 @@
 import { ChevronDown } from 'lucide-react';
 import { Figure } from '../../../../app/parts/cards.tsx';
 import { IndexScreen } from '../../../../app/parts/index-screen.tsx';
-import { routes } from '../../../../app/routes/routes.ts';
 import { formatCount } from '../../../../core/text/names.ts';
 import { scoreWords } from '../../../course/challenges/model/score.ts';
 import { type ListedChallenge, listedChallenges } from '../../../course/challenges/ui/contents.ts';
 import { type LessonGroup, unitEntries } from '../../../course/pages/ui/course.ts';
 import type { ListedLesson } from '../../../course/path/model/path.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
 import { ReadyClasses } from './ready-class.tsx';
 import { Examples, Tools } from './teach-ways.tsx';
 import '../../../../app/widgets/controls.css';

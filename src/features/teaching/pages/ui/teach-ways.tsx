@@ -2,13 +2,13 @@
 
 import type { ReactNode } from 'react';
 import { Cards } from '../../../../app/parts/cards.tsx';
-import { routes } from '../../../../app/routes/routes.ts';
 import { scenarioHash } from '../../../../app/routes/scenario-hash.ts';
 import { listedChallenges } from '../../../course/challenges/ui/contents.ts';
 import { figureEntries } from '../../../course/figures/ui/entries.tsx';
 import { EXAMPLE } from '../../../course/pages/model/example.ts';
 import { notesHash } from '../../../course/pages/ui/contents.ts';
 import { OpenFile } from '../../../course/pages/ui/open-button.tsx';
+import { routes } from '../../../course/path/ui/routes.ts';
 import { assignedRounds } from '../../../practice/ui/route.ts';
 import { teachEntries } from './teach-entries.ts';
 

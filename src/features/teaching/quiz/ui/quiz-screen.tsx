@@ -2,7 +2,6 @@
 
 import { createElement, Fragment, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import * as v from 'valibot';
-import { ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
 import { replaceAddress } from '../../../../app/routes/history.ts';
 import { useTabState } from '../../../../app/routes/kept.ts';
 import { useHash, useRoute } from '../../../../app/routes/use-route.ts';
@@ -18,6 +17,7 @@ import { formatCount, wholeSentence } from '../../../../core/text/names.ts';
 import { MAX_QUESTIONS, type Quiz, type QuizKind, type QuizRequest } from '../../../practice/model/quiz.ts';
 import { practiceCalls } from '../../../practice/ui/calls.ts';
 import { practiceProtocols } from '../../../practice/ui/route.ts';
+import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import {
   DRAWN_SEEDS,
   isLocalHost,

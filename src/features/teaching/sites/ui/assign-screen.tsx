@@ -3,11 +3,9 @@
 import { useState } from 'react';
 import * as v from 'valibot';
 import { readUserText } from '../../../../app/controls/files/file-kind.ts';
-import { ToolScreen } from '../../../../app/parts/teach/tool-screen.tsx';
 import { entryId } from '../../../../app/routes/history.ts';
 import { useTabState } from '../../../../app/routes/kept.ts';
 import { useUnread } from '../../../../app/routes/mistake.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { UnknownAddress } from '../../../../app/routes/unknown-address.ts';
 import { useHash, useReadRoute } from '../../../../app/routes/use-route.ts';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
@@ -19,19 +17,16 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
+import { firstMistake } from '../../../course/pages/ui/first-mistake.ts';
 import { textInLink } from '../../../course/path/model/file-link.ts';
 import { isStageFile } from '../../../course/path/model/stage-file.ts';
 import { path } from '../../../course/path/ui/built-in.ts';
-import { firstMistake } from '../../../course/path/ui/first-mistake.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { assignedRounds } from '../../../practice/ui/route.ts';
-import {
-  type AssignedStage,
-  AssignStage,
-  assignedStages,
-  readAssignedStage,
-} from '../../../workshop/ui/assign-stage.tsx';
+import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { builtInMaterial, CHAPTER_PREFIX, type Material, readCustom } from '../model/material.ts';
+import { type AssignedStage, AssignStage, assignedStages, readAssignedStage } from './assign-stage.tsx';
 import { AsLink, AsScorm, SiteSettings, WholePage } from './assign-ways.tsx';
 
 const builtIn = builtInMaterial(path, challenges, assignedRounds);

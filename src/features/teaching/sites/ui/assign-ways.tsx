@@ -2,9 +2,7 @@
 
 import { type ReactElement, useId, useState } from 'react';
 import * as v from 'valibot';
-import { ToolCard } from '../../../../app/parts/teach/tool-screen.tsx';
 import { useEntryState } from '../../../../app/routes/kept.ts';
-import { routes } from '../../../../app/routes/routes.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
@@ -14,7 +12,9 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
 import { assignedHash } from '../../../practice/ui/route.ts';
+import { ToolCard } from '../../tools/ui/tool-screen.tsx';
 import type { Material } from '../model/material.ts';
 import { isInScorm, LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
 import { listSiteSettings } from '../model/settings.ts';

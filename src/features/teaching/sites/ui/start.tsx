@@ -1,7 +1,6 @@
 /** Starts the page inside a SCORM package: it opens the package's course, and reports to the course site. */
 
 import type { ReactNode } from 'react';
-import { routes } from '../../../../app/routes/routes.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { readChallenge } from '../../../course/challenges/model/challenge.ts';
 import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
@@ -9,6 +8,7 @@ import { type CourseItem, readCourse } from '../../../course/path/model/course.t
 import { textInLink } from '../../../course/path/model/file-link.ts';
 import { parseOutline } from '../../../course/path/model/path.ts';
 import { lessonProgress, openStep } from '../../../course/path/ui/lesson-progress.ts';
+import { routes } from '../../../course/path/ui/routes.ts';
 import { DECISIONS } from '../../../practice/model/round.ts';
 import { assignedHash, assignedRounds } from '../../../practice/ui/route.ts';
 import { type Replay, withEarlierWork } from './corrected.ts';

@@ -1,13 +1,13 @@
 /** Draws the parts of a point that have no place in the picture, and tells all of it to screen readers. */
 import { type ReactNode, useRef } from 'react';
 import { useValueColours } from '../../../../../app/parts/value-chip.tsx';
-import { PointText } from '../../../../../app/picture/point-text.tsx';
 import { type Block, flow, row } from '../../../../../app/stage/reason/blocks.tsx';
 import { drawReason, PADDING } from '../../../../../app/stage/reason/content.tsx';
 import { BubbleFrame } from '../../../../../app/stage/reason/frame.tsx';
 import { type BubbleStyle, DENSITIES, word } from '../../../../../app/stage/reason/pieces.tsx';
 import { useTextSpacing } from '../../../../../app/widgets/text-spacing.ts';
 import { type Size, useSize } from '../../../../../app/widgets/use-size.ts';
+import { PointText } from '../../../picture/ui/point-text.tsx';
 import type { PlacedExplanation } from '../../model/point.ts';
 import { drawGroupLabels } from './groups.tsx';
 

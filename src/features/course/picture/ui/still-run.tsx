@@ -1,0 +1,42 @@
+/**
+ * Lets its children draw one moment of another run than the open one. They are inert, because the engine
+ * answers questions only about the open run.
+ */
+import { type ReactNode, useMemo } from 'react';
+import { createStore } from 'zustand/vanilla';
+import { PageContext, usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
+import { createClock } from '../../../../app/store/state/clock.ts';
+import type { UiState } from '../../../../app/store/state/state.ts';
+import type { Frame } from '../../../../session/frames/frame.ts';
+
+interface StillRunProps extends Pick<UiState, 'info' | 'focus'> {
+  readonly frame: Frame;
+  readonly children: ReactNode;
+}
+
+const CALM = {
+  selection: null,
+  reasonChoice: null,
+  card: null,
+  pinnedSlot: null,
+  pointed: [],
+  mode: 'paused',
+} as const;
+
+export function StillRun({ info, frame, focus, children }: StillRunProps) {
+  const page = usePage();
+  const theme = useUi((state) => state.theme);
+  const lecture = useUi((state) => state.lecture);
+  const still = useMemo(() => {
+    const clock = createClock();
+    clock.set(frame.at);
+    const moment = { info, frame, focus, landed: frame, displayTime: frame.at };
+    const state = { ...page.store.getState(), ...CALM, ...moment, theme, lecture };
+    return { ...page, clock, store: createStore(() => state) };
+  }, [page, info, frame, focus, theme, lecture]);
+  return (
+    <div className="still-run" inert>
+      <PageContext.Provider value={still}>{children}</PageContext.Provider>
+    </div>
+  );
+}

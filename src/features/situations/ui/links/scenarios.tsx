@@ -1,0 +1,18 @@
+/** The way to a situation from the sandbox's list of scenarios. */
+
+import { PencilLine } from 'lucide-react';
+import type { ButtonLinks } from '../../../../app/routes/links.ts';
+import { situationProtocols } from '../../../../app/routes/protocols.ts';
+import { useUi } from '../../../../app/store/hooks/use-store.ts';
+
+export const links: ButtonLinks = { Button: SituationLink };
+
+function SituationLink() {
+  const info = useUi((state) => state.info);
+  const protocol = situationProtocols.find(({ id }) => id === info?.protocol.id) ?? situationProtocols[0];
+  return (
+    <a className="button primary" href={`#/situation/${protocol?.id}`}>
+      <PencilLine size={16} /> Set up your own situation
+    </a>
+  );
+}
