@@ -63,6 +63,8 @@ export function createTable(chart: AnyStateMachine, eventOf: ReadonlyMap<TimerNa
   }
 
   function addMove({ snapshot, moves }: Row, type: string): ChartTransition | null {
+    // An actor stops at a top-level final state, but `transition()` would still take the root's transitions.
+    if (snapshot.status === 'done') return null;
     const [next, actions] = transition(machine, snapshot, { type });
     invariant(next.context === context, `expected no assignment in chart ${chart.id}`);
     const found = moveTo(next, actions);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   type AnyStateMachine,
   assign,
+  createActor,
   emit,
   enqueueActions,
   initialTransition,
@@ -208,4 +209,27 @@ describe('what charts may not do', () => {
 it('a phase reads as a path', () => {
   expect(chartPath('idle')).toBe('idle');
   expect(chartPath(lamp.start({ timeout: 1 }).state.phase)).toBe('light.off + clock.runs');
+});
+
+it.each([
+  ['a final state', { initial: 'on', states: { on: { on: { ended: 'over' } }, over: { type: 'final' } } }],
+  [
+    'final states in all regions',
+    {
+      type: 'parallel',
+      states: {
+        left: { initial: 'on', states: { on: { on: { ended: 'over' } }, over: { type: 'final' } } },
+        right: { initial: 'over', states: { over: { type: 'final' } } },
+      },
+    },
+  ],
+])('a chart that has reached %s ignores signals, as an actor does', (_, config) => {
+  const target = 'initial' in config ? '.on' : '.left.on';
+  const machine = setup({}).createMachine({ id: 'once', on: { reset: target }, ...config });
+  const actor = createActor(machine).start();
+  actor.send({ type: 'ended' });
+  const chart = createChart(machine);
+  const { state } = chart.send(chart.start({}).state, { type: 'ended' });
+  expect(actor.getSnapshot()).toMatchObject({ status: 'done', value: state.phase });
+  expect(chart.send(state, { type: 'reset' })).toEqual({ state, actions: [], timers: [], moved: false });
 });
