@@ -26,7 +26,7 @@ describe.each(protocols)('$id', ({ id, rules, changed }) => {
   it.each(['html', 'moodle'])('a quiz as %s cites what the listing cites', async (format) => {
     const flags = ['--kind', 'rule', '--count', '200', '--format', format, '--out', 'quiz'];
     const { files } = await sim(['quiz', '--protocol', id, '--seed', '1', ...flags]);
-    const text = files.get('quiz').replace(/&(amp;)?(#39|#x27|apos);/g, "'");
+    const text = [...files.values()].join('').replace(/&(amp;)?(#39|#x27|apos);/g, "'");
     expect(changed.filter(({ rule, source }) => !text.includes(`${rule} (${source})`))).toEqual([]);
   });
 });

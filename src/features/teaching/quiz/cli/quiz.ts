@@ -10,16 +10,15 @@ import { drawQuiz } from '../../../practice/service/quiz.ts';
 import {
   DEFAULT_COUNT,
   DRAWN_SEEDS,
-  isLocalHost,
+  keyFileName,
   MAX_TITLE_LENGTH,
+  publicAddress,
   QUIZ_FORMATS,
   type QuizFormat,
   quizFileName,
 } from '../model/formats.ts';
 import { buildSheet } from '../model/sheet.ts';
 
-/** Where `quorumscope` serves the page. */
-const LOCAL_PAGE = 'http://127.0.0.1:4173/';
 const FORMAT_IDS = formatList(QUIZ_FORMATS.map(({ id }) => id));
 
 export const quiz: Command = {
@@ -68,12 +67,12 @@ export const quiz: Command = {
     },
     '--page': {
       value: 'URL',
-      help: 'Address of your copy of the page, for the links in the feedback.',
-      default: LOCAL_PAGE,
+      help: 'Public address of your copy of the page, for the links in the feedback.',
+      default: 'no links',
     },
     '--out': {
       value: 'FILE',
-      help: 'The file to write.',
+      help: 'The file to write. For exam.html, the answer key goes into exam-key.html.',
       default: 'a name made of the protocol and the seed; for html, a hash replaces the seed',
     },
   },
@@ -87,13 +86,24 @@ async function writeQuiz(cli: Cli, given: Arguments): Promise<number> {
   const drawn = await drawQuiz(request);
   if (!drawn.ok) return badInput(cli, drawn.problem);
   const { seed, questions, shortfall } = drawn.value;
-  const sheet = buildSheet(drawn.value, page.origin + page.pathname, title);
-  const out = given.value('--out') ?? quizFileName(drawn.value, sheet, format);
+  const address = page && publicAddress(page);
+  const sheet = buildSheet(drawn.value, address, title);
+  const name = quizFileName(drawn.value, sheet, format);
+  const out = given.value('--out') ?? name;
   const written = cli.writeText(out, format.write(sheet));
   if (!written.ok) return badInput(cli, formatWriteError(written.problem, out));
   cli.out(`wrote ${out}: ${formatCount(questions.length, 'question')}, seed ${seed}\n`);
-  if (isLocalHost(page.hostname))
-    cli.err(`The feedback links to ${page.origin}. For links that students can open, give --page URL.\n`);
+  if (format.writeKey) {
+    // Nothing can be written beside a device such as /dev/stdout.
+    const keyFile = keyFileName(out.startsWith('/dev/') ? name : out);
+    const key = cli.writeText(keyFile, format.writeKey(sheet));
+    if (!key.ok) return badInput(cli, formatWriteError(key.problem, keyFile));
+    cli.out(`wrote ${keyFile}: the answer key\n`);
+  }
+  if (address === null)
+    cli.err(
+      'The feedback has no links to runs. To get them, give the public address of your page as --page.\n',
+    );
   if (shortfall === undefined) return exit.asExpected;
   cli.err(`${shortfall}\n`);
   return exit.notAsExpected;
@@ -102,7 +112,7 @@ async function writeQuiz(cli: Cli, given: Arguments): Promise<number> {
 interface Settings extends QuizRequest {
   readonly format: QuizFormat;
   readonly title: string;
-  readonly page: URL;
+  readonly page: URL | null;
 }
 
 function parseSettings(given: Arguments): Checked<Settings> {
@@ -119,8 +129,8 @@ function parseSettings(given: Arguments): Checked<Settings> {
   const title = given.value('--title') ?? '';
   if (title.length > MAX_TITLE_LENGTH)
     return refuse(`expected at most ${MAX_TITLE_LENGTH} characters, found ${title.length}, at --title`);
-  const page = given.value('--page') ?? LOCAL_PAGE;
-  if (!/^https?:\/\//i.test(page) || !URL.canParse(page))
+  const page = given.value('--page') ?? null;
+  if (page !== null && (!/^https?:\/\//i.test(page) || !URL.canParse(page)))
     return refuse(`expected an address that begins with https:// or http://, found ${show(page)}, at --page`);
   return accept({
     protocol: given.value('--protocol') ?? '',
@@ -129,6 +139,6 @@ function parseSettings(given: Arguments): Checked<Settings> {
     kind,
     format,
     title,
-    page: new URL(page),
+    page: page === null ? null : new URL(page),
   });
 }

@@ -1,4 +1,4 @@
-/** A quiz on paper: one HTML file with the questions, and then the key on pages of its own. */
+/** A quiz on paper: one HTML file with the questions, and another with the key and the seed. */
 import { type Markup, printMarkup, tag } from '../../../../core/text/markup.ts';
 import type { QuizSheet, SheetItem } from './sheet.ts';
 
@@ -10,34 +10,34 @@ h2 { font-size: 1.1em }
 h2, p, ul, ol, table { margin: 0.5em 0 }
 table { border-collapse: collapse }
 td, th { min-width: 2.5em; padding: 2px 8px; border: 1px solid #999; font-weight: normal; text-align: center }
-#key { break-before: page }
 `;
 
-export function printableQuiz({ title, origin, items }: QuizSheet): string {
-  const article = (item: SheetItem, content: readonly Markup[]): Markup =>
-    tag('article', {}, tag('h2', {}, `Question ${item.number}`), content);
-  const questions = [
-    tag('h1', {}, title),
+export function printableQuiz({ title, items }: QuizSheet): string {
+  return printPage(title, [
     tag('p', {}, `Name: ${'_'.repeat(40)}`),
     tag('p', {}, 'Each question stands alone, and has one right answer.'),
     ...items.map((item) => article(item, questionWithOptions(item))),
-  ];
+  ]);
+}
+
+export function printableKey({ title, origin, items }: QuizSheet): string {
   const letters = items.map(
     ({ number, options }) => `${number}${options.find(({ isRight }) => isRight)?.letter}`,
   );
-  const key = [
-    tag('h1', {}, `Key: ${title}`),
+  return printPage(`Key: ${title}`, [
     tag('p', {}, origin),
     tag('p', {}, tag('strong', {}, letters.join(', '))),
     ...items.map((item) => article(item, keyWithReasons(item))),
-  ];
-  const body = tag(
-    'body',
-    {},
-    tag('section', { id: 'questions' }, questions),
-    tag('section', { id: 'key' }, key),
-  );
+  ]);
+}
+
+function article(item: SheetItem, content: readonly Markup[]): Markup {
+  return tag('article', {}, tag('h2', {}, `Question ${item.number}`), content);
+}
+
+function printPage(title: string, content: readonly Markup[]): string {
   const head = `<meta charset="utf-8">${printMarkup(tag('title', {}, title))}<style>${STYLE}</style>`;
+  const body = tag('body', {}, tag('h1', {}, title), content);
   return `<!doctype html>\n<html lang="en"><head>${head}</head>${printMarkup(body)}</html>\n`;
 }
 

@@ -35,8 +35,8 @@ export interface SheetOption {
   readonly feedback: readonly Markup[];
 }
 
-/** @param page the address of the page that the links open, without a `#` */
-export function buildSheet(quiz: Quiz, page: string, customTitle: string): QuizSheet {
+/** @param page the address of the page that the links open, without a `#`; null for no links */
+export function buildSheet(quiz: Quiz, page: string | null, customTitle: string): QuizSheet {
   const title = customTitle.trim() || `${quiz.title} quiz`;
   const items = quiz.questions.map((question, index) => {
     const { body, feedback, remarks } =
@@ -60,7 +60,7 @@ interface ItemContent extends Pick<SheetItem, 'body' | 'feedback'> {
   readonly remarks: readonly (readonly Markup[])[];
 }
 
-function clusterContent(question: ClusterQuestion, { protocol }: Quiz, page: string): ItemContent {
+function clusterContent(question: ClusterQuestion, { protocol }: Quiz, page: string | null): ItemContent {
   const { intro, tables, prompt, choices, reasons } = question;
   return {
     body: [tag('p', {}, intro), ...tables.flatMap(table), tag('p', {}, tag('strong', {}, prompt))],
@@ -69,7 +69,7 @@ function clusterContent(question: ClusterQuestion, { protocol }: Quiz, page: str
   };
 }
 
-function stepContent(question: StepQuestion, { protocol, title }: Quiz, page: string): ItemContent {
+function stepContent(question: StepQuestion, { protocol, title }: Quiz, page: string | null): ItemContent {
   const { why, rule, mistake, session, cursor, choices } = question;
   return {
     body: stepBody(question, title),
@@ -78,7 +78,7 @@ function stepContent(question: StepQuestion, { protocol, title }: Quiz, page: st
       tag('p', {}, `The rule: ${cite(rule)}`),
       tag('p', {}, `A common mistake is to assume that ${mistake}.`),
     ],
-    remarks: choices.map((choice) => choiceFeedback(choice, rule, `${page}#/${protocol}`)),
+    remarks: choices.map((choice) => choiceFeedback(choice, rule, page && `${page}#/${protocol}`)),
   };
 }
 
@@ -115,10 +115,10 @@ function table({ title, columns, rows }: SeatTable): Markup[] {
   return [tag('p', {}, tag('em', {}, title)), tag('table', look, head, tag('tbody', {}, lines))];
 }
 
-function reasonWithLink({ text, run }: QuizReason, protocol: string, page: string): Markup {
+function reasonWithLink({ text, run }: QuizReason, protocol: string, page: string | null): Markup {
   const withLink = (hash: string): Markup =>
     tag('p', {}, `${text} `, tag('a', { href: `${page}#${hash}` }, 'Open this run'));
-  if (run === undefined) return tag('p', {}, text);
+  if (run === undefined || page === null) return tag('p', {}, text);
   if (typeof run === 'string') return withLink(`/${protocol}/${run}?edition=${EDITION}`);
   const link = encodeLink(run.session);
   return link === null
@@ -130,10 +130,11 @@ function reasonWithLink({ text, run }: QuizReason, protocol: string, page: strin
 function choiceFeedback(
   { breaks, refutation }: PracticeChoice,
   asked: PracticeRule,
-  protocolUrl: string,
+  protocolUrl: string | null,
 ): Markup[] {
   const rule = breaks && breaks.id !== asked.id ? [`This breaks a rule: ${cite(breaks)} `] : [];
   if (refutation === undefined) return rule;
+  if (protocolUrl === null) return [...rule, `Another run shows this mistake. ${refutation.why}`];
   const href = `${protocolUrl}/${refutation.scenario}?edition=${EDITION}`;
   return [...rule, tag('a', { href }, 'Another run shows this mistake'), `. ${refutation.why}`];
 }

@@ -20,8 +20,9 @@ import { practiceProtocols } from '../../../practice/ui/route.ts';
 import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import {
   DRAWN_SEEDS,
-  isLocalHost,
+  keyFileName,
   MAX_TITLE_LENGTH,
+  publicAddress,
   QUIZ_FORMATS,
   type QuizFormat,
   quizFileName,
@@ -71,7 +72,7 @@ export function QuizScreen(): ReactNode {
   const ready = loading ? null : quiz;
   const status = ready
     ? `Seed ${ready.seed} gave ${formatCount(ready.questions.length, 'question')} on ${ready.title}.`
-    : 'The same seed always gives the same questions.';
+    : 'The same seed always gives the same questions and answers.';
   return (
     <ToolScreen
       title="Generate exam questions"
@@ -205,10 +206,13 @@ function pageAddress(): string {
 
 function SaveQuiz({ quiz }: { readonly quiz: Quiz }): ReactNode {
   const [title, setTitle] = useTabState('exam-title', v.string(), '');
-  const defaultTitle = useMemo(() => buildSheet(quiz, pageAddress(), '').title, [quiz]);
-  const save = (format: QuizFormat): void => {
-    const sheet = buildSheet(quiz, pageAddress(), title);
-    download(quizFileName(quiz, sheet, format), new Blob([format.write(sheet)]), '');
+  const defaultTitle = useMemo(() => buildSheet(quiz, null, '').title, [quiz]);
+  const page = publicAddress(location);
+  const save = (format: QuizFormat, writeKey?: QuizFormat['writeKey']): void => {
+    const sheet = buildSheet(quiz, page, title);
+    const name = quizFileName(quiz, sheet, format);
+    if (writeKey) download(keyFileName(name), new Blob([writeKey(sheet)]), '');
+    else download(name, new Blob([format.write(sheet)]), '');
   };
   return (
     <section className="surface box">
@@ -224,15 +228,16 @@ function SaveQuiz({ quiz }: { readonly quiz: Quiz }): ReactNode {
         />
       </label>
       {QUIZ_FORMATS.map((format) => (
-        <Button key={format.id} onClick={() => save(format)}>
-          {format.label}
-        </Button>
+        <Fragment key={format.id}>
+          <Button onClick={() => save(format)}>{format.label}</Button>
+          {format.writeKey && (
+            <Button onClick={() => save(format, format.writeKey)}>Save the answer key</Button>
+          )}
+        </Fragment>
       ))}
       <p className="hint">
-        Keep the seed secret, because it reveals the answers. Preview the import before an exam, since it has
-        only been tested with Moodle.
-        {isLocalHost(location.hostname) &&
-          ' The feedback links to this page, which only your machine can open.'}
+        Preview the import before an exam, since it has only been tested with Moodle.
+        {page === null && ' The files get no links to runs, because only your machine can open this page.'}
       </p>
     </section>
   );

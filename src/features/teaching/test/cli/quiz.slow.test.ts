@@ -11,11 +11,11 @@ it('prints the seed that it drew, and that seed gives the same file', async () =
   expect(again.files.get('q')).toBe(first.files.get('q'));
 });
 
-it('keeps the seed off the students’ sheets, and out of the name that their footer shows', async () => {
+it('keeps the key and the seed out of the students’ file, and out of the name that their footer shows', async () => {
   const { files } = await sim(['quiz', '--protocol', 'pbft', '--count', '2', '--seed', '987654321']);
-  const [[name, text]] = files;
-  const [questions, key] = text.split('id="key"');
-  expect(name + questions).not.toContain('987654321');
+  const [[name, questions], [keyName, key]] = files;
+  expect(name + questions).not.toMatch(/987654321|Key:|<a /);
+  expect(keyName).toBe(name.replace('.html', '-key.html'));
   expect(key).toContain('987654321');
 });
 
@@ -26,20 +26,29 @@ it('gives a table a margin, no caption, and a word in every cell of data', async
 });
 
 it('draws other questions from another seed', async () => {
-  const questions = async (seed) => (await quiz('--seed', seed)).files.get('q').split('id="key"')[0];
+  const questions = async (seed) => (await quiz('--seed', seed)).files.get('q');
   expect(await questions('1')).not.toBe(await questions('2'));
 });
 
-it('links to the page that is named, and warns without one', async () => {
+it('links to the page that is named', async () => {
   const named = await quiz('--seed', '1', '--page', 'https://example.edu/lab/#/teach');
   expect(named).toMatchObject({ code: 0, err: '' });
-  expect(named.files.get('q')).toContain('href="https://example.edu/lab/#3.');
-  expect((await quiz('--seed', '1')).err).toContain('--page');
+  expect(named.files.get('q-key')).toContain('href="https://example.edu/lab/#3.');
 });
 
+it.each([[[]], [['--page', 'http://127.0.0.1:4173/']], [['--page', 'http://lab.localhost/']]])(
+  'writes no links without a public address, case %#',
+  async (flags) => {
+    const { files, err } = await quiz('--seed', '1', '--format', 'moodle', ...flags);
+    expect([...files.keys()]).toEqual(['q']);
+    expect(files.get('q')).not.toMatch(/href|http/);
+    expect(err).toContain('--page');
+  },
+);
+
 it('asks only about changed rules if told so, and links to their scenarios', async () => {
-  const { files } = await quiz('--seed', '1', '--kind', 'rule');
-  expect(files.get('q')).toContain('#/pbft/bug-');
+  const { files } = await quiz('--seed', '1', '--kind', 'rule', '--page', 'https://example.edu/');
+  expect(files.get('q-key')).toContain('#/pbft/bug-');
   expect(files.get('q')).not.toContain('<table');
 });
 

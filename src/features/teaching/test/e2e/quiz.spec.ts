@@ -74,16 +74,10 @@ test(
       expect(new Set(await find('answer', 'fraction'))).toEqual(new Set(['0', '100']));
       expect(new Set(await find('idnumber')).size).toBe(COUNT);
       expect(await find('generalfeedback > text')).toEqual(
-        questions.map(({ kind, reasons }) =>
-          expect.stringContaining(
-            kind === 'rule' && reasons[0].run
-              ? '#/pbft/'
-              : (reasons?.some(({ run }) => run) ?? true)
-                ? '#3.'
-                : '<p>',
-          ),
-        ),
+        questions.map(() => expect.stringContaining('<p>')),
       );
+      // Only this machine could open a link to the page.
+      expect(text).not.toContain('href');
     },
     'the identifiers of the QTI package agree, and the key scores 100': async (page) => {
       const files = unzipSync(readFileSync(await (await savedBy(button(page, 'Save for Canvas'))).path()));
@@ -106,18 +100,24 @@ test(
       expect(await find('item response_lid > render_choice > *')).toEqual(choicesOf(questions));
       expect(await find('displayfeedback', 'linkrefid')).toEqual(await find('itemfeedback', 'ident'));
     },
-    'on paper the key stands apart, and its link opens the run': async (page) => {
+    'on paper the key is a file of its own, and a link of the preview opens the run': async (page) => {
       const saved = await savedBy(button(page, 'Save to print'));
       expect(saved.suggestedFilename()).toMatch(/^pbft-quiz-\w{8}\.html$/);
       const find = reader(page, await textOf(saved), 'text/html');
+      const key = await savedBy(button(page, 'Save the answer key'));
+      expect(key.suggestedFilename()).toBe(saved.suggestedFilename().replace('.html', '-key.html'));
+      const findInKey = reader(page, await textOf(key), 'text/html');
+      const links = await page
+        .locator('article a[href*="?at="]')
+        .evaluateAll((all) => all.map(({ href }) => href));
       const questions = await drawn(page);
       // The page's own policy would refuse the file's inline styles.
       await page.goto('about:blank');
-      expect(await find('title, #questions h1')).toEqual([TITLE, TITLE]);
-      expect(await find('#questions ol > li')).toEqual(choicesOf(questions));
-      expect(await find('#questions a')).toEqual([]);
-      expect((await find('#key h2 + p')).map((line) => line.slice(3))).toEqual(keysOf(questions));
-      const links = await find('#key a[href*="?at="]', 'href');
+      expect(await find('title, h1')).toEqual([TITLE, TITLE]);
+      expect(await find('ol > li')).toEqual(choicesOf(questions));
+      expect(await find('h2')).toHaveLength(COUNT);
+      expect(await findInKey('a')).toEqual([]);
+      expect((await findInKey('h2 + p')).map((line) => line.slice(3))).toEqual(keysOf(questions));
       const runs = questions.flatMap(
         (question) => question.reasons?.flatMap(({ run }) => (run?.session ? run : [])) ?? question,
       );
