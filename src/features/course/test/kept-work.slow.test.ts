@@ -1,8 +1,9 @@
 /** A student's solution outlasts new tries, other runs, and the teacher's corrections of the file. */
-
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { coursePage, good } from '../../../../test/support/app/course.ts';
-import { challenge } from '../../../../test/support/challenges.ts';
+import { challenge, solutionOf } from '../../../../test/support/challenges.ts';
 import { QUIET, solvedHandIn } from '../../../../test/support/custom-challenge.ts';
 import { findReleased, challenges as released } from '../../../../test/support/released.ts';
 import { type PackagePart, serialiseWork, withGame } from '../../teaching/sites/model/work.ts';
@@ -15,8 +16,17 @@ import { seedOfName } from '../challenges/model/seed.ts';
 import { judge } from '../challenges/service/judge.ts';
 import { challengeCalls } from '../challenges/ui/calls.ts';
 import { mergeChallengeProgress, noteGame, solvedChallenges } from '../challenges/ui/challenge-progress.ts';
-import { bestHandIn, type GameView, openGame, startAgain, takeTurn } from '../challenges/ui/game.ts';
+import {
+  type GameView,
+  openGame,
+  openSolution,
+  restoreRule,
+  startAgain,
+  takeTurn,
+} from '../challenges/ui/game.ts';
+import { bestHandIn, claimGame, findUnclaimedSolution } from '../challenges/ui/own-work.ts';
 import { player } from '../challenges/ui/student.ts';
+import { EndingScreen } from '../pages/ui/ending.tsx';
 import { customId } from '../path/model/custom-file.ts';
 import { setProgressStorage } from '../path/ui/stored.ts';
 
@@ -97,6 +107,49 @@ describe('in the browser', () => {
     await play(QUIET, SOLUTION);
     expect([(await play(HARDER)).turns, solvedChallenges()]).toEqual([[], [customId(QUIET)]]);
   });
+});
+
+describe('on a shared computer, where all play the same run', () => {
+  const text = QUIET.replace(/^seed:.*\n/m, '');
+
+  it('a solution that Ada has handed in is hers, also after a reload and a new try', async () => {
+    claimGame(await play(text, SOLUTION), 'Ada');
+    expect(bestHandIn(await play(text), 'Bob')).toBeNull();
+    const empty = await play(text, ['Start again']);
+    expect(bestHandIn(empty, 'Bob').handIn).toMatchObject({ turns: [], verdict: 'not solved' });
+    expect(findUnclaimedSolution(empty, 'Bob')).toBeUndefined();
+    expect(await movesIn(bestHandIn(empty, ' ada'), text)).toBe(2);
+  });
+
+  it.each([
+    ['the same', SOLUTION, 2],
+    ['a worse', ['R3: Crash', ...SOLUTION], 3],
+  ])('Bob keeps %s solution that he finds himself', async (_, turns, moves) => {
+    claimGame(await play(text, SOLUTION), 'Ada');
+    claimGame(await play(text, ['Start again', ...turns]), 'Bob');
+    const empty = await play(text, ['Start again']);
+    expect(await movesIn(bestHandIn(empty, 'Bob'), text)).toBe(moves);
+    expect(await movesIn(bestHandIn(empty, 'Ada'), text)).toBe(2);
+  });
+
+  it('a solution that nobody has handed in counts only once it is on the screen again', async () => {
+    const empty = await play(text, [...SOLUTION, 'Start again']);
+    expect(bestHandIn(empty, 'Bob').handIn).toMatchObject({ turns: [], verdict: 'not solved' });
+    const opened = await openSolution(page, empty, findUnclaimedSolution(empty, 'Bob'));
+    expect(await movesIn(bestHandIn(opened, 'Bob'), text)).toBe(2);
+  });
+});
+
+it('a bank is finished once it is repaired, and stays repaired after a reload', async () => {
+  const bank = challenge('harbour-bank');
+  const mainLink = () =>
+    /primary" href="([^"]+)/.exec(renderToStaticMarkup(createElement(EndingScreen, { id: 'core' })))[1];
+  const robbed = await takeTurn(page, good(await openGame(page, bank)), ...(await solutionOf(bank)).turns);
+  expect([solvedChallenges(), mainLink()]).toEqual([[bank.id], '#/challenge/harbour-bank']);
+  expect(good(await openGame(page, bank)).repair).toBeUndefined();
+  const { repair } = good(await restoreRule(page, robbed));
+  expect(good(await openGame(page, bank)).repair).toEqual(repair);
+  expect(mainLink()).toBe('#/challenge/orchard-bank');
 });
 
 describe('on a course site', () => {

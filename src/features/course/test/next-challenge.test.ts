@@ -1,7 +1,7 @@
 /** A solved challenge leads to something that the learner is ready for. */
 import { beforeEach, expect, it } from 'vitest';
 import { newStorage } from '../../../../test/support/app/storage.ts';
-import { mergeChallengeProgress } from '../challenges/ui/challenge-progress.ts';
+import { mergeChallengeProgress, noteGame, noteRepair } from '../challenges/ui/challenge-progress.ts';
 import { listedChallenges } from '../challenges/ui/contents.ts';
 import { linkAfter } from '../challenges/ui/next.ts';
 import { listedLessons } from '../path/ui/contents.ts';
@@ -20,7 +20,10 @@ it('stays with the protocol while no lesson is finished', () => {
 
 it('leads from bank to bank, and then back to the ending', () => {
   expect(challengeAfter('harbour-bank').id).toBe('orchard-bank');
-  mergeChallengeProgress({ solved: ['orchard-bank', 'summit-bank'], games: [] });
+  const banks = ['orchard-bank', 'summit-bank'];
+  for (const id of banks) noteGame(id, { seed: 1, turns: [], hints: 0 }, { liars: 1, moves: 2 });
+  expect(challengeAfter('harbour-bank').id).toBe('orchard-bank');
+  for (const id of banks) noteRepair(id);
   expect(linkAfter('harbour-bank').hash).toBe('#/learn/core/end');
 });
 

@@ -3,13 +3,14 @@
  * If storage is absent, full or forbidden, they last only for this visit.
  */
 import * as v from 'valibot';
+import { isSameData } from '../../../../core/kernel/crypto/canonical.ts';
 import { load, save } from '../../path/ui/stored.ts';
 import { MAX_TURNS } from '../model/challenge-state.ts';
 import { compareScores, type Score } from '../model/score.ts';
 
 const SOLVED = 'quorumscope.challenges.1';
 const GAMES = 'quorumscope.games.1';
-/** A challenge keeps the best solution of this many seeds. */
+/** A challenge keeps this many solutions: the best one for each seed and owner. */
 const MAX_SOLUTIONS = 5;
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -26,6 +27,8 @@ const gameSchema = v.object({
   rules: v.optional(v.pipe(v.string(), v.maxLength(64))),
   /** A student's name gave its seed. */
   isNamed: v.optional(v.boolean()),
+  /** A digest of the name under which this solution was handed in. */
+  owner: v.optional(whole),
 });
 const scoreSchema = v.object({ liars: whole, moves: whole });
 const solutionSchema = v.object({ ...gameSchema.entries, score: scoreSchema });
@@ -34,6 +37,8 @@ const recordSchema = v.object({
   best: v.optional(scoreSchema),
   game: gameSchema,
   solutions: v.optional(v.pipe(v.array(solutionSchema), v.maxLength(MAX_SOLUTIONS))),
+  /** The player has restored the rule of an audit. */
+  isRepaired: v.optional(v.boolean()),
 });
 
 export type SavedGame = v.InferOutput<typeof gameSchema>;
@@ -66,6 +71,37 @@ export function noteGame(id: string, game: SavedGame, score?: Score): void {
   merge({ solved: score === undefined ? [] : [id], games: [{ id, game, best: score, solutions }] });
 }
 
+export function noteRepair(id: string): void {
+  const saved = savedProgress(id);
+  if (saved !== undefined) merge({ solved: [], games: [{ ...saved, isRepaired: true }] });
+}
+
+export function hasRepaired(id: string): boolean {
+  return savedProgress(id)?.isRepaired === true;
+}
+
+/** The open game was handed in. Its entry among the solutions passes to its owner. */
+export function noteOwner(id: string, score: Score, owner: number): void {
+  const progress = challengeProgress();
+  const games = progress.games.map((saved) => {
+    if (saved.id !== id) return saved;
+    const game = { ...saved.game, owner };
+    const others = saved.solutions?.filter((other) => other.owner !== undefined || !isSameGame(other, game));
+    return { ...saved, game, solutions: bestOfEachSeed([{ ...game, score }, ...(others ?? [])]) };
+  });
+  store({ ...progress, games });
+}
+
+/** Undefined unless this is the saved open game, and somebody has handed it in. */
+export function findOwner(id: string, game: SavedGame): number | undefined {
+  const open = savedProgress(id)?.game;
+  return open && isSameGame(open, game) ? open.owner : undefined;
+}
+
+function isSameGame(a: SavedGame, b: SavedGame): boolean {
+  return isSameData([a.seed, a.turns, a.hints], [b.seed, b.turns, b.hints]);
+}
+
 /** Adds what `challengeProgress` gave in another browser. The better score and the longer game stay. */
 export function mergeChallengeProgress(data: unknown): void {
   const given = v.safeParse(v.object({ solved: v.unknown(), games: v.unknown() }), data);
@@ -86,10 +122,19 @@ function merge(more: Progress): void {
   for (const game of more.games) {
     const [best] = [games.get(game.id)?.best ?? [], game.best ?? []].flat().sort(compareScores);
     const solutions = bestOfEachSeed([...(game.solutions ?? []), ...(games.get(game.id)?.solutions ?? [])]);
-    games.set(game.id, { ...game, best, solutions: solutions.length === 0 ? undefined : solutions });
+    const isRepaired = game.isRepaired ?? games.get(game.id)?.isRepaired;
+    games.set(game.id, {
+      ...game,
+      best,
+      solutions: solutions.length === 0 ? undefined : solutions,
+      isRepaired,
+    });
   }
   const solved = [...new Set([...before.solved, ...more.solved])];
-  const all = { solved, games: [...games.values()] };
+  store({ solved, games: [...games.values()] });
+}
+
+function store(all: Progress): void {
   unsaved = save(SOLVED, all.solved) && save(GAMES, all.games) ? null : all;
 }
 
@@ -100,7 +145,10 @@ function bestOfEachSeed(all: readonly Solution[]): Solution[] {
     .toSorted(
       (a, b) => Number(named.has(b.seed)) - Number(named.has(a.seed)) || compareScores(a.score, b.score),
     )
-    .filter(({ seed }, at, sorted) => sorted.findIndex((other) => other.seed === seed) === at)
+    .filter(
+      ({ seed, owner }, at, sorted) =>
+        sorted.findIndex((other) => other.seed === seed && other.owner === owner) === at,
+    )
     .slice(0, MAX_SOLUTIONS)
     .map((solution) => ({ ...solution, isNamed: named.has(solution.seed) || undefined }));
 }

@@ -169,7 +169,7 @@ function Played({ game: played, course, isHomework, busy, change }: PlayedProps)
       here={challenge.title}
       language={challenge.language}
       up={course?.up}
-      aside={(outcome !== 'solved' || hidesForm) && <HandInButton game={played} />}
+      aside={(outcome !== 'solved' || hidesForm) && <HandInButton game={played} change={change} />}
       head={
         <Head
           game={game}
@@ -189,7 +189,13 @@ function Played({ game: played, course, isHomework, busy, change }: PlayedProps)
           <Task
             game={game}
             naming={naming}
-            handIn={isDue ? <HomeworkHandIn game={game} isOpen={isFormOpen} /> : <HandInForm game={game} />}
+            handIn={
+              isDue ? (
+                <HomeworkHandIn game={game} change={change} isOpen={isFormOpen} />
+              ) : (
+                <HandInForm game={game} change={change} />
+              )
+            }
             onPredict={(possible) => change(async (_, now) => withPrediction(now, possible))}
             onRunToEnd={() => change(runToEnd)}
           >

@@ -20,7 +20,15 @@ import { compareScores, type Score, withHints } from '../model/score.ts';
 import { isSimilarTitle, likeliestFirst, rulesId } from '../model/versions.ts';
 import { challengeCalls } from './calls.ts';
 import { queueCaughtLiar } from './caught-liars.ts';
-import { challengeProgress, noteGame, type SavedGame, savedProgress } from './challenge-progress.ts';
+import {
+  challengeProgress,
+  findOwner,
+  hasRepaired,
+  noteGame,
+  noteRepair,
+  type SavedGame,
+  savedProgress,
+} from './challenge-progress.ts';
 import { bestSolution, fitsName, ownSeed, player, titleOfSeed } from './student.ts';
 
 export interface GameView extends SavedGame, Presentation {
@@ -70,7 +78,19 @@ export async function openGame(
   const seed = challenge.seed === 'fixed' ? undefined : (asked ?? own);
   const saved = savedProgress(challenge.id)?.game;
   const resumed = saved && (seed ?? saved.seed) === saved.seed && (await resumeGame(page, challenge, saved));
-  return resumed || shown(page, { challenge, seed, turns: [], hints: 0 });
+  if (!resumed) return shown(page, { challenge, seed, turns: [], hints: 0 });
+  const isRepaired =
+    resumed.audit !== null && resumed.standing.outcome === 'solved' && hasRepaired(challenge.id);
+  return isRepaired ? restoreRule(page, resumed) : resumed;
+}
+
+export async function openSolution(
+  page: PageServices,
+  game: GameView,
+  solution: SavedGame,
+): Promise<GameView | Problem> {
+  const opened = await resumeGame(page, game.current ?? game.challenge, solution);
+  return opened ?? { ...game, aside: { problem: 'That solution no longer fits this challenge.' } };
 }
 
 /** If a built-in challenge has changed since the game was saved, the game continues with its earlier text. */
@@ -137,6 +157,7 @@ export async function restoreRule(page: PageServices, game: GameView): Promise<G
     game.turns,
   );
   if ('problem' in repair) return repair;
+  noteRepair(game.challenge.id);
   const { shot } = repair;
   const clip = { session: shot.session, from: shot.from, to: shot.to, maxMs: 2 * TURN_MS };
   const problem = await getClipPlayer(page).start(clip);
@@ -183,17 +204,10 @@ export function scoreWithHints({ standing, hints }: GameView): Score {
 
 export function createHandIn(game: GameView, name: string): HandIn {
   const verdict = game.standing.outcome === 'solved' ? 'solved' : 'not solved';
-  return written(game.challenge, { ...game, rules: rulesId(game.challenge) }, name, verdict);
+  return writeHandIn(game.challenge, { ...game, rules: rulesId(game.challenge) }, name, verdict);
 }
 
-/** The best solution of this name, or else the open try. Null if that is the run of another name. */
-export function bestHandIn(game: GameView, name: string): HandIn | null {
-  const best = bestSolution(game.challenge, name);
-  if (best !== undefined) return written(game.challenge, best, name, 'solved');
-  return fitsName(game.challenge, game.seed, name) ? createHandIn(game, name) : null;
-}
-
-function written(
+export function writeHandIn(
   challenge: Challenge,
   game: SavedGame,
   name: string,
@@ -262,13 +276,14 @@ export function withoutLastOutcome(game: GameView): GameView {
   };
 }
 
-function saveGame(game: GameView): GameView {
+export function saveGame(game: GameView): GameView {
   const { challenge, seed, turns, hints, possible, standing } = game;
   const score = standing.outcome === 'solved' ? scoreWithHints(game) : undefined;
   const { name, site } = player;
   const origin = { title: titleOfSeed(challenge, seed), rules: rulesId(challenge) };
   const isNamed = seed === ownSeed(challenge, name);
-  noteGame(challenge.id, { seed, turns, hints, possible, ...origin, isNamed }, score);
+  const owner = findOwner(challenge.id, game);
+  noteGame(challenge.id, { seed, turns, hints, possible, ...origin, isNamed, owner }, score);
   if (site !== null && fitsName(challenge, seed, site.student)) {
     const best = bestSolution(challenge, site.student)?.score;
     site.take(

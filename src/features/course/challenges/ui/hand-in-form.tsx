@@ -1,17 +1,20 @@
-/** Hands in the best solution, or else the open try, as a file or a link. */
+/** Hands in the student's best solution, or else the open try, as a file or a link. */
 
 import { Popover } from 'radix-ui';
 import { type ReactNode, useState } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { copyText } from '../../../../app/widgets/copy.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
+import type { PlayState } from '../../frame/ui/use-play.ts';
 import { useSaveState } from '../../path/ui/course-site.ts';
 import type { HandIn } from '../model/hand-in.ts';
 import { fitsIntoLink, handInHash } from '../model/hand-in-link.ts';
-import { compareScores, scoreWords } from '../model/score.ts';
-import { bestHandIn, type GameView, scoreWithHints } from './game.ts';
+import { scoreWords } from '../model/score.ts';
+import type { Solution } from './challenge-progress.ts';
+import { type GameView, openSolution, startAgain } from './game.ts';
 import { isPractice, NameField, playAs } from './name-form.tsx';
-import { bestSolution, player } from './student.ts';
+import { bestHandIn, claimGame, findKeptSolution, findUnclaimedSolution } from './own-work.ts';
+import { player } from './student.ts';
 
 export const LINK_COPIED = 'The link has been copied.';
 
@@ -35,7 +38,12 @@ export function useSiteMessage(game: GameView): string | null {
   return state === 'saved' ? 'The course site has saved your solution.' : null;
 }
 
-export function HandInButton({ game }: { readonly game: GameView }) {
+interface HandInProps {
+  readonly game: GameView;
+  readonly change: PlayState<GameView>['change'];
+}
+
+export function HandInButton({ game, change }: HandInProps) {
   const siteMessage = useSiteMessage(game);
   if (siteMessage !== null) return null;
   return (
@@ -43,42 +51,49 @@ export function HandInButton({ game }: { readonly game: GameView }) {
       <Popover.Trigger className="button">Hand in</Popover.Trigger>
       <Popover.Portal>
         <Popover.Content className="act-menu" aria-label="Hand in" sideOffset={6} collisionPadding={8}>
-          <HandInForm game={game} />
+          <HandInForm game={game} change={change} />
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
   );
 }
 
-interface HomeworkProps {
-  readonly game: GameView;
+interface HomeworkProps extends HandInProps {
   /** The student has pressed the main button. */
   readonly isOpen: boolean;
 }
 
-export function HomeworkHandIn({ game, isOpen }: HomeworkProps): ReactNode {
-  if (isOpen) return <HandInForm game={game} isMain />;
+export function HomeworkHandIn({ game, change, isOpen }: HomeworkProps): ReactNode {
+  if (isOpen) return <HandInForm game={game} change={change} isMain />;
   return <p data-in-view>Your teacher gets it only if you hand it in.</p>;
 }
 
-interface FormProps {
-  readonly game: GameView;
+interface FormProps extends HandInProps {
   /** The form replaces the screen's main button, so it takes over its look and its focus. */
   readonly isMain?: boolean;
 }
 
-export function HandInForm({ game, isMain = false }: FormProps): ReactNode {
+export function HandInForm({ game, change, isMain = false }: FormProps): ReactNode {
   const [name, setName] = useState(player.name);
   const [said, say] = useState('');
   const handIn = bestHandIn(game, name.trim());
+  const unclaimed = findUnclaimedSolution(game, name);
+  const playOwnRun = () => {
+    playAs(game, name);
+    if (game.challenge.seed !== 'by name') change(startAgain);
+  };
   const save = () => {
-    if (handIn === null) return playAs(game, name);
-    player.name = name;
+    if (handIn === null) return playOwnRun();
+    claimGame(game, name);
     saveHandIn(handIn);
     say('Now send the file to your teacher.');
   };
-  const copy = async (file: HandIn) => {
+  const open = (solution: Solution) => {
     player.name = name;
+    change((page, now) => openSolution(page, now, solution));
+  };
+  const copy = async (file: HandIn) => {
+    claimGame(game, name);
     const result = await copyHandIn(file);
     say(result === LINK_COPIED ? `${result} Now send it to your teacher.` : result);
   };
@@ -95,9 +110,19 @@ export function HandInForm({ game, isMain = false }: FormProps): ReactNode {
         save();
       }}
     >
+      {unclaimed && (
+        <>
+          <span>
+            This browser holds a solution with {scoreWords(unclaimed.score)}. If it is yours, open it first.
+          </span>
+          <Button look="primary" onClick={() => open(unclaimed)}>
+            Open that solution
+          </Button>
+        </>
+      )}
       <NameField name={name} onChange={rename} />
-      <button type="submit" className={isMain ? 'button primary' : 'button'}>
-        {handIn === null && name.trim() !== '' ? 'Play my own run' : 'Save submission'}
+      <button type="submit" className={isMain && !unclaimed ? 'button primary' : 'button'}>
+        {saveLabel(handIn, name)}
       </button>
       {handIn !== null && (
         <Button onClick={({ currentTarget }) => currentTarget.form?.reportValidity() && void copy(handIn)}>
@@ -105,7 +130,7 @@ export function HandInForm({ game, isMain = false }: FormProps): ReactNode {
         </Button>
       )}
       <span className="hint" role="status">
-        {said || contentWords(game, name.trim(), handIn !== null)}
+        {said || contentWords(game, name.trim(), handIn)}
       </span>
     </form>
   );
@@ -115,14 +140,19 @@ function focusName(form: HTMLFormElement | null): void {
   form?.querySelector('input')?.focus();
 }
 
-function contentWords(game: GameView, name: string, canHandIn: boolean): string {
-  const best = bestSolution(game.challenge, name);
-  // The banner above says the same, and a phone needs the line for its picture.
-  if (best && game.standing.outcome === 'solved' && compareScores(best.score, scoreWithHints(game)) === 0)
-    return '';
-  if (best !== undefined) return `Your submission contains your best solution: ${scoreWords(best.score)}.`;
-  if (canHandIn) return 'This try is not solved yet. You can hand it in anyway.';
-  return name === ''
-    ? 'Type the name or id that you played with.'
-    : 'This name belongs to a different run. Check its spelling, or play that run.';
+function saveLabel(file: HandIn | null, name: string): string {
+  if (file === null && name.trim() !== '') return 'Play my own run';
+  return file?.handIn.verdict === 'not solved' ? 'Save the unsolved try' : 'Save submission';
+}
+
+function contentWords(game: GameView, name: string, file: HandIn | null): string {
+  const kept = findKeptSolution(game, name);
+  if (kept !== undefined) return `Your submission contains your best solution: ${scoreWords(kept.score)}.`;
+  // The banner above names the solution, and a phone needs the line for its picture.
+  if (file?.handIn.verdict === 'solved') return '';
+  if (file !== null) return 'This try is not solved yet. You can hand it in anyway.';
+  if (name === '') return 'Type the name or id that you played with.';
+  return game.challenge.seed === 'by name'
+    ? 'This name belongs to a different run. Check its spelling, or play that run.'
+    : 'This solution was handed in under another name. Check the spelling, or play your own run.';
 }

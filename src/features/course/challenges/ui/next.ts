@@ -5,7 +5,7 @@ import { listedLessons } from '../../path/ui/contents.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
 import type { CourseLink } from '../../path/ui/linked.ts';
 import { routes } from '../../path/ui/routes.ts';
-import { solvedChallenges } from './challenge-progress.ts';
+import { hasRepaired, solvedChallenges } from './challenge-progress.ts';
 import { type ListedChallenge, levels, listedChallenges } from './contents.ts';
 
 /** Null after a teacher's challenge, and if nothing fits. */
@@ -13,7 +13,7 @@ export function linkAfter(id: string): CourseLink | null {
   const solved = listedChallenges.find((challenge) => challenge.id === id);
   if (solved === undefined) return null;
   const done = [id, ...solvedChallenges()];
-  if (BANKS.includes(id)) return linkAfterBank(done);
+  if (BANKS.includes(id)) return linkAfterBank(id);
   const units = arrangeLessons(listedLessons);
   const unit = units.find(({ lessons }) => lessons.some((lesson) => lesson.id === solved.lesson));
   const neighbours = unit?.lessons ?? [];
@@ -29,8 +29,8 @@ export function linkAfter(id: string): CourseLink | null {
   return lesson ? { label: 'Next lesson', hash: routes.lesson.hash({ lesson: lesson.id }) } : null;
 }
 
-function linkAfterBank(done: readonly string[]): CourseLink {
-  const next = BANKS.find((id) => !done.includes(id));
+function linkAfterBank(left: string): CourseLink {
+  const next = BANKS.find((id) => id !== left && !hasRepaired(id));
   if (next === undefined) return { label: 'To the ending', hash: summaryHash(CORE_ENDING) };
   return { label: 'Next bank', hash: routes.challenge.hash({ id: next }) };
 }

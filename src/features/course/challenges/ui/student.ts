@@ -39,13 +39,25 @@ export function titleOfSeed(challenge: Challenge, seed: number): string {
   return game?.title || challenge.title;
 }
 
-/** The best one that can be handed in under this name. */
+/**
+ * Several students may share a browser, so a solution belongs to the name under which it is first handed in.
+ * Undefined where the seed or the course site already tells whose it is.
+ */
+export function ownerOf(challenge: Challenge, name: string): number | undefined {
+  return challenge.seed === 'by name' || player.site !== null ? undefined : seedOfName(name, '');
+}
+
+/** The best one that is known to belong to this name. */
 export function bestSolution(challenge: Challenge, name: string): Solution | undefined {
   const seed = ownSeed(challenge, name);
-  const all = savedProgress(challenge.id)?.solutions?.filter(
-    (solution) => solution.seed === (seed ?? solution.seed),
+  const owner = ownerOf(challenge, name);
+  return rankedSolutions(challenge).find(
+    (solution) => solution.seed === (seed ?? solution.seed) && solution.owner === (owner ?? solution.owner),
   );
-  return all?.sort((a, b) => compareScores(a.score, b.score))[0];
+}
+
+export function rankedSolutions({ id }: Challenge): readonly Solution[] {
+  return savedProgress(id)?.solutions?.toSorted((a, b) => compareScores(a.score, b.score)) ?? [];
 }
 
 function keptGames({ id }: Challenge): readonly SavedGame[] {

@@ -7,7 +7,7 @@ import { Check, Landmark, ShieldCheck } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
 import { featureScreens } from '../../../../app/routes/features.ts';
-import { solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
+import { hasRepaired, solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { listedChallenges } from '../../challenges/ui/contents.ts';
 import { BANKS, CORE_ENDING, SEQUEL } from '../../path/model/curriculum.ts';
 import { learningPaths, listedLessons } from '../../path/ui/contents.ts';
@@ -94,14 +94,15 @@ function AfterSequel(): ReactNode {
 
 interface FinalTaskProps {
   readonly title: string;
-  /** Of challenges. The first unsolved one has the main button. */
+  /** Of challenges. The first unfinished one has the main button. */
   readonly ids: readonly string[];
   readonly children: ReactNode;
 }
 
 function FinalTask({ title, ids, children }: FinalTaskProps): ReactNode {
   const solved = solvedChallenges();
-  const next = ids.find((id) => !solved.includes(id));
+  const isFinished = (id: string): boolean => (BANKS.includes(id) ? hasRepaired(id) : solved.includes(id));
+  const next = ids.find((id) => !isFinished(id));
   return (
     <section className="ending-task surface box">
       <Landmark size={44} aria-hidden />
@@ -116,8 +117,11 @@ function FinalTask({ title, ids, children }: FinalTaskProps): ReactNode {
             className={id === next ? 'button large primary' : 'button large'}
             href={routes.challenge.hash({ id })}
           >
-            {solved.includes(id) && <Check size="1em" role="img" aria-label="Solved:" />}
+            {isFinished(id) && <Check size="1em" role="img" aria-label="Solved:" />}
             {listedChallenges.find((challenge) => challenge.id === id)?.title}
+            {BANKS.includes(id) && solved.includes(id) && (
+              <small>{hasRepaired(id) ? 'robbed and repaired' : 'robbed, not yet repaired'}</small>
+            )}
           </a>
         ))}
       </div>

@@ -251,6 +251,14 @@ test(
       await expect(page.locator('main .primary')).toHaveText('Save submission');
       expect(await handIn(page)).toMatchObject({ solved: true });
     },
+    'the next student cannot hand in that solution, before or after starting again': async (page) => {
+      await page.getByRole('textbox', { name: 'Your name' }).fill('Cy');
+      await button(page, 'Play my own run').click();
+      await button(page, 'Hand in').click();
+      const file = await textOf(await savedBy(button(page, 'Save the unsolved try')));
+      expect(JSON.parse(file).handIn).toMatchObject({ name: 'Cy', turns: [] });
+      await page.keyboard.press('Escape');
+    },
     'one that does not exist is refused in a sentence': async (page) => {
       await page.goto('./#/challenge/win-the-lottery');
       await expect(page.getByRole('alert')).toContainText('win-the-lottery');
