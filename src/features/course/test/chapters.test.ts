@@ -3,11 +3,13 @@ import { createElement } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { markup } from '../../../../test/support/app/render.ts';
 import { newStorage } from '../../../../test/support/app/storage.ts';
+import { mergeChallengeProgress } from '../challenges/ui/challenge-progress.ts';
 import { lastButton, parseLessonPlace } from '../frame/ui/lesson-place.ts';
 import { ChapterEnd } from '../pages/ui/chapter-end.tsx';
 import { chapterEntries, coreLessons, lessonToResume, unitEntries } from '../pages/ui/course.ts';
 import { coursePage } from '../pages/ui/course-screen.tsx';
 import { challengeEntries, challengesAfter } from '../pages/ui/entries.ts';
+import { mainLink } from '../pages/ui/learn-screen.tsx';
 import { learningPathEntries } from '../pages/ui/learning-paths.ts';
 import { FoldedGroup } from '../pages/ui/lesson-group.tsx';
 import { arrangeLessons, BANKS, SEQUEL } from '../path/model/curriculum.ts';
@@ -76,6 +78,16 @@ it('an optional topic that was begun is unfolded, and Continue finishes it befor
   expect(lessonToResume().hash).toBe(second.hash);
   finish([second, ...rest]);
   expect([await isUnfolded(), lessonToResume()]).toEqual([false, null]);
+});
+
+it('after the core, Learn leads to the ending until the banks are robbed', () => {
+  const mainHash = () => mainLink(unitEntries(), lessonToResume() ?? undefined).hash;
+  const [optional] = unitOf('more-pbft').lessons;
+  noteOutcome({ lesson: optional.outline.id }, 1, true);
+  finish(coreLessons());
+  expect(mainHash()).toBe('#/learn/core/end');
+  mergeChallengeProgress({ solved: BANKS, games: [] });
+  expect(mainHash()).toContain(optional.hash);
 });
 
 it('a presented lesson leads on in the order of the course', () => {

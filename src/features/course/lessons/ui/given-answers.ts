@@ -20,6 +20,12 @@ export function rememberAnswer(place: LessonPlace): void {
   tryWrite(() => tabStorage.setItem(key, JSON.stringify(answer)));
 }
 
+/** True if the latest run of the open step was the learner's own answer, and not the lesson's. */
+export function hasTried(place: LessonPlace): boolean {
+  const stored = readJson(keyOf(place, place.step), tabStorage);
+  return Array.isArray(stored) && stored.some((part) => part !== null);
+}
+
 /** The cue that shows the result of this step's question; null if the learner has not run it. */
 export function givenAnswer(place: LessonPlace, step: number): Cue | null {
   const key = keyOf(place, step);

@@ -20,7 +20,7 @@ import {
 } from '../model/cues.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
 import { lessonCalls } from './calls.ts';
-import { givenAnswer, rememberAnswer } from './given-answers.ts';
+import { givenAnswer, hasTried, rememberAnswer } from './given-answers.ts';
 
 export interface OpenStep extends AnswerState {
   readonly place: LessonPlace;
@@ -167,11 +167,17 @@ export function currentShot(open: OpenStep, isMarked: boolean): Shot {
   return { ...ran.shot, caption: step.shot.caption, show, focus };
 }
 
-/** A step counts once its question has run. One without a question counts at its last cue. */
+/**
+ * A step counts once its question has run, and one without a question at its last cue. A failed task stays
+ * open, because the next step builds on it. It counts as wrong once the learner has seen the solution.
+ */
 function noteProgress({ place, step, chosen, ran }: OpenStep): void {
+  const isTask = step.question?.isTask === true;
+  const withoutAnswer = isTask && hasTried(place) ? false : null;
   if (ran !== null) rememberAnswer(place);
+  if (isTask && ran?.isRight === false) return;
   const isDone = step.question === null ? cueAfter(step, place.cue, place.step) === null : ran !== null;
-  if (isDone) noteOutcome(place.ref, stepId(place, place.step), chosen?.isRight ?? null);
+  if (isDone) noteOutcome(place.ref, stepId(place, place.step), chosen?.isRight ?? withoutAnswer);
 }
 
 /** In a beat, the question comes first, then the learner's answer, and then the lesson's own. */

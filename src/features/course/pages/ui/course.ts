@@ -122,9 +122,7 @@ function duration(minutes: number): string {
  * the learner has begun. Null before the first step, and when only untouched optional topics are left.
  */
 export function lessonToResume(): LessonEntry | null {
-  const lastId = Object.keys(lessonProgress()).findLast((name) =>
-    listedLessons.some(({ id }) => id === name),
-  );
+  const lastId = lastLessonId();
   const isLast = ({ outline }: LessonEntry): boolean => outline.id === lastId;
   const units = unitEntries();
   const unit = units.find(({ lessons }) => lessons.some(isLast));
@@ -133,4 +131,9 @@ export function lessonToResume(): LessonEntry | null {
   const current = unit.kind === 'core' ? core : unit.lessons;
   const begun = units.flatMap(({ lessons }) => (lessons.some(({ isBegun }) => isBegun) ? lessons : []));
   return [...current.slice(current.findIndex(isLast)), ...core, ...begun].find(({ done }) => !done) ?? null;
+}
+
+/** The lesson that was played last. */
+export function lastLessonId(): string | undefined {
+  return Object.keys(lessonProgress()).findLast((name) => listedLessons.some(({ id }) => id === name));
 }

@@ -14,9 +14,9 @@ import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { lazyScreen } from '../../../../app/widgets/lazy-part.tsx';
-import { challengeProgress } from '../../challenges/ui/challenge-progress.ts';
+import { challengeProgress, solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
-import { CORE_ENDING, SEQUEL, summaryHash } from '../../path/model/curriculum.ts';
+import { BANKS, CORE_ENDING, SEQUEL, summaryHash } from '../../path/model/curriculum.ts';
 import { lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { chapterFigures } from './chapter-figures.tsx';
 import {
@@ -24,6 +24,7 @@ import {
   coreLessons,
   type LessonEntry,
   type LessonGroup,
+  lastLessonId,
   lessonToResume,
   OPTIONAL_TOPICS,
   summariseLessons,
@@ -120,10 +121,11 @@ function Overview({ units }: { readonly units: readonly LessonGroup[] }) {
   );
 }
 
-function mainLink(
+export function mainLink(
   units: readonly LessonGroup[],
   next: LessonEntry | undefined,
 ): { label: string; hash: string } {
+  if (isEndingNext(units)) return { label: 'Continue with the ending', hash: summaryHash(CORE_ENDING) };
   if (next !== undefined) return { label: `Continue with ${next.name}`, hash: next.hash };
   const lessons = units.flatMap((unit) => unit.lessons);
   const [first] = lessons;
@@ -132,6 +134,15 @@ function mainLink(
   if (units.some(({ kind, done }) => kind === 'optional' && !done))
     return { label: 'Choose an optional topic', hash: OPTIONAL_TOPICS };
   return { label: 'Continue with the challenges', hash: '#/challenges' };
+}
+
+/** The ending follows the core, but does not interrupt an optional topic that the learner is working on. */
+function isEndingNext(units: readonly LessonGroup[]): boolean {
+  const lastId = lastLessonId();
+  const current = units.find(({ lessons }) => lessons.some(({ outline }) => outline.id === lastId));
+  const isInTopic = current?.kind === 'optional' && !current.done;
+  const solved = solvedChallenges();
+  return !isInTopic && coreLessons().every(({ done }) => done) && BANKS.some((id) => !solved.includes(id));
 }
 
 function Introduction({ hash, title, says, state, done }: LessonEntry) {
