@@ -57,7 +57,7 @@ export async function reloadPage(): Promise<void> {
   if (await reachesServer()) location.reload();
 }
 
-async function reachesServer(): Promise<boolean> {
+export async function reachesServer(): Promise<boolean> {
   useLoadFailure.setState({ isOffline: false });
   // A frame without an origin may not read the answer.
   const request = { method: 'HEAD', cache: 'no-store', mode: 'no-cors' } as const;

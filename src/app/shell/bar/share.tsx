@@ -18,6 +18,16 @@ import { Button } from '../../widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
 import { useResolved } from '../../widgets/use-resolved.ts';
 
+/** What a feature's `ui/links/share.ts` exports as `links`. */
+export interface ShareLinks {
+  /** Removes from an address what its readers must not get. */
+  readonly forSharing: (link: string) => string;
+}
+
+const features = Object.values(
+  import.meta.glob<ShareLinks>('../../../features/*/ui/links/share.ts', { eager: true, import: 'links' }),
+);
+
 export function Share() {
   return (
     <>
@@ -37,7 +47,7 @@ function ShareLink() {
   const isSession = screenForHash(location.hash) === 'sandbox';
   const link = useLink(isSession);
   const markdown = () =>
-    isSession ? markdownNow(store.getState(), link ?? '') : markdownLink(document.title, location.href);
+    isSession ? markdownNow(store.getState(), link ?? '') : markdownLink(document.title, link ?? '');
   const copy = async (text: string, as: CopyState) => setCopied((await copyText(text)) ? as : 'refused');
   return (
     <div className="menu-part">
@@ -88,7 +98,7 @@ function useLink(isSession: boolean): string | null {
     [store, info, cursor, isSession],
   );
   const link = useResolved(written, '');
-  return isSession ? link : location.href;
+  return isSession ? link : features.reduce((address, { forSharing }) => forSharing(address), location.href);
 }
 
 /** The link as Markdown: `[The leader crashes: t = 430 ms, event 184](link)` */

@@ -1,9 +1,11 @@
 /** Reads a stage's file. It has the lines of a lesson file, and its code stands between fences. */
 import { normaliseId } from '../../../core/scenario/ids.ts';
 import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
+import { splitLines } from '../../course/path/model/custom-file.ts';
 import { isBuiltInLesson } from '../../course/path/model/released-steps.ts';
 import {
   checkKeys,
+  isComment,
   readLanguage,
   readScript,
   requireLine,
@@ -42,6 +44,18 @@ export function parseStage(text: string, { isAssigned = false } = {}): Checked<W
   } catch (error) {
     return refuse(toProblem(error).problem);
   }
+}
+
+/** The file without its solution and its comments. Those in the starting code stay. */
+export function stageForStudents({ text }: WorkshopStage): string {
+  const { script } = extractCode(text);
+  const { sections } = readScript(script);
+  const scriptLines = splitLines(script);
+  const isSolution = (line: number): boolean =>
+    sections.findLast((section) => section.line <= line)?.text.toLowerCase() === 'solution';
+  return splitLines(text)
+    .filter((_, at) => !isSolution(at + 1) && !isComment(scriptLines[at] ?? ''))
+    .join('\n');
 }
 
 function readStage(text: string, isAssigned: boolean): WorkshopStage {

@@ -3,7 +3,7 @@ import type { NavEntry } from '../../../app/routes/entry.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
 import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
 import { customId } from '../../course/path/model/custom-file.ts';
-import { parseStage } from '../model/parse-stage.ts';
+import { parseStage, stageForStudents } from '../model/parse-stage.ts';
 import type { WorkshopStage } from '../model/stage.ts';
 import { decodeStageLink, encodeStageLink } from '../model/stage-link.ts';
 import { workshopRoute } from './route.ts';
@@ -59,7 +59,7 @@ function openCustom(text: string): Checked<OpenedStage> {
 
 export function stageHash(stage: WorkshopStage): Checked<string> {
   if (builtInStages.includes(stage)) return accept(workshopRoute.hash({ stage: stage.id }));
-  const file = encodeStageLink({ stage: stage.text });
+  const file = encodeStageLink({ stage: stageForStudents(stage) });
   return file === null
     ? refuse('expected a stage that fits into a link, found a longer one')
     : accept(workshopRoute.hash({ file }));

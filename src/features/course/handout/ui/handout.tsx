@@ -1,15 +1,16 @@
 /**
- * A lesson on paper: its beats beside their pictures, answers to tick, and the right answers at the end.
+ * A lesson on paper: its beats beside their pictures, answers to tick, and on request the right answers.
  */
 
 import { Printer } from 'lucide-react';
-import { createElement, Fragment, type ReactNode } from 'react';
+import { createElement, Fragment, type ReactNode, useState } from 'react';
 import { PRINT_COLOURS } from '../../../../app/parts/export/print-palette.ts';
 import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { type PageServices, usePage } from '../../../../app/store/hooks/use-store.ts';
 import { createPrint } from '../../../../app/studio/print.ts';
 import { openStudio } from '../../../../app/studio/studio.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
+import { Checkbox } from '../../../../app/widgets/fields/checkbox.tsx';
 import { useTitle } from '../../../../app/widgets/use-title.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { NotOpen } from '../../frame/ui/frame.tsx';
@@ -19,6 +20,7 @@ import { shownAnswers } from '../../lessons/model/cues.ts';
 import type { PlayedStep, Shot } from '../../lessons/model/played.ts';
 import { playedStep } from '../../lessons/ui/lesson-actions.ts';
 import { StepPicture } from '../../lessons/ui/step-picture.tsx';
+import { studentsLink } from '../../path/model/file-link.ts';
 import { firstPosition, pathPositions } from '../../path/model/step-path.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
 import { type Row, rowsOf, type StepRows } from '../model/rows.ts';
@@ -32,6 +34,7 @@ const TYPED_CHARACTERS = 120;
 
 export function Handout({ place }: { readonly place: LessonPlace }) {
   const page = usePage();
+  const [hasAnswers, setHasAnswers] = useState(false);
   const { title, says, text, language } = place.outline;
   const { state: steps, problem } = usePlay<readonly PrintedStep[]>(
     JSON.stringify([text, place.ref]),
@@ -53,6 +56,7 @@ export function Handout({ place }: { readonly place: LessonPlace }) {
           Open the lesson
         </a>
         <p role="status">{steps === null && 'Drawing the figures …'}</p>
+        <Checkbox label="Add the answers" checked={hasAnswers} onChange={setHasAnswers} />
         <Button look="primary" disabled={!steps} onClick={() => print()}>
           <Printer size={16} /> Print, or save as PDF
         </Button>
@@ -65,8 +69,8 @@ export function Handout({ place }: { readonly place: LessonPlace }) {
         {steps?.map((step) => (
           <Step key={step.number} step={step} />
         ))}
-        {steps && <Credits place={place} address={new URL(lesson, location.href).href} />}
-        {steps && <Answers steps={steps.filter(({ question }) => question !== null)} />}
+        {steps && <Credits place={place} address={new URL(studentsLink(lesson), location.href).href} />}
+        {steps && hasAnswers && <Answers steps={steps.filter(({ question }) => question !== null)} />}
       </article>
     </main>
   );

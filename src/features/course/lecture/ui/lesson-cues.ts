@@ -18,14 +18,17 @@ import { backCue } from '../../lessons/ui/given-answers.ts';
 import { playedSteps } from '../../lessons/ui/lesson-actions.ts';
 import { readOnIfMore } from '../../lessons/ui/use-reading.ts';
 import type { Cue } from '../../path/model/path.ts';
+import { findLecturerFile } from '../../path/ui/lecturer-files.ts';
 
 let walking: Promise<unknown> = Promise.resolve();
 
 export function cuesFromLesson(page: PageServices, place: LessonPlace): Cues {
+  const file = findLecturerFile(place.ref.lesson);
+  const withNotes = file === null ? place : { ...place, file, course: null };
   return {
     walk: (isBack, send) =>
       pressMainButton(page, isBack, () => inBothWindows(getClipPlayer(page), send).seek(END)),
-    speakerHash: (speaker) => hashOfPlace({ ...place, speaker }, place.cue),
+    speakerHash: (speaker) => hashOfPlace({ ...withNotes, speaker }, place.cue),
     // The speaker's window shows the same lesson, so it sends one of this lesson's cues.
     onMessage: (message) =>
       message.kind === 'choose'

@@ -5,6 +5,7 @@ import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import type { Notice } from '../../../../app/store/state/state.ts';
 import { download } from '../../../../app/widgets/download.ts';
 import { EDITION } from '../../../../core/scenario/edition.ts';
+import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { formatCount } from '../../../../core/text/names.ts';
 import type { FeatureCaller } from '../../../../engine/feature-calls.ts';
 import type { Problem } from '../../../../session/open/call.ts';
@@ -13,10 +14,11 @@ import {
   mergeChallengeProgress,
   solvedChallenges,
 } from '../../challenges/ui/challenge-progress.ts';
-import { type CustomKind, forStudents } from '../../path/model/custom-file.ts';
+import { type CustomKind, forStudents, listOwnFiles } from '../../path/model/custom-file.ts';
 import { hashOfFile } from '../../path/model/file-link.ts';
 import { MAX_PROGRESS_BYTES, type ProgressFile, readProgressFile } from '../../path/model/progress-file.ts';
 import { allDrafts, draftHash } from '../../path/ui/drafts.ts';
+import { keepLecturerFile } from '../../path/ui/lecturer-files.ts';
 import { importProgress, lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { destinationFor } from '../model/destination.ts';
 import { detectFileKind, type FileKind } from '../model/file-kind.ts';
@@ -128,6 +130,8 @@ async function openCustom(
   if (mistake !== null) return mistake;
   const hash = hashOfFile(forStudents(text), kind);
   if (hash === null) return { problem: 'expected a file that fits into a link, found a longer one' };
+  for (const own of listOwnFiles(text))
+    keepLecturerFile(own.studentsId, own.id === own.studentsId ? null : encodeLink(own.text));
   location.assign(hash);
   return null;
 }

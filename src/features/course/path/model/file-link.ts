@@ -7,7 +7,7 @@ import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
 import { decodePieces } from '../../../../core/scenario/links/pieces.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
-import { type CustomKind, kindOfText, OWN } from './custom-file.ts';
+import { type CustomKind, forStudents, kindOfText, listOwnFiles, OWN } from './custom-file.ts';
 
 /** A link is put together from this many lines of a mail. */
 const MAX_PIECES = 200;
@@ -16,6 +16,16 @@ const MAX_PIECES = 200;
 export function hashOfFile(text: string, kind: CustomKind = kindOfText(text) ?? 'lesson'): string | null {
   const file = encodeLink(text);
   return file === null ? null : `#/${kind === 'course' ? kind : `${kind}/${OWN}`}?file=${file}`;
+}
+
+/** The same address with the students' copy of its file. Any other address stays as it is. */
+export function studentsLink(link: string): string {
+  const text = textInLink(link);
+  const file = text.ok ? encodeLink(forStudents(text.value)) : null;
+  if (!text.ok || file === null) return link;
+  const opened = listOwnFiles(text.value).find(({ id }) => link.includes(`/${id}`));
+  const renamed = opened ? link.replace(`/${opened.id}`, `/${opened.studentsId}`) : link;
+  return renamed.replace(/(?<=[?&;]file=)[^&]*/, file);
 }
 
 /** @param link a whole address, or the value of its `file=` */

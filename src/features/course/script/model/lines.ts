@@ -63,11 +63,8 @@ function joinContinuations(written: string): readonly DraftLine[] {
     .replace(/^\ufeff/, '')
     .split(/\r\n|\r|\n/)
     .entries()) {
-    const text = whole
-      .replace(/\s/g, ' ')
-      .replace(/^[ \u200b]+/, '')
-      .trim();
-    if (text === '' || text.startsWith('//')) continue;
+    const text = trimLine(whole);
+    if (text === '' || isComment(whole)) continue;
     if (/\p{Cc}/u.test(text)) throw new Mistake('expected plain text, found a control character', at + 1);
     const [indent, last] = [whole.search(/\S/), all.at(-1)];
     const above = last !== undefined && indent > last.indent ? last : undefined;
@@ -78,6 +75,33 @@ function joinContinuations(written: string): readonly DraftLine[] {
     else throw withoutKey(text, at + 1);
   }
   return all;
+}
+
+function trimLine(line: string): string {
+  return line
+    .replace(/\s/g, ' ')
+    .replace(/^[ \u200b]+/, '')
+    .trim();
+}
+
+export function isComment(line: string): boolean {
+  return trimLine(line).startsWith('//');
+}
+
+/** Removes the lines with this key, and their continuations. It also takes a text with mistakes. */
+export function removeKey(written: string, removed: string): string {
+  const kept: string[] = [];
+  let last = { key: '', indent: 0 };
+  for (const line of written.split('\n')) {
+    const text = trimLine(line);
+    const indent = line.search(/\S/);
+    const isBlank = text === '' || isComment(line);
+    const above = last.key !== '' && indent > last.indent ? last.key : undefined;
+    const key = parseKey(text, above)?.key;
+    if (!isBlank && (key !== undefined || above === undefined)) last = { key: key ?? '', indent };
+    if (isBlank || last.key !== removed) kept.push(line);
+  }
+  return kept.join('\n');
 }
 
 /**

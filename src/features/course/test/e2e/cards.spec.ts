@@ -70,6 +70,7 @@ test(
     'a handout prints the card without its answer': async (page) => {
       await page.goto(`./${releasedLesson('new-leader-proves', 1)}&handout=1`);
       await expect(page.locator('main.handout')).toHaveAttribute('data-busy', 'false');
+      await page.getByLabel('Add the answers').check();
       // The lines of a proof ask nothing, so their cards are not among these.
       const asked = page.locator('.handout-row:has(h3) .message-card');
       await expect(asked).toHaveCount(3);

@@ -235,6 +235,7 @@ test(
       await button(page, '隔离').click();
       await expectLanguages(page, '.announcer > [lang=zh]');
       await page.goto(`./${hashOfFile(TRANSLATED)}&handout=1`);
+      await page.getByLabel('Add the answers').check();
       await expectLanguages(page, '.handout-answers');
       await page.goto(`./#/workshop?file=${encodeStageLink({ stage: STAGE })}`);
       await page.getByRole('tab', { name: 'Hints' }).click();

@@ -74,11 +74,13 @@ test(
       await button(page, 'Speaker’s window').click();
       await expect(page.getByRole('alert').getByRole('link')).toHaveAttribute('href', /speaker=/);
     },
-    'a handout has a figure of its own for each step, and the answers at the end': async (page) => {
+    'a handout has a figure of its own for each step, and the answers only on request': async (page) => {
       await visit(page, `${releasedLesson('crash-lie-fork')}&handout=1`);
+      await expect(page.locator('.handout-step li')).toHaveCount(5);
+      await expect(page.locator('.handout-answers')).toHaveCount(0);
+      await page.getByLabel('Add the answers').check();
       const figures = await page.locator('.handout-figure').allTextContents();
       expect(new Set(figures.filter((text) => text.includes('R2'))).size).toBe(8);
-      await expect(page.locator('.handout-step li')).toHaveCount(5);
       await expect(page.locator('.handout-sheet > :last-child h3')).toHaveText([/^4\./, /^6\./]);
       await expectNoAxeViolations(page);
     },

@@ -149,6 +149,7 @@ test(
     'the handout has a picture for each line, and the number only in its key': async (page) => {
       await page.goto(`./${HASH}&handout=1`);
       await page.waitForSelector('.handout[data-busy=false]');
+      await page.getByLabel('Add the answers').check();
       await expect(page.locator('.handout-line .handout-figure > *')).toHaveCount(3);
       await expect(page.locator('.handout-text:has(.handout-number) > ul')).toHaveCount(0);
       await expect(page.locator('.handout-answers strong')).toHaveText([

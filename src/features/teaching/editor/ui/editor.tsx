@@ -16,7 +16,7 @@ import { readChallenge } from '../../../course/challenges/model/challenge.ts';
 import { scoreWords } from '../../../course/challenges/model/score.ts';
 import { beatAtLine, readLesson } from '../../../course/lessons/model/lesson.ts';
 import { paddedText, readCourse } from '../../../course/path/model/course.ts';
-import { forStudents, OWN } from '../../../course/path/model/custom-file.ts';
+import { forLecturer, OWN } from '../../../course/path/model/custom-file.ts';
 import type { CourseFile } from '../../../course/path/model/path.ts';
 import { draftHash, isKept, readBackup, saveEdit } from '../../../course/path/ui/drafts.ts';
 import { readItem } from '../../../course/path/ui/linked.ts';
@@ -275,7 +275,7 @@ export async function reviewDraft(engine: EngineApi, text: string): Promise<Revi
 
 /** @param text has no mistake */
 export function previewHash(text: string, caret: number): string {
-  const file = encodeLink(forStudents(text)) ?? '';
+  const file = encodeLink(forLecturer(text)) ?? '';
   const part = partAt(text, caret);
   const item = (part.item > 0 && readCourse(text).items[part.item - 1]) || { ...part, id: OWN, text };
   const { kind, id } = item;

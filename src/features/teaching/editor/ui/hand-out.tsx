@@ -1,5 +1,5 @@
 /**
- * The ways out of the editor. The file holds everything. What students get has no solutions, and has been
+ * The ways out of the editor. The file holds everything. What students get has no answers, and has been
  * checked.
  */
 import { Download, Link } from 'lucide-react';
@@ -9,7 +9,7 @@ import { copyText } from '../../../../app/widgets/copy.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
 import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
-import { forStudents } from '../../../course/path/model/custom-file.ts';
+import { forLecturer, forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
 import { kindOfDraft, parseTitle } from '../model/places.ts';
 import { findBlocker, type Review } from '../model/review.ts';
@@ -24,10 +24,11 @@ interface HandOutProps {
 export function HandOut({ text, review, check }: HandOutProps) {
   const kind = kindOfDraft(text);
   const hash = useMemo(() => hashOfFile(forStudents(text), kind), [text, kind]);
+  const lecturerHash = useMemo(() => hashOfFile(forLecturer(text), kind), [text, kind]);
   const [said, say] = useState({ text, words: '' });
-  const copy = async () => {
+  const copy = async (copied: string | null) => {
     say({ text, words: 'Checking the file …' });
-    const words = await copyLink(hash, check(text)).catch((error: Error) => error.message);
+    const words = await copyLink(copied, check(text)).catch((error: Error) => error.message);
     say({ text, words });
   };
   // The links keep their places during a check, but lead nowhere.
@@ -45,13 +46,18 @@ export function HandOut({ text, review, check }: HandOutProps) {
           </a>
           {kind === 'lesson' && (
             <>
-              <a className="button quiet" {...linkTo(`${hash}&present=1`)}>
+              <a className="button quiet" {...linkTo(`${lecturerHash ?? hash}&present=1`)}>
                 Present
               </a>
               <a className="button quiet" {...linkTo(`${hash}&handout=1`)}>
                 Handout
               </a>
             </>
+          )}
+          {lecturerHash !== hash && (
+            <Button look="quiet" onClick={() => void copy(lecturerHash)}>
+              Copy the lecturer’s link
+            </Button>
           )}
           <a className="button quiet" {...linkTo(hash.replace(/^[^?]*/, '#/assign'))}>
             For a course site
@@ -61,7 +67,7 @@ export function HandOut({ text, review, check }: HandOutProps) {
       <Button onClick={() => download(name, text, 'text/plain')}>
         <Download size={16} /> Save the file
       </Button>
-      <Button look="primary" onClick={() => void copy()} data-in-view>
+      <Button look="primary" onClick={() => void copy(hash)} data-in-view>
         <Link size={16} /> Copy the students’ link
       </Button>
     </div>
@@ -70,7 +76,7 @@ export function HandOut({ text, review, check }: HandOutProps) {
 
 /** Says what came of it. If the review finds a reason to keep the text back, it throws that reason. */
 async function copyLink(hash: string | null, reviewing: Promise<Review>): Promise<string> {
-  if (hash === null) return 'The text is too long for a link, so share the file instead.';
+  if (hash === null) return 'The text is too long for a link, so split it into smaller files.';
   const { href } = new URL(hash, location.href);
   const checked = reviewing.then((review) => {
     const blocker = findBlocker(review);

@@ -9,7 +9,7 @@ import { FileButton } from '../../../../app/widgets/fields/file-button.tsx';
 import { formatCount, groupDigits } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
-import { ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
+import { InstallLink, ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { readClassList } from '../model/class/class-list.ts';
 import { typedWords } from '../model/class/encodings.ts';
 import { EXAMPLE_CHALLENGE, EXAMPLE_LIST, exampleClass } from '../model/example.ts';
@@ -75,6 +75,7 @@ function GradeView() {
         )}
       </div>
       {inputs.problems.length > 0 && <Alert text={inputs.problems.join(' ')} />}
+      {inputs.needsCommand && <InstallLink />}
       {progress !== null && <ProgressBar {...progress} total={inputs.found.length} />}
       {all !== null && all.length > 0 && list?.ok !== false && (
         <Results

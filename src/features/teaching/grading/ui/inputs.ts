@@ -43,6 +43,8 @@ export interface Inputs {
   readonly points?: number | undefined;
   /** Why files of the last drop were not taken. */
   readonly problems: readonly string[];
+  /** One of the problems names a command. */
+  readonly needsCommand?: boolean;
   /** The invented class makes way for the first real file. */
   readonly isExample?: true;
 }
@@ -71,7 +73,7 @@ export async function withFiles(
   engine: EngineApi,
   onRead: OnRead = () => true,
 ): Promise<Inputs> {
-  let inputs: Inputs = before.isExample ? NO_INPUTS : { ...before, problems: [] };
+  let inputs: Inputs = before.isExample ? NO_INPUTS : { ...before, problems: [], needsCommand: false };
   let [count, isStopped] = [0, false];
   const keyOf = (found: Submission): string => JSON.stringify([found.source, found.file]);
   const known = new Set(inputs.found.map(keyOf));
@@ -94,7 +96,8 @@ export async function withFiles(
   if (isStopped) return { ...before, problems: ['You stopped, so none of these files was added.'] };
   if (!all.ok) return withProblem(inputs, 'There is too much to grade at once', all);
   const added = all.value.slice(inputs.found.length).filter((found) => !known.has(keyOf(found)));
-  if (hasOnlyCode(added)) return { ...inputs, problems: [...inputs.problems, formatCodeAdvice(added)] };
+  if (hasOnlyCode(added))
+    return { ...inputs, problems: [...inputs.problems, formatCodeAdvice(added)], needsCommand: true };
   return added.length === 0 ? inputs : { ...inputs, found: [...inputs.found, ...added] };
 }
 

@@ -14,6 +14,7 @@ import { scenarioHash } from '../../../../app/routes/scenario-hash.ts';
 import { useRoute } from '../../../../app/routes/use-route.ts';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { EXAMPLE } from '../../../course/pages/model/example.ts';
+import { studentsLink } from '../../../course/path/model/file-link.ts';
 import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import '../../../../app/lab/lab.css';
 import './embed-screen.css';
@@ -28,7 +29,7 @@ export function EmbedScreen() {
   const size = { width, height: heightFor(width) };
   // Only the hash is taken, so the preview never loads another site.
   const hash = /#.+/.exec(text.trim())?.[0];
-  const link = hash && embedLink(fullLink(location.href, hash));
+  const link = hash && embedLink(fullLink(location.href, studentsLink(hash)));
   return (
     <ToolScreen title="Embed a run" says="Paste a link, and copy the code into your slides or your website.">
       <div className="teach-split">

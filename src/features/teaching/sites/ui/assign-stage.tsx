@@ -7,7 +7,7 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import { parseStage } from '../../../workshop/model/parse-stage.ts';
 import type { WorkshopStage } from '../../../workshop/model/stage.ts';
 import { builtInStages, stageHash, stageName } from '../../../workshop/ui/stages.ts';
-import { ToolCard } from '../../tools/ui/tool-screen.tsx';
+import { ToolCard, ToolCommand } from '../../tools/ui/tool-screen.tsx';
 
 export interface AssignedStage {
   readonly kind: 'stage';
@@ -31,6 +31,7 @@ function toAssigned(stage: WorkshopStage): AssignedStage {
 
 export function AssignStage({ stage }: { readonly stage: WorkshopStage }) {
   const { id, text, solution } = stage;
+  const isBuiltIn = builtInStages.includes(stage);
   const hash = stageHash(stage);
   const [said, say] = useState(hash.ok ? '' : wholeSentence(hash.problem));
   const copy = async (link: string) =>
@@ -40,7 +41,12 @@ export function AssignStage({ stage }: { readonly stage: WorkshopStage }) {
       <ToolCard figure="link" title="As a link">
         <p>
           Students write their protocol in the browser. They save it from the File menu and submit it.{' '}
-          {solution !== null && <strong>They can see this stage’s solution under “Hints”.</strong>}
+          {solution !== null &&
+            (isBuiltIn ? (
+              <strong>They can see this stage’s solution under “Hints”.</strong>
+            ) : (
+              'The link leaves out your solution.'
+            ))}
         </p>
         {hash.ok && (
           <div className="actions">
@@ -67,10 +73,10 @@ export function AssignStage({ stage }: { readonly stage: WorkshopStage }) {
           plays each attack.
         </p>
         <p>For one student, open the stage, open the file under “File”, and press “Attack it”.</p>
-        <code className="inset">
-          npx quorumscope grade submissions.zip --stage{' '}
-          {builtInStages.includes(stage) ? id : `${id}.stage.txt`} --gradebook export.csv --out graded.csv
-        </code>
+        <ToolCommand>
+          grade submissions.zip --stage {isBuiltIn ? id : `${id}.stage.txt`} --gradebook export.csv --out
+          graded.csv
+        </ToolCommand>
       </ToolCard>
     </>
   );

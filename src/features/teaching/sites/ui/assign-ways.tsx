@@ -7,6 +7,7 @@ import { Button } from '../../../../app/widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
 import { NumberEntry } from '../../../../app/widgets/fields/number-entry.tsx';
+import { reachesServer } from '../../../../app/widgets/load-failure.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
@@ -14,7 +15,7 @@ import { forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { assignedHash } from '../../../practice/ui/route.ts';
-import { ToolCard } from '../../tools/ui/tool-screen.tsx';
+import { ToolCard, ToolCommand } from '../../tools/ui/tool-screen.tsx';
 import type { Material } from '../model/material.ts';
 import { isInScorm, LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
 import { listSiteSettings } from '../model/settings.ts';
@@ -63,6 +64,15 @@ export function AsLink({ material }: { readonly material: Material }) {
           Download its file to edit it
         </a>
       )}
+      {!material.isBuiltIn && (
+        <a
+          className="link"
+          href={`data:text/plain;charset=utf-8,${encodeURIComponent(forStudents(text))}`}
+          download={`for-students.${kind}.txt`}
+        >
+          Download the students’ copy, without solutions or notes
+        </a>
+      )}
       <p role="status">{said}</p>
     </ToolCard>
   );
@@ -93,7 +103,7 @@ export function AsScorm({ material }: { readonly material: Material }) {
         <strong>A student can forge the score that a browser reports.</strong> If the grade matters, export
         the site’s data and <a href="#/teach/grade">grade the moves again</a>.
       </p>
-      <code className="inset">npx quorumscope scorm {isBuiltIn ? id : `mine.${kind}.txt`}</code>
+      <ToolCommand>scorm {isBuiltIn ? id : `mine.${kind}.txt`}</ToolCommand>
     </ToolCard>
   );
 }
@@ -124,7 +134,7 @@ export function WholePage() {
         and it never contacts another host.
       </p>
       <SaveZip label="Save the page as a zip" name="quorumscope.zip" make={(page) => accept(pageZip(page))} />
-      <code className="inset">npx quorumscope zip</code>
+      <ToolCommand>zip</ToolCommand>
     </ToolCard>
   );
 }
@@ -169,6 +179,8 @@ async function pageFiles(needs: (path: string) => boolean): Promise<Checked<Page
       .map(async ([path, digest]) => [path, await fetchBytes(path, digest)] as const);
     return accept(new Map([...(await Promise.all(files)), [LIST, list]]));
   } catch {
+    if (!(await reachesServer()))
+      return refuse('there is no connection to the server, so try again once you are online');
     return refuse('some files of this page are missing or changed on the server, so use the command below');
   }
 }

@@ -16,7 +16,7 @@ import {
   upload,
 } from '../../../../../test/e2e/support/course-site.ts';
 import { journeyOnNewPage, test } from '../../../../../test/e2e/support/journey.ts';
-import { button, savedBy } from '../../../../../test/e2e/support/page.ts';
+import { button, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
 import { ASSIGNED, answersWith, roundOf } from '../../../../../test/support/assigned-round.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
 import { handInsInLinks, joinPieces } from '../../../course/challenges/model/hand-in-link.ts';
@@ -82,12 +82,25 @@ test(
       const file = { name: 'week.course.txt', mimeType: 'text/plain', buffer: Buffer.from(COURSE) };
       await page.getByLabel('Open a file of your own').setInputFiles(file);
       await expect(page.getByRole('combobox')).toHaveValue('');
+      const copy = await textOf(await savedBy(page.getByRole('link', { name: /students’ copy/ })));
+      expect([COURSE, copy].map((text) => text.includes('## Solution'))).toEqual([true, false]);
       // A refused file does not replace the course.
       const faulty = { ...file, name: 'faulty.txt', buffer: Buffer.from('# A\n## B\nsay: C.') };
       await page.getByLabel('Open a file of your own').setInputFiles(faulty);
       await expect(page.getByRole('alert')).toContainText('faulty.txt');
       expect(await upload(page, root, 'week', await zipBy(page, 'Save the SCORM package'))).toBe(TITLE);
       unpack(await zipBy(page, 'Save the page as a zip'), root);
+    },
+    'its commands download nothing from npm, and without a connection it says so': async (page) => {
+      await expect(page.locator('code.inset')).toHaveText([
+        /^npx --no quorumscope s/,
+        /^npx --no quorumscope z/,
+      ]);
+      await expect(page.locator('code.inset + a[href="#/manual/install"]')).toHaveCount(2);
+      await page.context().setOffline(true);
+      await button(page, 'Save the SCORM package').click();
+      await expect(page.getByRole('status').filter({ hasText: 'no connection' })).toBeVisible();
+      await page.context().setOffline(false);
     },
     'the lesson is half of the score, and a try is kept': async (page) => {
       const frame = await launch(page, site.address, 'week', 's17');

@@ -40,3 +40,23 @@ export function ToolCard({ figure, title, children }: ToolCardProps): ReactNode 
     </section>
   );
 }
+
+/**
+ * Without `--no`, npx would offer a stranger's package of this name to a teacher who has not installed ours.
+ */
+export function ToolCommand({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <>
+      <code className="inset">npx --no quorumscope {children}</code>
+      <InstallLink />
+    </>
+  );
+}
+
+export function InstallLink(): ReactNode {
+  return (
+    <a className="link" href="#/manual/install">
+      How to install the command
+    </a>
+  );
+}

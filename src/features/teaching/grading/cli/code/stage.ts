@@ -12,7 +12,7 @@ import { normaliseId } from '../../../../../core/scenario/ids.ts';
 import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
 import { explanationWords } from '../../../../../explore/explain/text/explanation.ts';
 import type { StageJudgement } from '../../../../workshop/model/judgement.ts';
-import { parseStage } from '../../../../workshop/model/parse-stage.ts';
+import { parseStage, stageForStudents } from '../../../../workshop/model/parse-stage.ts';
 import type { WorkshopStage } from '../../../../workshop/model/stage.ts';
 import { encodeStageLink } from '../../../../workshop/model/stage-link.ts';
 import { onOneLine } from '../../model/reports.ts';
@@ -82,7 +82,8 @@ export function toStageRow(
     return toRow(file, refuse(line === null ? summary : `Line ${line}: ${summary}`));
   const failed = checks.find((check) => check.status === 'failed');
   const { table, trail = [], fatal = null } = failed?.replay ?? {};
-  const link = failed && encodeStageLink({ stage: stage.isBuiltIn ? stage.id : stage.text, code });
+  const link =
+    failed && encodeStageLink({ stage: stage.isBuiltIn ? stage.id : stageForStudents(stage), code });
   const traced = [
     ...(trail.length > 1 ? [explanationWords.trail] : []),
     ...trail.map(({ text }, at) => (fatal && at === trail.length - 1 ? `Line ${fatal.line}: ${text}` : text)),
