@@ -223,7 +223,7 @@ export const IMPORT_TABLE = [
   {
     files: 'cli',
     imports: ['core', 'assembly', 'session', 'explore', 'registry', 'features/*/cli/commands.ts'],
-    packages: ['node:*', 'workerpool', 'bullmq', 'ioredis'],
+    packages: ['node:*', 'workerpool', 'ses', 'bullmq', 'ioredis'],
   },
   // The service worker is a separate program and shares no code with the page.
   { files: 'sw', imports: [], packages: [] },

@@ -1,5 +1,5 @@
 /** The command line of the project: `npm run --silent sim -- …`. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { inProject } from '../src/cli/cli.ts';
 import { runProgram } from '../src/cli/program.ts';
 import { builtPage } from './built-page.mjs';
@@ -10,6 +10,7 @@ import { readVersion } from './version.mjs';
 await runProgram({
   ...inProject,
   root: fromRoot('.'),
+  ownFiles: [realpathSync(fromRoot('node_modules'))],
   version: readVersion,
   builtPage,
   about: () => ({

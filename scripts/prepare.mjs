@@ -19,6 +19,7 @@ const SEPARATE_DEPENDENCIES = [
   'fflate',
   'jsonc-parser',
   'read-excel-file',
+  'ses',
   'valibot',
   'xstate',
 ].map((name) => ({ name, test: new RegExp(`node_modules.(@noble.)?${name}[\\\\/]`) }));

@@ -14,6 +14,7 @@ const template = inPackage('lib/template.ts');
 await runProgram({
   program: 'quorumscope',
   root: inPackage('.'),
+  ownFiles: ['lib', 'dist', 'package.json'].map(inPackage),
   version: () => readFileSync(inPackage('lib/version.txt'), 'utf8'),
   about: () => ({
     release: JSON.parse(readFileSync(inPackage('package.json'), 'utf8')).version,

@@ -48,6 +48,8 @@ export interface CliProgram {
   readonly program: string;
   /** The folder of the project or of the package. It holds the built-in challenges. */
   readonly root?: string;
+  /** What a process of this program must be able to read. It holds nothing of the user's. */
+  readonly ownFiles?: readonly string[];
   /** A digest of the program's source code. */
   readonly version?: () => string;
   /** The version in package.json, and the files with the licences of what is bundled. */

@@ -8,7 +8,7 @@ import { serveTasks } from './threads/threads.ts';
 
 export async function runProgram(program: CliProgram): Promise<void> {
   if (!isMainThread) {
-    loadInThread();
+    await loadInThread();
     return serveTasks();
   }
   tuneCompiler();

@@ -68,9 +68,7 @@ function emitModule({ program, tree }: Parsed, before: number): LinkedModule & {
   const asBody: ts.TransformerFactory<ts.SourceFile> = (context) => (file) => {
     // The compiler chooses names that the file does not use.
     const [watch, imported] = [factory.createUniqueName('watch'), factory.createUniqueName('imported')];
-    const given = [watch, imported].map((name, i) =>
-      declareConstant(name, factory.createElementAccessExpression(factory.createIdentifier('arguments'), i)),
-    );
+    const given = [watch, imported].map((name) => declareConstant(name, takeArgument()));
     const watcher = instrument(tree, before, watch, context);
     // Only the small API is recorded, so that a large protocol keeps its speed.
     const statements = /\bprotocol\s*[(<]|\bprotocol as\b/.test(tree.text)
@@ -86,6 +84,13 @@ function emitModule({ program, tree }: Parsed, before: number): LinkedModule & {
   };
   program.emit(tree, write, undefined, false, { after: [asBody] });
   return { ...module, body, map };
+}
+
+/** `[].shift.call(arguments)` removes the argument, so that the file's own code cannot reach the tracker. */
+function takeArgument(): ts.Expression {
+  const shift = factory.createPropertyAccessExpression(factory.createArrayLiteralExpression(), 'shift');
+  const call = factory.createPropertyAccessExpression(shift, 'call');
+  return factory.createCallExpression(call, undefined, [factory.createIdentifier('arguments')]);
 }
 
 export function splitLines(code: string): readonly string[] {

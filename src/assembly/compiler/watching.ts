@@ -1,6 +1,6 @@
 /**
- * Adds the calls by which a `CodeTracker` follows the code: one in each function, condition, loop and spread.
- * No code moves into another function, so every name keeps its meaning.
+ * Adds the calls by which a `CodeTracker` follows the code: one in each function, condition, loop, spread
+ * and `try`. No code moves into another function, so every name keeps its meaning.
  */
 import ts from 'typescript';
 import { lineAt } from './parse.ts';
@@ -45,6 +45,30 @@ export function instrument(
     );
   }
 
+  /** A `finally` can swallow an exception too, also one from the `catch` before it. */
+  function watchedTry({ tryBlock, catchClause, finallyBlock }: ts.TryStatement): ts.Statement {
+    const inner = catchClause
+      ? factory.createTryStatement(reporting(tryBlock), catchClause, undefined)
+      : tryBlock;
+    return finallyBlock ? factory.createTryStatement(reporting(inner), undefined, finallyBlock) : inner;
+  }
+
+  function reporting(statement: ts.Statement): ts.Block {
+    const error = factory.createUniqueName('error');
+    const caught = factory.createCallExpression(
+      factory.createPropertyAccessExpression(watch, 'caught'),
+      [],
+      [error],
+    );
+    const clause = factory.createCatchClause(
+      error,
+      factory.createBlock([factory.createThrowStatement(caught)]),
+    );
+    return factory.createBlock([
+      factory.createTryStatement(factory.createBlock([statement]), clause, undefined),
+    ]);
+  }
+
   function watchedChild(node: ts.Node, child: ts.Node): ts.Node {
     const next = visit(child);
     // A condition or a returned value stays an expression.
@@ -63,6 +87,7 @@ export function instrument(
     const loop = asLoop(node);
     if (loop !== null) return watchedLoop(node, loop);
     const watched = ts.visitEachChild(node, (child) => watchedChild(node, child), context);
+    if (ts.isTryStatement(watched)) return watchedTry(watched);
     if (!ts.isCallOrNewExpression(watched)) return watched;
     const method = findListCounter(watched);
     return method === null ? watched : call(method, node, watched);

@@ -89,7 +89,14 @@ export function manifestFrom(module: ProtocolModule, watch = new CodeTracker(mod
     checkState(definition?.state, module.files);
     defineProtocol(expandProtocol(definition, module.demands?.small));
   };
-  runFiles(module, watch, { ...kit, defineProtocol, protocol: small, recheck: countedRecheck() });
+  const protect = module.fence?.protect ?? ((value) => value);
+  const given: typeof kit = {
+    ...kit,
+    defineProtocol: (definition) => protect(defineProtocol(definition)),
+    protocol: small,
+    recheck: countedRecheck(),
+  };
+  runFiles(module, watch, protect(given));
   if (manifest === undefined) throw watch.mistake(`expected a call of ${called()}, found none`, 1);
   const [stated, { demands = {} }] = [manifest, module];
   // The file has ended by now, so it cannot catch this.
@@ -133,7 +140,7 @@ function dataValues(object: object): readonly unknown[] {
 function guardCalls<T extends object>(part: T, watch: CodeTracker): T {
   const entries = Object.entries(part).map(([name, member]) => {
     if (typeof member === 'function')
-      return [name, (...args: readonly unknown[]) => watch.guard(() => member.apply(part, args))];
+      return [name, (...args: readonly unknown[]) => watch.guard(() => member.apply(part, watch.lend(args)))];
     return [name, member?.constructor === Object ? guardCalls(member, watch) : member];
   });
   return Object.fromEntries(entries);

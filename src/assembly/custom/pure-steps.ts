@@ -142,6 +142,7 @@ export function pureSteps(
 
   return {
     init(ctx) {
+      watch.lend(ctx.options);
       const state = twice(toPrivate(ctx), protocol.init);
       keep(state);
       return state;
@@ -151,6 +152,8 @@ export function pureSteps(
       // A state that came from another thread is no longer frozen.
       if (!isSmall) freeze(state);
       if (!isSmall && given.kind === 'message') freeze(given.message);
+      watch.lend(ctx.options);
+      if (given.kind === 'applied') watch.lend(given);
       const input = given.kind === 'recover' ? { ...given, stable: { ...given.stable } } : given;
       const step = twice(
         ctx,
@@ -162,6 +165,7 @@ export function pureSteps(
       keep(step.state, isHandedData ? Number.POSITIVE_INFINITY : limits.stateValues);
       slots = input.kind === 'applied' ? slots + 1 : 0;
       if (slots > limits.slots) throw watch.mistake(`expected commits that end, found ${slots} in one event`);
+      watch.lend(step.effects);
       let sent = 0;
       const drawn = draws;
       let lastBroadcast: string | undefined;

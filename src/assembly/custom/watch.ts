@@ -1,10 +1,10 @@
 /**
  * Follows the code of a protocol file, so that each mistake in it gets a line. The compiler adds the calls of
- * `enter`, `branch`, `loop` and `copy`. They count work, so a busy machine changes no answer. This is no
- * sandbox: the file has all rights of the program that runs it.
+ * `enter`, `branch`, `loop` and `copy`. They count work, so a busy machine changes no answer.
  */
 import type { SourceLine } from '../../core/kernel/verdicts/source.ts';
 import { limits } from './limits.ts';
+import { freeze } from './plain-data.ts';
 import { StepRecorder } from './recorder.ts';
 
 /** The name of the compiled file in stack traces. */
@@ -30,6 +30,15 @@ export interface Sources {
   readonly places: Places;
   /** Shows that the code does not hang. It runs at each call of the code, and as a loop's work adds up. */
   readonly onAlive?: () => void;
+  /** Only graded code has one. */
+  readonly fence?: Fence;
+}
+
+interface Fence {
+  /** Freezes a value with all that it leads to, also functions and prototypes. */
+  protect<T>(value: T): T;
+  /** Sees each exception before the code can catch it. */
+  onCaught(error: unknown): void;
 }
 
 /** The file and the line that one number names. */
@@ -112,6 +121,12 @@ export class CodeTracker {
     }
   }
 
+  /** Freezes data that the judge shares with graded code. The small API hands over only copies. */
+  lend<T>(data: T): T {
+    if (this.sources.fence !== undefined && !this.isSmall) freeze(data);
+    return data;
+  }
+
   /** A function begins. Recursion can take for ever without a loop and without a deep stack. */
   enter(line: number): void {
     this.branch(line, true);
@@ -140,6 +155,12 @@ export class CodeTracker {
   branch<T>(line: number, condition: T): T {
     if (this.path.length < limits.path) this.path.push(condition ? line : -line);
     return condition;
+  }
+
+  /** A `catch` or a `finally` of the code is about to get this exception. */
+  caught(error: unknown): unknown {
+    this.sources.fence?.onCaught(error);
+    return error;
   }
 
   /** A loop begins. Each of its turns calls the result. */

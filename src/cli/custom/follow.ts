@@ -8,7 +8,7 @@ import { attackWords } from '../../explore/attack/text/attack.ts';
 import { CUSTOM_ANSWER, type CustomNews } from '../../explore/custom/text/news.ts';
 import { customWords } from '../../explore/custom/text/words.ts';
 import { badInput, type Cli, type ServeOptions } from '../cli.ts';
-import { compileProtocol } from './load.ts';
+import { compileTask } from './load.ts';
 import { describeTrialRuns, formatTrialReport } from './report.ts';
 import type { Trial } from './trial.ts';
 import { startTrial, type TrialTask } from './trial-process.ts';
@@ -66,7 +66,7 @@ export async function watchProtocolFiles(
 
   async function onSave(): Promise<void> {
     const save = ++saves;
-    const compiled = await compileProtocol({ readText }, file, task.demands);
+    const compiled = await compileTask({ readText }, task);
     if (save !== saves) return;
     stop();
     cli.out('\n');

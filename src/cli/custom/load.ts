@@ -1,6 +1,7 @@
 /** Loads a protocol file into this process and into all threads that it starts. */
 
 import { Console } from 'node:console';
+import { writeSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import type { Demands } from '../../assembly/custom/demands.ts';
@@ -12,6 +13,9 @@ import type { Manifest } from '../../core/kernel/protocol.ts';
 import { accept, type Checked, refuse } from '../../core/scenario/problem.ts';
 import type { Cli } from '../cli.ts';
 import { isMemoryProblem } from '../threads/errors.ts';
+import { evaluateFenced, isFenced, lockDown } from './fence.ts';
+import { createHelperReader } from './helpers.ts';
+
 export interface Compiled {
   /** The text of all its files. */
   readonly source: string;
@@ -24,6 +28,8 @@ export interface LoadedProtocol extends Compiled {
 
 /** The process of a trial has this variable in its environment. */
 export const trialVariable = 'QUORUMSCOPE_TRIAL';
+/** Any thread of that process writes to this stream if the code reaches beyond its fence. */
+export const breachStream = 5;
 
 /** Runs nothing of the file. The demands go into the code, so that all threads and the page judge alike. */
 export async function compileProtocol(
@@ -48,6 +54,14 @@ export async function compileProtocol(
   return accept({ source: [...texts, json].join('\n'), code: `({ ...${code.value}, demands: ${json} })` });
 }
 
+/** With a grader's demands, the file may import only what it could under `grade`. */
+export function compileTask(
+  cli: Pick<Cli, 'readText'>,
+  { file, demands = null }: { readonly file: string; readonly demands?: Demands | null },
+): Promise<Checked<Compiled>> {
+  return compileProtocol(demands === null ? cli : createHelperReader(cli, file), file, demands);
+}
+
 export async function loadProtocol(
   cli: Pick<Cli, 'readText'>,
   file: string,
@@ -59,7 +73,8 @@ export async function loadProtocol(
 }
 
 /** A thread gets the compiled code, because the file may have been saved again. */
-export function loadInThread(): void {
+export async function loadInThread(): Promise<void> {
+  if (isFenced()) await lockDown();
   const code = getEnvironmentData(scriptName);
   if (typeof code === 'string') load(code);
 }
@@ -88,8 +103,18 @@ export function trialProblem(code: string, error: unknown): string {
  * stream, which `try` passes on to its own standard error.
  */
 export function evaluateModule(code: string): ProtocolModule {
-  const withConsole = runInThisContext(`(console) => ${code}`, { filename: scriptName });
-  return withConsole(new Console(trialVariable in process.env ? process.stdout : process.stderr));
+  const log = new Console(trialVariable in process.env ? process.stdout : process.stderr);
+  if (isFenced()) return evaluateFenced(code, log, endTrial);
+  return runInThisContext(`(console) => ${code}`, { filename: scriptName })(log);
+}
+
+/** The code could catch an exception, so the process of a trial ends at once. */
+function endTrial(mistake: Error): never {
+  if (trialVariable in process.env) {
+    writeSync(breachStream, `${mistake.message}\n`);
+    process.kill(process.pid, 'SIGKILL');
+  }
+  throw mistake;
 }
 
 function catchProtocolError<T>(body: () => T): Checked<T> {

@@ -4,6 +4,7 @@
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { realpathSync } from 'node:fs';
 import { normalize } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
@@ -13,7 +14,10 @@ import { accept, type Checked, refuse } from '../../core/scenario/problem.ts';
 import type { SearchQuestion } from '../../explore/attack/text/progress.ts';
 import type { Cli } from '../cli.ts';
 import { isMemoryProblem } from '../threads/errors.ts';
-import { type Compiled, load, trialProblem, trialVariable } from './load.ts';
+import { lockDown } from './fence.ts';
+import { NOT_A_HELPER } from './helpers.ts';
+import { breachStream, type Compiled, load, trialProblem, trialVariable } from './load.ts';
+import { checkPermissions, describeMissingFence, listPermissionFlags } from './permissions.ts';
 import type { Trial } from './trial.ts';
 
 interface Countdown {
@@ -24,16 +28,27 @@ interface Countdown {
 
 type Modules = Readonly<Record<string, string>>;
 
-/** @param files replaces the disk, if the task came with its modules */
-type Compile = (files?: Pick<Cli, 'readText'>) => Promise<Checked<Compiled>>;
+/** @param files has the modules of the task */
+type Compile = (files: Pick<Cli, 'readText'>) => Promise<Checked<Compiled>>;
+
+interface TrialContext<Result> {
+  /** The stage of the task. */
+  readonly stage: string;
+  onAlive(): void;
+  tell(news: TrialUpdate<Result>): Promise<unknown>;
+}
 
 export interface TrialTask {
   readonly file: string;
   /** The command that the process runs, `try` by default, and its arguments. */
   readonly command?: string;
   readonly args: readonly string[];
-  /** The texts of the file and its imports, by path. Without them, the process reads from the disk. */
-  readonly modules?: Modules | undefined;
+  /** The texts of the file and its imports, by path, if the process compiles them. */
+  readonly modules?: Modules;
+  /** The text of the stage that judges the file. */
+  readonly stage?: string | undefined;
+  /** The code gets no files, programs, network or environment, and cannot change the judge. */
+  readonly isFenced?: boolean;
   readonly demands?: Demands | null;
   /** The process is ended after this much processor time, even if it is at work. */
   readonly maxSeconds?: number;
@@ -41,8 +56,12 @@ export interface TrialTask {
   readonly stuckMs?: number;
 }
 
-/** `isAtLimit`: the time or the memory ran out, or the process did not start. The code may be correct. */
-export type TrialResult<Result> = Checked<Result> & { readonly isAtLimit?: boolean };
+export type TrialResult<Result> = Checked<Result> & {
+  /** The time or the memory ran out, or the process did not start. The code may be correct. */
+  readonly isAtLimit?: boolean;
+  /** The fences could not be set up, so none of the code has run. */
+  readonly lacksFence?: boolean;
+};
 
 export interface Running<Result = Trial> {
   /** Resolves when the file has loaded, or has failed to. */
@@ -53,7 +72,12 @@ export interface Running<Result = Trial> {
 }
 
 /** Any news shows that the process is not stuck. */
-type TrialUpdate<Result> = { readonly question?: SearchQuestion; readonly result?: TrialResult<Result> };
+interface TrialUpdate<Result> {
+  /** The program has loaded, and will compile the file next. */
+  readonly isReady?: true;
+  readonly question?: SearchQuestion;
+  readonly result?: TrialResult<Result>;
+}
 
 /** A process at work sends news this often. */
 const aliveMs = 1_000;
@@ -74,15 +98,19 @@ setInterval(() => {
 
 /** @param code null if the new process compiles the file */
 export function startTrial<Result = Trial>(
-  cli: Pick<Cli, 'err'>,
+  cli: Pick<Cli, 'err' | 'ownFiles'>,
   task: TrialTask,
   code: string | null,
 ): Running<Result> {
-  const { file, args, maxSeconds = Infinity, stuckMs = limits.stuckMs } = task;
-  const env = { ...process.env, [trialVariable]: '1' };
-  const child = fork(process.argv[1] ?? '', [task.command ?? 'try', ...args], {
-    env,
-    stdio: ['pipe', 'pipe', 'pipe', 'ipc', 'pipe'],
+  const { file, args, isFenced = false, maxSeconds = Infinity, stuckMs = limits.stuckMs } = task;
+  const child = fork(realpathSync(process.argv[1] ?? ''), [task.command ?? 'try', ...args], {
+    env: { ...(!isFenced && process.env), [trialVariable]: '1' },
+    execArgv: isFenced ? listPermissionFlags(cli.ownFiles ?? []) : process.execArgv,
+    stdio: ['pipe', 'pipe', 'pipe', 'ipc', 'pipe', 'pipe'],
+  });
+  let breach = '';
+  child.stdio.at(breachStream)?.on('data', (bytes: Buffer) => {
+    breach += bytes;
   });
   let [lastWords, timer]: [string, Countdown?] = [''];
   child.stdout?.setEncoding('utf8').on('data', (text: string) => cli.err(text));
@@ -94,7 +122,7 @@ export function startTrial<Result = Trial>(
     process.off('exit', stop);
     child.removeAllListeners('message').removeAllListeners('close').kill('SIGKILL');
     // A process that the file has started may keep these open.
-    for (const stream of [child.stdout, child.stderr, child.stdio[meterStream]]) stream?.destroy();
+    for (const stream of child.stdio) stream?.destroy();
   }
   let onLoad = (_question: Checked<SearchQuestion>): void => {};
   const question = new Promise<Checked<SearchQuestion>>((resolve) => {
@@ -113,6 +141,7 @@ export function startTrial<Result = Trial>(
       });
     }
     let [used, total] = [0, 0];
+    let isReady = false;
     let hasStarted = false;
     child.stdio[meterStream]?.on('data', ({ length }: Buffer) => {
       total += length;
@@ -120,7 +149,11 @@ export function startTrial<Result = Trial>(
       else if (++used >= stuckMs / 1000) giveUp(`${used} seconds of processor time`, !hasStarted);
     });
     function endByCrash(cause: string | number | null): void {
+      // Several threads may have written their line.
+      if (breach !== '') return end(refuse(breach.split('\n')[0] ?? ''));
       const isOutOfMemory = OUT_OF_MEMORY.test(lastWords);
+      if (isFenced && !isReady && !isOutOfMemory && typeof cause === 'number')
+        return end(refuseUnfenced(`Node ended with ${NODE_ERROR.exec(lastWords)?.[0] ?? `status ${cause}`}`));
       const problem =
         hasStarted || isOutOfMemory
           ? describeCrash(lastWords, cause)
@@ -129,7 +162,8 @@ export function startTrial<Result = Trial>(
       end({ ...refuse(`${problem}, at ${file}`), isAtLimit });
     }
     child.on('message', (news: TrialUpdate<Result> | null) => {
-      hasStarted = true;
+      isReady = true;
+      hasStarted = !news?.isReady;
       if (news?.result) return end(news.result);
       used = 0;
       timer?.renew();
@@ -141,11 +175,17 @@ export function startTrial<Result = Trial>(
     timer = countdown(seconds, () => giveUp(`${seconds} seconds (no verdict: the machine may be too busy)`));
   });
   process.setMaxListeners(0).on('exit', stop);
-  child.send({ code, modules: task.modules });
+  child.send({ code, isFenced, modules: task.modules, stage: task.stage });
   return { question, result, stop };
 }
 
 const OUT_OF_MEMORY = /out of memory|invalid (size|array length|table size)/i;
+
+const NODE_ERROR = /\bERR_[A-Z_]+|bad option: \S+/;
+
+function refuseUnfenced(reason: string): TrialResult<never> {
+  return { ...refuse(describeMissingFence(reason)), lacksFence: true };
+}
 
 function describeCrash(lastWords: string, cause: string | number | null): string {
   return OUT_OF_MEMORY.test(lastWords)
@@ -164,7 +204,7 @@ export async function serveTrial(
   ask: (protocol: string) => Checked<SearchQuestion>,
   trial: (question: SearchQuestion, onAlive: () => void) => Promise<Checked<Trial>>,
 ): Promise<void> {
-  await serveProcess<Trial>(compile, async (code, onAlive, tell) => {
+  await serveProcess<Trial>(compile, async (code, { onAlive, tell }) => {
     const { id, source } = load(code);
     if (source?.warning) printWarning(source.warning);
     const question = ask(id);
@@ -179,24 +219,28 @@ export async function serveTrial(
 /** Does any work on the compiled file, and sends its result or its error to the parent process. */
 export async function serveProcess<Result>(
   compile: Compile,
-  work: (
-    code: string,
-    onAlive: () => void,
-    tell: (news: TrialUpdate<Result>) => Promise<unknown>,
-  ) => Promise<Checked<Result>>,
+  work: (code: string, context: TrialContext<Result>) => Promise<Checked<Result>>,
 ): Promise<void> {
   const [sent] = await once(process, 'message');
   process.on('disconnect', () => process.exit());
   // Without the thread, the limit on real time still ends a process that hangs.
-  new Worker(meter, { eval: true, execArgv: [] }).on('error', () => {}).unref();
+  new Worker(meter, { eval: true }).on('error', () => {}).unref();
   // Only this function speaks to `try`. The lines that the file logged come first.
   const send = process.send?.bind(process);
   delete process.send;
   const tell = (news: TrialUpdate<Result>) =>
     new Promise((told) => process.stdout.write('', () => send?.(news, told)));
+  await tell({ isReady: true });
   const compiled: Checked<Pick<Compiled, 'code'>> =
-    sent.code === null ? await compile(sent.modules && createReader(sent.modules)) : accept(sent);
+    sent.code === null ? await compile(createReader(sent.modules)) : accept(sent);
   if (!compiled.ok) return void (await tell({ result: compiled }));
+  try {
+    if (sent.isFenced) await raiseFences();
+  } catch (error) {
+    return void (await tell({
+      result: refuseUnfenced(error instanceof Error ? error.message : String(error)),
+    }));
+  }
   // Only from here on can the file be the cause of a crash.
   await tell({});
   const { code } = compiled.value;
@@ -212,17 +256,22 @@ export async function serveProcess<Result>(
     send?.({});
   }
   try {
-    await tell({ result: await work(code, onAlive, tell) });
+    await tell({ result: await work(code, { stage: sent.stage, onAlive, tell }) });
   } catch (error) {
     await fail(error);
   }
+}
+
+async function raiseFences(): Promise<void> {
+  checkPermissions();
+  await lockDown();
 }
 
 function createReader(modules: Modules): Pick<Cli, 'readText'> {
   return {
     readText(path, maxBytes) {
       const text = modules[normalize(path)];
-      if (text === undefined) return refuse('found no such file in the submission');
+      if (text === undefined) return refuse(NOT_A_HELPER);
       return Buffer.byteLength(text) > maxBytes ? refuse(`found more than ${maxBytes} bytes`) : accept(text);
     },
   };

@@ -13,7 +13,7 @@ import { readCores, usualMemory } from '../threads/threads.ts';
 import { describeUnusedFlags } from '../unused-flags.ts';
 import { demandFlags, readDemands } from './demand-flags.ts';
 import { watchProtocolFiles } from './follow.ts';
-import { compileProtocol, trialVariable } from './load.ts';
+import { compileTask, trialVariable } from './load.ts';
 import { formatTrialReport } from './report.ts';
 import { runTrial } from './trial.ts';
 import { printWarning, type Running, serveTrial, startTrial } from './trial-process.ts';
@@ -72,8 +72,8 @@ async function tryFile(cli: Cli, given: Arguments): Promise<number> {
   if (!cores.ok) return badInput(cli, cores.problem);
   const read = readDemands(given);
   if (!read.ok) return badInput(cli, read.problem);
-  const task = { file, args: given.all, demands: read.value };
-  const compile = (files: Pick<Cli, 'readText'> = cli) => compileProtocol(files, file, task.demands);
+  const task = { file, args: given.all, demands: read.value, isFenced: read.value !== null };
+  const compile = (files: Pick<Cli, 'readText'> = cli) => compileTask(files, task);
   if (trialVariable in process.env) {
     guardProcess(Math.max(searchLimits.minMb, Number(given.value('--memory')) || usualMemory()));
     const ask = (protocol: string) =>

@@ -65,7 +65,7 @@ async function gradeFiles(cli: Cli, given: Arguments): Promise<number> {
   if (problem !== null) return badInput(cli, problem);
   const isCode = CODE_MODES.some(given.has);
   if (isCode && trialVariable in process.env) {
-    await (given.has('--stage') ? serveStage : serveProtocol)(cli, given);
+    await (given.has('--stage') ? serveStage : serveProtocol)(given);
     return exit.asExpected;
   }
   const judge = isCode ? createCodeJudge(cli, given) : await createChallengeJudge(cli, given);

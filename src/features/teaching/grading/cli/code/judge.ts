@@ -1,6 +1,7 @@
 /** Grades protocol files: each is tried in a process of its own, with the same budget and the same seed. */
 import { isAbsolute } from 'node:path';
 import { limits as fileLimits } from '../../../../../assembly/custom/limits.ts';
+import { createProtocolError } from '../../../../../assembly/custom/watch.ts';
 import { known } from '../../../../../assembly/known.ts';
 import type { Arguments } from '../../../../../cli/arguments.ts';
 import { parseSearchFlags, searchFlags } from '../../../../../cli/check.ts';
@@ -134,8 +135,8 @@ async function judgeAll(
 ): Promise<readonly Judged[]> {
   const { task, stage } = settings;
   const tried = await runTrials(cli, all, settings);
-  const trials = await excuseBrokenStage(tried, settings);
-  const texts = [...trials.keys()].map((item) => Object.values(collectModules(item, all)).join('\n'));
+  const trials = await excuseBrokenStage(cli, tried, settings);
+  const texts = [...trials.keys()].map((item) => Object.values(collectModules(item, all, cli)).join('\n'));
   const digests = computeFingerprints(texts, readGivenCode(cli, stage));
   const fingerprints = new Map([...trials.keys()].map((item, at) => [item, digests[at]]));
   return all.map((item) => {
@@ -152,6 +153,7 @@ async function judgeAll(
 
 /** If no student passes a teacher's stage, its own solution has to show that it can be passed. */
 async function excuseBrokenStage(
+  cli: Cli,
   trials: Trials,
   { stage, flags, cores, seconds }: Settings,
 ): Promise<Trials> {
@@ -163,9 +165,14 @@ async function excuseBrokenStage(
     file,
     args: [file, ...flags],
     modules: { [file]: stage.solution },
+    stage: stage.text,
     maxSeconds: cores * (seconds + limits.graceSeconds),
   };
-  const { passed, isAtLimit, because } = await runTrial(task, toStageRow.bind(null, stage, stage.solution));
+  const { passed, isAtLimit, because } = await runTrial(
+    cli,
+    task,
+    toStageRow.bind(null, stage, stage.solution),
+  );
   if (passed || isAtLimit) return trials;
   const reason = because.replace(/\.$/, '');
   const outcome = blameFlags(
@@ -206,11 +213,12 @@ async function runTrials(
         ...flags,
         `--cores=${coresEach}`,
       ],
-      modules: code.isZipped ? collectModules(item, all) : undefined,
+      modules: collectModules(item, all, cli),
+      stage: stage?.text,
       maxSeconds: coresEach * (seconds + limits.graceSeconds),
     };
-    if (stage === null) return runTrial(task, toProtocolRow);
-    return runTrial(task, toStageRow.bind(null, stage, code.text));
+    if (stage === null) return runTrial(cli, task, toProtocolRow);
+    return runTrial(cli, task, toStageRow.bind(null, stage, code.text));
   }
   const trials = new Map<Submission, ProtocolRow>();
   const waiting = selected.values();
@@ -226,11 +234,18 @@ async function runTrials(
   return trials;
 }
 
+/** Throws a mistake if the fences cannot be set up, which ends the whole command. */
 async function runTrial<Result>(
+  cli: Cli,
   task: TrialTask,
   createRow: (file: string, result: Checked<Result>) => ProtocolRow,
 ): Promise<ProtocolRow> {
-  const result = await startTrial<Result>({ err() {} }, { ...task, command: 'grade' }, null).result;
+  const result = await startTrial<Result>(
+    { ...cli, err() {} },
+    { ...task, command: 'grade', isFenced: true },
+    null,
+  ).result;
+  if (!result.ok && result.lacksFence) throw createProtocolError(result.problem);
   try {
     const row = createRow(task.file, result);
     return result.isAtLimit ? { ...row, isAtLimit: true } : row;

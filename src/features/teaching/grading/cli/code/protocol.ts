@@ -8,7 +8,6 @@ import { isSmallProtocol, manifestFrom } from '../../../../../assembly/custom/ma
 import { isMistake } from '../../../../../assembly/custom/watch.ts';
 import type { Arguments } from '../../../../../cli/arguments.ts';
 import { parseSearchFlags } from '../../../../../cli/check.ts';
-import type { Cli } from '../../../../../cli/cli.ts';
 import { readDemands } from '../../../../../cli/custom/demand-flags.ts';
 import { compileProtocol, evaluateModule, load } from '../../../../../cli/custom/load.ts';
 import { runTrial, type Trial } from '../../../../../cli/custom/trial.ts';
@@ -35,14 +34,14 @@ export function toProtocolRow(file: string, outcome: Outcome): ProtocolRow {
 }
 
 /** The part of a file's own process. Its parent has checked the flags. */
-export async function serveProtocol(cli: Cli, given: Arguments): Promise<void> {
+export async function serveProtocol(given: Arguments): Promise<void> {
   const [file = ''] = given.positionals;
   const read = readDemands(given);
   const demands = (read.ok && read.value) || {};
   guardProcess(Number(given.value('--memory')));
   await serveProcess(
-    (files = cli) => compileProtocol(files, file, demands),
-    (code, onAlive) => judgeProtocol(code, demands, given, onAlive),
+    (files) => compileProtocol(files, file, demands),
+    (code, { onAlive }) => judgeProtocol(code, demands, given, onAlive),
   );
 }
 

@@ -49,23 +49,20 @@ export function listStageCode(cli: Cli, own: WorkshopStage): readonly string[] {
 }
 
 /** The part of a file's own process. As on the page, the file can import nothing but the kit. */
-export async function serveStage(cli: Cli, given: Arguments): Promise<void> {
+export async function serveStage(given: Arguments): Promise<void> {
   const [file = ''] = given.positionals;
-  const stage = loadStage(cli, given.value('--stage') ?? '');
   const { judgeStage } = await import('../../../../workshop/service/judge.ts');
   guardProcess(Number(given.value('--memory')));
   await serveProcess(
-    (files = cli) => {
+    (files) => {
       const readText: Cli['readText'] = (path, max) =>
         path === file
           ? files.readText(path, max)
           : refuse('found a second file, which a stage does not allow');
       return compileProtocol({ readText }, file);
     },
-    async (code, onAlive) =>
-      stage.ok
-        ? accept(await judgeStage(evaluateModule(code), { stage: stage.value.text, search: true }, onAlive))
-        : stage,
+    async (code, { stage, onAlive }) =>
+      accept(await judgeStage(evaluateModule(code), { stage, search: true }, onAlive)),
   );
 }
 

@@ -1,5 +1,8 @@
 /** Selects the protocol files of a download from among their helper modules and the students' other files. */
 import { basename, dirname, join, normalize, relative, sep } from 'node:path';
+import { limits } from '../../../../../assembly/custom/limits.ts';
+import type { Cli } from '../../../../../cli/cli.ts';
+import { createHelperReader, definesProtocol, removeCommentLines } from '../../../../../cli/custom/helpers.ts';
 import { groupBy } from '../../../../../core/kernel/maps/group-by.ts';
 import { refuse } from '../../../../../core/scenario/problem.ts';
 import { isScript } from '../../model/sources/code.ts';
@@ -13,6 +16,11 @@ import { ignoredAt, type Submission } from '../../model/sources/submission.ts';
  * - `class`: the same, but a folder that wraps all entries is skipped. In a zip it is always skipped.
  */
 export type Layout = 'one student' | 'entries' | 'class';
+
+interface Module {
+  readonly source: string;
+  readonly code?: { readonly text: string };
+}
 
 const NO_CODE = 'expected a protocol file (.ts or .js), found none';
 const PROJECT_FILE = /^((package|package-lock|tsconfig)\.json|.*\.d\.m?ts)$/;
@@ -81,7 +89,7 @@ function selectOfStudent(files: readonly Submission[], imported: ReadonlySet<str
   const scripts = read.filter(({ code }) => code !== undefined);
   // The solution may be in a file that is damaged or too large.
   const unread = read.filter(({ code, source }) => !code && (isScript(source) || /\.zip$/i.test(source)));
-  const protocols = scripts.filter((item) => /\bdefineProtocol ?[(<]|^protocol ?\(/m.test(readCode(item)));
+  const protocols = scripts.filter(({ code }) => definesProtocol(code?.text ?? ''));
   const mains = scripts.filter(({ source }) => !imported.has(removeExtension(source))).slice(0, 1);
   const chosen = new Set([...(protocols.length > 0 ? protocols : mains), ...unread]);
   const [first] = read;
@@ -94,29 +102,41 @@ function selectOfStudent(files: readonly Submission[], imported: ReadonlySet<str
   );
 }
 
-/** The texts of a protocol file and of all that it imports, by path. Another sender's files are left out. */
+/** The texts of a protocol file and of all that it imports, by path. Other students' files are left out. */
 export function collectModules(
   main: Submission,
   all: readonly Submission[],
+  cli: Pick<Cli, 'readText'>,
 ): Readonly<Record<string, string>> {
-  const own = all.filter(({ code, sender }) => code && senderKey(sender) === senderKey(main.sender));
-  const byStem = groupBy(own, ({ source }) => removeExtension(source));
-  const modules = new Set([main]);
-  for (const module of modules)
-    for (const item of listImports(module).flatMap((stem) => byStem.get(stem) ?? [])) modules.add(item);
-  return Object.fromEntries([...modules].map(({ source, code }) => [source, code?.text ?? '']));
+  const students = new Set(all.flatMap(({ owner, ignored }) => (ignored === undefined ? [owner] : [])));
+  const isOwn = ({ owner, sender }: Submission): boolean =>
+    owner === main.owner || (senderKey(sender) === senderKey(main.sender) && !students.has(owner));
+  const byStem = groupBy(all, ({ source }) => removeExtension(source));
+  const disk = createHelperReader(cli, main.source);
+
+  /** If the teacher named single files, their helpers are not part of the download. */
+  function findModules(stem: string): readonly Module[] {
+    const found = byStem.get(stem)?.filter(({ code }) => code !== undefined) ?? [];
+    if (found.length > 0 || main.code?.isZipped) return found.filter(isOwn);
+    return ['.ts', '.js', '.mts', '.mjs'].flatMap((ending) => {
+      const text = disk.readText(stem + ending, limits.bytes);
+      return text.ok ? { source: stem + ending, code: { text: text.value } } : [];
+    });
+  }
+
+  const modules = new Map<string, Module>([[main.source, main]]);
+  for (const module of modules.values())
+    for (const helper of listImports(module).flatMap(findModules)) modules.set(helper.source, helper);
+  return Object.fromEntries([...modules].map(([source, { code }]) => [source, code?.text ?? '']));
 }
 
 /** It reads only the text, so that a file with a syntax error keeps its helpers. */
-function listImports(item: Submission): readonly string[] {
-  return [...readCode(item).matchAll(/\b(?:from|import)\s*['"](\.\.?\/[^'"\n]{1,200})['"]/g)]
-    .map(([, path = '']) => removeExtension(join(dirname(item.source), path)))
-    .filter((stem) => stem !== removeExtension(item.source));
-}
-
-/** The text without its comment lines. */
-function readCode({ code }: Submission): string {
-  return code?.text.replace(/^[ \t]*(\/\/|\/?\*).*/gm, '') ?? '';
+function listImports({ source, code }: Module): readonly string[] {
+  return [
+    ...removeCommentLines(code?.text ?? '').matchAll(/\b(?:from|import)\s*['"](\.\.?\/[^'"\n]{1,200})['"]/g),
+  ]
+    .map(([, path = '']) => removeExtension(join(dirname(source), path)))
+    .filter((stem) => stem !== removeExtension(source));
 }
 
 function removeExtension(path: string): string {

@@ -1,0 +1,144 @@
+/**
+ * The inner fence around graded code. `ses` freezes the built-in objects and disables their ways to evaluate
+ * text. The code then runs in a scope that hides every global of Node.
+ */
+import { compileFunction } from 'node:vm';
+import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
+import type { ProtocolModule } from '../../assembly/custom/manifest.ts';
+import { errorLine, mistakeAt, scriptName } from '../../assembly/custom/watch.ts';
+import { SharedMap } from '../../core/kernel/maps/shared-map.ts';
+
+type Stop = (problem: string) => never;
+
+const FENCED = 'fenced';
+/** A compartment of `ses` lacks these, although they reach nothing outside of the process. */
+const HARMLESS = ['structuredClone', 'TextEncoder', 'TextDecoder', 'atob', 'btoa', 'Intl'];
+const FLOAT_ARRAYS = ['Float32Array', 'Float64Array'];
+/** A compartment has these, but they would run text as code, run code after its step, or freeze the judge. */
+const WITHHELD = ['eval', 'Compartment', 'Promise', 'lockdown', 'harden', 'Date'];
+/** V8 gives these errors no code. The last one comes from `ses`. */
+const REFUSED =
+  /read.only|not extensible|(define|delete) property|Immutable prototype|\.constructor is not a valid/;
+
+/** True from `lockDown` on, also in the threads that start later. */
+export function isFenced(): boolean {
+  return getEnvironmentData(FENCED) === true;
+}
+
+/** Cannot be undone. Each thread has built-in objects of its own, so each must call it. */
+export async function lockDown(): Promise<void> {
+  await import('ses');
+  lockdown({
+    // Mistakes take their lines from stack traces.
+    errorTaming: 'unsafe',
+    stackFiltering: 'verbose',
+    // Otherwise, an assignment such as `counts.constructor = 1` would fail on the code's own objects.
+    overrideTaming: 'severe',
+    // Otherwise, `localeCompare` would sort differently than on the page.
+    localeTaming: 'unsafe',
+    evalTaming: 'no-eval',
+    consoleTaming: 'unsafe',
+    errorTrapping: 'none',
+    unhandledRejectionTrapping: 'none',
+    reporting: 'none',
+  });
+  harden(SharedMap);
+  setEnvironmentData(FENCED, true);
+}
+
+/**
+ * `Compartment.evaluate` refuses harmless text such as "A --> B", so Node compiles the code, unchanged.
+ * @param onBreach gets the mistake as soon as the code reaches for more, before the code can catch anything
+ */
+export function evaluateFenced(
+  code: string,
+  log: Console,
+  onBreach: (mistake: Error) => never,
+): ProtocolModule {
+  function breach(problem: string, error: unknown = new Error('here')): never {
+    return onBreach(mistakeAt(problem, module, errorLine(error, module.places) ?? 1));
+  }
+  const globals = createGlobals(log, breach);
+  const scope = createScope(globals, breach);
+  // Parameters are much faster to read than the members of a scope.
+  const parameters = { ...globals, globalThis: scope };
+  const evaluate = compileFunction(`'use strict'; return ${code}`, Object.keys(parameters), {
+    filename: scriptName,
+    // V8 accepts no proxy here, but an object that inherits from one.
+    contextExtensions: [Object.freeze(Object.create(scope))],
+  });
+  const module: ProtocolModule = evaluate(...Object.values(parameters));
+  function onCaught(error: unknown): void {
+    if (error instanceof TypeError && REFUSED.test(error.message))
+      breach(describeChange(`a TypeError that it caught (${error.message.slice(0, 100)})`), error);
+  }
+  return { ...module, fence: { protect: harden, onCaught } };
+}
+
+function describeReach(name: string): string {
+  return `expected graded code that uses only the kit and plain JavaScript, found ${name}`;
+}
+
+function describeChange(found: string): string {
+  return `expected graded code that changes only its own objects, found ${found}`;
+}
+
+function createGlobals(log: Console, breach: Stop): Readonly<Record<string, unknown>> {
+  const shared = new Compartment().globalThis;
+  const names = Object.getOwnPropertyNames(shared).filter(
+    (name) => ![...WITHHELD, 'globalThis'].includes(name),
+  );
+  const evaluateText = (): never => breach(describeReach('Function'));
+  return harden({
+    ...Object.fromEntries(names.map((name) => [name, shared[name]])),
+    ...Object.fromEntries(
+      [...HARMLESS, ...FLOAT_ARRAYS].map((name) => [name, Reflect.get(globalThis, name)]),
+    ),
+    // The console itself leads to its stream, and so to Node's sockets.
+    console: Object.fromEntries(Object.entries(log).filter(([, member]) => typeof member === 'function')),
+    // The function of `ses` would empty the stack, and with it the line of the mistake.
+    Error: createErrorConstructor(),
+    Function: new Proxy(Function.prototype.constructor, { apply: evaluateText, construct: evaluateText }),
+    Reflect: createReflect(breach),
+  });
+}
+
+function createErrorConstructor(): unknown {
+  const { constructor: SharedError } = Error.prototype;
+  function OwnError(...args: readonly unknown[]): unknown {
+    const error = Reflect.construct(SharedError, args, new.target ?? OwnError);
+    Error.captureStackTrace(error, new.target ?? OwnError);
+    return error;
+  }
+  return Object.defineProperties(OwnError, {
+    name: { value: 'Error' },
+    prototype: { value: Error.prototype },
+    captureStackTrace: { value: Error.captureStackTrace },
+  });
+}
+
+/** These four functions do not throw if an object refuses the change. */
+function createReflect(breach: Stop): object {
+  const writers = (['set', 'defineProperty', 'deleteProperty', 'setPrototypeOf'] as const).map((name) => {
+    const value = (...args: readonly unknown[]): unknown =>
+      Reflect.apply(Reflect[name], undefined, args) ||
+      breach(describeChange(`Reflect.${name} on a frozen one`));
+    return [name, { value }];
+  });
+  return Object.create(Reflect, Object.fromEntries(writers));
+}
+
+/** It hides each name that the real global object has or inherits. A typo stays a `ReferenceError`. */
+function createScope(globals: Readonly<Record<string, unknown>>, breach: Stop): object {
+  const change = (_: object, name: string | symbol): never =>
+    breach(describeChange(`a change to the global ${String(name)}`));
+  return new Proxy(Object.create(null), {
+    has: (_, name) => name in globalThis,
+    get(_, name) {
+      if (typeof name === 'symbol' || !(name in globalThis)) return undefined;
+      return Object.hasOwn(globals, name) ? globals[name] : breach(describeReach(name));
+    },
+    set: change,
+    defineProperty: change,
+  });
+}

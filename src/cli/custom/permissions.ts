@@ -1,0 +1,25 @@
+/** The outer fence around graded code: Node's permission model, in a process without an environment. */
+
+/** Node's flags for a process that may read only these files and folders, and may start only threads. */
+export function listPermissionFlags(readable: readonly string[]): string[] {
+  return [
+    // The flag got its present name in Node 22.13.
+    process.allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission',
+    ...readable.map((path) => `--allow-fs-read=${path}`),
+    '--allow-worker',
+    '--disallow-code-generation-from-strings',
+    '--no-warnings',
+  ];
+}
+
+/** Throws unless this process runs under those flags. */
+export function checkPermissions(): void {
+  const isLimited = ['fs.read', 'fs.write', 'child'].every(
+    (scope) => process.permission?.has(scope) === false,
+  );
+  if (!isLimited) throw new Error('Node did not limit the permissions');
+}
+
+export function describeMissingFence(reason: string): string {
+  return `expected a fenced process for the code, found none (${reason}), so nothing was graded`;
+}
