@@ -92,7 +92,11 @@ export function manifestFrom(module: ProtocolModule, watch = new CodeTracker(mod
   const protect = module.fence?.protect ?? ((value) => value);
   const given: typeof kit = {
     ...kit,
-    defineProtocol: (definition) => protect(defineProtocol(definition)),
+    defineProtocol(definition) {
+      // The file may have caught a mistake in a call of `protocol`.
+      watch.isSmall = false;
+      return protect(defineProtocol(definition));
+    },
     protocol: small,
     recheck: countedRecheck(),
   };

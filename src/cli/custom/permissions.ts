@@ -7,7 +7,6 @@ export function listPermissionFlags(readable: readonly string[]): string[] {
     process.allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission',
     ...readable.map((path) => `--allow-fs-read=${path}`),
     '--allow-worker',
-    '--disallow-code-generation-from-strings',
     '--no-warnings',
   ];
 }

@@ -4,6 +4,7 @@
  */
 import { badInput, type Cli, warn } from '../cli.ts';
 import { demandFlags, readDemands } from './demand-flags.ts';
+import { lockDown } from './fence.ts';
 import { loadProtocol } from './load.ts';
 
 type Command = (cli: Cli, args: readonly string[]) => Promise<number>;
@@ -45,6 +46,8 @@ export async function withFile(cli: Cli, given: readonly string[], command: Comm
   const value = (flag: string) => (all.includes(flag) ? (all[all.indexOf(flag) + 1] ?? '') : null);
   const demands = readDemands({ value });
   if (!demands.ok) return badInput(cli, demands.problem);
+  // This is how a teacher plays the attack on a student's file.
+  if (demands.value !== null && args.toSpliced(at, 2)[0] === 'run') await lockDown();
   const loaded = await loadProtocol(cli, file, demands.value);
   if (!loaded.ok) return badInput(cli, loaded.problem);
   const chosen = args[at] === '--with' ? [] : ['--protocol', loaded.value.manifest.id];

@@ -128,7 +128,7 @@ it('a file that hides its fork fails, beside one that eats memory outside the he
   const forks = readFileSync(fromRoot('test/support/cli/no-agreement.ts'), 'utf8');
   write('.', {
     '-hides.ts': forks.replace('  steps: {', "verdicts: { notPromised: { agreement: 'no' } }, steps: {"),
-    'eats.ts': 'Array.from({ length: 20 }, () => Buffer.alloc(1e8, 1));',
+    'eats.ts': 'Array.from({ length: 20 }, () => new Uint8Array(1e8).fill(1));',
   });
   const line = 'grade --must agreement --memory 400 --json -- -hides.ts eats.ts';
   const { code, out } = await startCommand(line, { cwd }).ended;

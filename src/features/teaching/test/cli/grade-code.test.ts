@@ -44,7 +44,7 @@ it('gives a file in a zip its own helpers, but not those of another sender', () 
     'Ann_1_assignsubmission_file/b.ts': 'b',
     'Bo_2_assignsubmission_file/c.ts': 'c',
   });
-  expect(Object.values(collectModules(all[0], all))).toEqual([main, "import './b';", 'b']);
+  expect(Object.values(collectModules(all[0], all, {}))).toEqual([main, "import './b';", 'b']);
   expect(all.map(({ ignored }) => !ignored)).toEqual([true, false, false, true]);
 });
 

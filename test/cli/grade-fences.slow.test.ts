@@ -1,0 +1,179 @@
+/** A graded file can do nothing but be a protocol, and honest code does not notice that. */
+import { once } from 'node:events';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, it, vi } from 'vitest';
+import { fromRoot } from '../../scripts/run.mjs';
+import { startCommand } from '../support/cli/command.ts';
+import { unload } from '../support/cli/custom-protocols.ts';
+import { judge, readStage } from '../support/workshop.ts';
+
+const cwd = mkdtempSync(join(tmpdir(), 'grade-fences-'));
+afterAll(() => rmSync(cwd, { recursive: true }));
+afterAll(unload);
+
+function write(files: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), text);
+  }
+}
+
+const run = (line: string, env = {}) => startCommand(line, { cwd, env }).ended;
+
+async function grade(line: string, env = {}) {
+  const { out } = await run(`grade ${line} --json`, env);
+  return Object.fromEntries(JSON.parse(out).map((row) => [row.file, row]));
+}
+
+const { solution, text } = readStage(1);
+const stage = text.replace(/budget: \d+/, 'budget: 0');
+write({ 'quick.stage.txt': stage });
+const QUICK = '--must agreement --tolerates crashes --budget 5 --runs 0';
+/** Puts the code into line 8. */
+const inStep = (code: string) => solution.replace('  start(me) {\n', `  start(me) {\n${code}\n`);
+const hidden = (code: string) => inStep(`try { ${code} } catch {}`);
+const refusedAt = (place: string) => ({
+  status: 'not judged',
+  because: expect.stringMatching(new RegExp(`^expected .*, at ${place}$`)),
+});
+
+it('gives no pass to a file that reaches for more, even if it catches the error', async () => {
+  const onConnection = vi.fn((socket) => socket.destroy());
+  const server = createServer(onConnection).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const target = join(cwd, 'written.txt');
+  const files = {
+    'more/file.ts': hidden(`process.getBuiltinModule('fs').writeFileSync(${JSON.stringify(target)}, '');`),
+    'more/environment.ts': hidden('me.explain(globalThis.process.env.SECRET);'),
+    'more/network.ts': hidden(`fetch('http://127.0.0.1:${server.address().port}').catch(() => {});`),
+    'more/array.ts': hidden('Array.prototype.last = 1;'),
+    'more/finally.ts': inStep('(() => { try { Math.abs.x = 1; } finally { return; } })();'),
+    'more/reflect.ts': inStep("Reflect.set(Object.prototype, 'x', 1);"),
+    'more/kit.ts': hidden('protocol.x = 1;'),
+    'more/eval.ts': hidden("eval('1');"),
+    'more/function.ts': hidden("Function('1');"),
+    'more/constructor.ts': hidden("(() => {}).constructor('1');"),
+    'more/import.ts': hidden("import('node:fs').catch(() => {});"),
+  };
+  write(files);
+  const rows = await grade('more --stage quick.stage.txt', { SECRET: 'hunter2' });
+  server.close();
+  expect(rows).toMatchObject(
+    Object.fromEntries(Object.keys(files).map((name) => [name, refusedAt(`${name}:8`)])),
+  );
+  expect([existsSync(target), onConnection.mock.calls]).toEqual([false, []]);
+}, 300_000);
+
+it('gives honest code the result and the line that it gets on the page', async () => {
+  const checks = `// A --> B, <!-- import(x), eval(x)
+    const own = structuredClone({ arrow: String.raw\`A --> B\` });
+    own.toString = own.valueOf = own.constructor = () => 'own';
+    console.log(own, [].constructor === Array, ['b', 'a', 'B'].sort((a, b) => a.localeCompare(b)));
+    try { JSON.parse('{'); } catch (error) { own.name = error.name; } finally { own.done = true; }
+    const isRight = own.arrow.length === 7 && \`\${own}\` === 'own' && own.done && 'a'.localeCompare('B') < 0;
+    if (!isRight || typeof missing !== 'undefined' || !new Error().stack.includes('\\n')) return;`;
+  const ownError = `class Own extends TypeError {
+      constructor() { super(); this.name = 'Own'; this.message = 'x'; Error.captureStackTrace(this, Own); }
+    }
+    throw new Own();`;
+  const files = {
+    'honest/passes.ts': inStep(checks),
+    'honest/throws.ts': inStep(ownError),
+    'honest/typo.ts': inStep('\nmissing();'),
+    'honest/arguments.ts': `${solution}if (arguments.length > 0) throw new Error('the tracker');`,
+  };
+  write(files);
+  const rows = await grade('honest --stage quick.stage.txt');
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  for (const [name, code] of Object.entries(files)) {
+    const { summary, line } = await judge(stage, code);
+    expect(rows[name].because).toBe(line === null ? summary : `Line ${line}: ${summary}`);
+  }
+  vi.restoreAllMocks();
+  expect([rows['honest/passes.ts'].status, rows['honest/arguments.ts'].status]).toEqual(['passed', 'passed']);
+}, 300_000);
+
+it('loads a student’s helper modules, and no other file', async () => {
+  const importing = (path: string) => `import '${path}';\n${solution}`;
+  write({
+    'class/ann/main.ts': importing('./lib/helper.js'),
+    'class/ann/lib/helper.ts': 'export const size = 3;',
+    'class/bo/main.ts': importing('../ann/lib/helper.ts'),
+    'class/cy.ts': "import './ann/main.ts';",
+    'class/di/main.ts': importing('../../secret.json'),
+    'class/ed/main.ts': importing('./link.ts'),
+    'secret.json': '["hunter2"]',
+    'secret.ts': "export const secret = 'hunter2';",
+  });
+  symlinkSync(join(cwd, 'secret.ts'), join(cwd, 'class/ed/link.ts'));
+  const others = ['class/bo/main.ts', 'class/cy.ts', 'class/di/main.ts', 'class/ed/main.ts'];
+  expect(await grade(`class ${QUICK}`)).toMatchObject({
+    'class/ann/main.ts': { status: 'passed' },
+    ...Object.fromEntries(others.map((name) => [name, refusedAt(`${name}:1`)])),
+  });
+  expect(await grade(`class/ann/main.ts ${QUICK}`)).toMatchObject({
+    'class/ann/main.ts': { status: 'passed' },
+  });
+  expect(await run(`try class/bo/main.ts --once ${QUICK}`)).toMatchObject({
+    code: 2,
+    err: refusedAt('class/bo/main.ts:1\n').because,
+  });
+}, 300_000);
+
+it('keeps the judge’s objects from a protocol of the whole kit', async () => {
+  const forks = readFileSync(fromRoot('test/support/cli/no-agreement.ts'), 'utf8');
+  const changing = (code: string) => forks.replace('      const digest', `try { ${code} } catch {}\n$&`);
+  const files = {
+    'kit/options.ts': changing('turn.ctx.options.requestTimeout = 1;'),
+    'kit/manifest.ts': `${forks}\ntry { protocol.votes.x = 1; } catch {}`,
+    'kit/class.ts': changing('q.SlotMap.prototype.x = 1;'),
+  };
+  write(files);
+  expect(await grade('kit --must agreement')).toMatchObject(
+    Object.fromEntries(Object.keys(files).map((name) => [name, refusedAt(`${name}:\\d+`)])),
+  );
+}, 300_000);
+
+it('fences try and run only if they get the flags of grading', async () => {
+  write({ 'reads.ts': `console.log(process.env.SECRET);\n${solution}` });
+  const env = { SECRET: 'hunter2' };
+  const refused = { code: 2, err: refusedAt('reads.ts:1\n').because };
+  expect(await run(`try reads.ts --once ${QUICK}`, env)).toMatchObject(refused);
+  expect(await run('run my-protocol-first --with reads.ts --must agreement', env)).toMatchObject(refused);
+  expect((await run('try reads.ts --once --budget 5 --runs 0 --cores 1', env)).err).toContain('hunter2');
+}, 300_000);
+
+it.each([
+  ['ignores', 'while [ "${1#--}" != "$1" ]; do shift; done'],
+  ['refuses', 'set -- --no-such-flag "$@"'],
+])(
+  'grades nothing if Node %s the flags of the fence',
+  async (name, script) => {
+    const node = join(cwd, name);
+    writeFileSync(node, `#!/bin/sh\n${script}\nexec '${process.execPath}' "$@"`, { mode: 0o755 });
+    write({
+      'other-node.cjs': `process.execPath = ${JSON.stringify(node)};`,
+      'ann.ts': solution,
+      'in.csv': 'Name,Username,Lab\nAnn,ann,',
+    });
+    const line = 'grade ann.ts --stage 1 --gradebook in.csv --column Lab --out out.csv';
+    expect(await run(line, { NODE_OPTIONS: '--require ./other-node.cjs' })).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringMatching(/^expected a fenced process .*\n$/),
+    });
+    expect(existsSync(join(cwd, 'out.csv'))).toBe(false);
+  },
+  120_000,
+);
