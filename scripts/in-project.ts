@@ -7,10 +7,13 @@ import { fromRoot } from './run.mjs';
 import { servePage } from './show.mjs';
 import { readVersion } from './version.mjs';
 
+/** It holds this program's bundle and the compiler, and may be a link. */
+const modules = fromRoot('node_modules');
+
 await runProgram({
   ...inProject,
   root: fromRoot('.'),
-  ownFiles: [realpathSync(fromRoot('node_modules'))],
+  ownFiles: [...new Set([modules, realpathSync(modules)])],
   version: readVersion,
   builtPage,
   about: () => ({

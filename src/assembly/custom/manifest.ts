@@ -140,12 +140,23 @@ function dataValues(object: object): readonly unknown[] {
   return Object.values(Object.getOwnPropertyDescriptors(object)).map(({ value }) => value);
 }
 
-/** The engine calls the file outside of steps too: for quorums, pictures and lies. */
-function guardCalls<T extends object>(part: T, watch: CodeTracker): T {
+/** The verdicts call these parts of a manifest with data from the trace. */
+const readByVerdicts = ['votes', 'evidence', 'certificate', 'lostDisk', 'valueDigest'];
+
+/** The engine calls the file outside of steps too: for quorums, verdicts, pictures and lies. */
+function guardCalls<T extends object>(
+  part: T,
+  watch: CodeTracker,
+  isForVerdicts = (name: string) => readByVerdicts.includes(name),
+): T {
   const entries = Object.entries(part).map(([name, member]) => {
-    if (typeof member === 'function')
-      return [name, (...args: readonly unknown[]) => watch.guard(() => member.apply(part, watch.lend(args)))];
-    return [name, member?.constructor === Object ? guardCalls(member, watch) : member];
+    const getsTrace = isForVerdicts(name);
+    function guarded(...args: readonly unknown[]): unknown {
+      if (getsTrace) watch.lend(args);
+      return watch.guard(() => member.apply(part, args));
+    }
+    if (typeof member === 'function') return [name, guarded];
+    return [name, member?.constructor === Object ? guardCalls(member, watch, () => getsTrace) : member];
   });
   return Object.fromEntries(entries);
 }

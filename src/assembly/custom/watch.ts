@@ -122,9 +122,8 @@ export class CodeTracker {
   }
 
   /** Freezes data that the judge shares with graded code. The small API hands over only copies. */
-  lend<T>(data: T): T {
+  lend(data: unknown): void {
     if (this.sources.fence !== undefined && !this.isSmall) freeze(data);
-    return data;
   }
 
   /** A function begins. Recursion can take for ever without a loop and without a deep stack. */

@@ -110,7 +110,7 @@ function createErrorConstructor(): unknown {
     Error.captureStackTrace(error, new.target ?? OwnError);
     return error;
   }
-  return Object.defineProperties(OwnError, {
+  return Object.defineProperties(Object.setPrototypeOf(OwnError, SharedError), {
     name: { value: 'Error' },
     prototype: { value: Error.prototype },
     captureStackTrace: { value: Error.captureStackTrace },

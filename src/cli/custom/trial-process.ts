@@ -148,18 +148,18 @@ export function startTrial<Result = Trial>(
       if (total >= maxSeconds) giveUp('the processor time that --seconds allows');
       else if (++used >= stuckMs / 1000) giveUp(`${used} seconds of processor time`, !hasStarted);
     });
-    function endByCrash(cause: string | number | null): void {
+    function explainEnd(cause: string | number | null): TrialResult<Result> {
       // Several threads may have written their line.
-      if (breach !== '') return end(refuse(breach.split('\n')[0] ?? ''));
+      if (breach !== '') return refuse(breach.split('\n')[0] ?? '');
       const isOutOfMemory = OUT_OF_MEMORY.test(lastWords);
       if (isFenced && !isReady && !isOutOfMemory && typeof cause === 'number')
-        return end(refuseUnfenced(`Node ended with ${NODE_ERROR.exec(lastWords)?.[0] ?? `status ${cause}`}`));
+        return refuseUnfenced(NODE_ERROR.exec(lastWords)?.[0] ?? `Node ended with status ${cause}`);
       const problem =
         hasStarted || isOutOfMemory
           ? describeCrash(lastWords, cause)
           : `expected a process to run the code in, found that it did not start (${cause})`;
       const isAtLimit = !hasStarted || isOutOfMemory || cause === 'SIGKILL';
-      end({ ...refuse(`${problem}, at ${file}`), isAtLimit });
+      return { ...refuse(`${problem}, at ${file}`), isAtLimit };
     }
     child.on('message', (news: TrialUpdate<Result> | null) => {
       isReady = true;
@@ -169,8 +169,8 @@ export function startTrial<Result = Trial>(
       timer?.renew();
       if (news?.question) onLoad(accept(news.question));
     });
-    child.on('close', (status, signal) => endByCrash(signal ?? status));
-    child.on('error', ({ message }) => endByCrash(message));
+    child.on('close', (status, signal) => end(explainEnd(signal ?? status)));
+    child.on('error', ({ message }) => end(explainEnd(message)));
     const seconds = limits.blockedMs / 1000;
     timer = countdown(seconds, () => giveUp(`${seconds} seconds (no verdict: the machine may be too busy)`));
   });

@@ -5,11 +5,10 @@
 import { badInput, type Cli, warn } from '../cli.ts';
 import { demandFlags, readDemands } from './demand-flags.ts';
 import { lockDown } from './fence.ts';
+import { PROTOCOL_FILE } from './helpers.ts';
 import { loadProtocol } from './load.ts';
 
 type Command = (cli: Cli, args: readonly string[]) => Promise<number>;
-
-const PROTOCOL_FILE = /\.m?[jt]s$/;
 
 export async function withFile(cli: Cli, given: readonly string[], command: Command): Promise<number> {
   const joined = new RegExp(

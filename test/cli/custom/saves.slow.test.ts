@@ -27,6 +27,7 @@ const said = new EventEmitter();
 let site: ServeOptions | undefined;
 const cli: Cli = {
   ...createNodeCli(known, runScenario, minimise, inProject),
+  ownFiles: [fromRoot('.')],
   out: (text) => said.emit(text.includes('certificates') ? 'report' : 'out', text),
   err: (text) => said.emit('err', text),
   custom: {

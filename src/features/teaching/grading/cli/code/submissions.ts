@@ -2,7 +2,11 @@
 import { basename, dirname, join, normalize, relative, sep } from 'node:path';
 import { limits } from '../../../../../assembly/custom/limits.ts';
 import type { Cli } from '../../../../../cli/cli.ts';
-import { createHelperReader, definesProtocol, removeCommentLines } from '../../../../../cli/custom/helpers.ts';
+import {
+  createHelperReader,
+  definesProtocol,
+  removeCommentLines,
+} from '../../../../../cli/custom/helpers.ts';
 import { groupBy } from '../../../../../core/kernel/maps/group-by.ts';
 import { refuse } from '../../../../../core/scenario/problem.ts';
 import { isScript } from '../../model/sources/code.ts';
@@ -45,9 +49,9 @@ export function selectProtocols(
   const roots = paths.map((path) => findRoot(normalize(path), all, layout));
   const owned = all.map((item) => withOwner(item, findEntry(item.source, roots, layout)));
   // Only files without a sender may share a helper.
-  const shared = new Set(owned.filter(({ sender }) => senderKey(sender) === '').flatMap(listImports));
+  const shared = new Set(owned.filter(({ sender }) => senderKey(sender) === '').flatMap(listActiveImports));
   const selected = [...groupBy(owned, ({ owner }) => owner).values()].flatMap((files) =>
-    selectOfStudent(files, new Set([...shared, ...files.flatMap(listImports)])),
+    selectOfStudent(files, new Set([...shared, ...files.flatMap(listActiveImports)])),
   );
   // An empty result would count as a pass.
   if (selected.some(({ ignored }) => ignored === undefined)) return selected;
@@ -124,17 +128,20 @@ export function collectModules(
     });
   }
 
-  const modules = new Map<string, Module>([[main.source, main]]);
-  for (const module of modules.values())
-    for (const helper of listImports(module).flatMap(findModules)) modules.set(helper.source, helper);
-  return Object.fromEntries([...modules].map(([source, { code }]) => [source, code?.text ?? '']));
+  const modules = new Map([[main.source, main.code?.text ?? '']]);
+  for (const [path, text] of modules)
+    for (const { source, code } of listImports(path, text).flatMap(findModules))
+      modules.set(source, code?.text ?? '');
+  return Object.fromEntries(modules);
+}
+
+function listActiveImports({ source, code }: Submission): readonly string[] {
+  return listImports(source, removeCommentLines(code?.text ?? ''));
 }
 
 /** It reads only the text, so that a file with a syntax error keeps its helpers. */
-function listImports({ source, code }: Module): readonly string[] {
-  return [
-    ...removeCommentLines(code?.text ?? '').matchAll(/\b(?:from|import)\s*['"](\.\.?\/[^'"\n]{1,200})['"]/g),
-  ]
+function listImports(source: string, text: string): readonly string[] {
+  return [...text.matchAll(/\b(?:from|import)\s*['"](\.\.?\/[^'"\n]{1,200})['"]/g)]
     .map(([, path = '']) => removeExtension(join(dirname(source), path)))
     .filter((stem) => stem !== removeExtension(source));
 }

@@ -13,10 +13,10 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { fromRoot } from '../../scripts/run.mjs';
-import { startCommand } from '../support/cli/command.ts';
-import { unload } from '../support/cli/custom-protocols.ts';
-import { judge, readStage } from '../support/workshop.ts';
+import { fromRoot } from '../../../../../scripts/run.mjs';
+import { startCommand } from '../../../../../test/support/cli/command.ts';
+import { unload } from '../../../../../test/support/cli/custom-protocols.ts';
+import { judge, readStage } from '../../../../../test/support/workshop.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'grade-fences-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
