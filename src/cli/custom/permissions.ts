@@ -13,9 +13,8 @@ export function listPermissionFlags(readable: readonly string[]): string[] {
 
 /** Throws unless this process runs under those flags. */
 export function checkPermissions(): void {
-  const isLimited = ['fs.read', 'fs.write', 'child'].every(
-    (scope) => process.permission?.has(scope) === false,
-  );
+  const { permission } = process;
+  const isLimited = permission && !permission.has('fs.read', '/') && !permission.has('child');
   if (!isLimited) throw new Error('Node did not limit the permissions');
 }
 

@@ -29,7 +29,7 @@ interface Countdown {
 type Modules = Readonly<Record<string, string>>;
 
 /** @param files has the modules of the task */
-type Compile = (files: Pick<Cli, 'readText'>) => Promise<Checked<Compiled>>;
+type Compile = (files: Pick<Cli, 'readText'>, file: string) => Promise<Checked<Compiled>>;
 
 interface TrialContext<Result> {
   /** The stage of the task. */
@@ -175,7 +175,7 @@ export function startTrial<Result = Trial>(
     timer = countdown(seconds, () => giveUp(`${seconds} seconds (no verdict: the machine may be too busy)`));
   });
   process.setMaxListeners(0).on('exit', stop);
-  child.send({ code, isFenced, modules: task.modules, stage: task.stage });
+  child.send({ code, file, isFenced, modules: task.modules, stage: task.stage });
   return { question, result, stop };
 }
 
@@ -232,7 +232,7 @@ export async function serveProcess<Result>(
     new Promise((told) => process.stdout.write('', () => send?.(news, told)));
   await tell({ isReady: true });
   const compiled: Checked<Pick<Compiled, 'code'>> =
-    sent.code === null ? await compile(createReader(sent.modules)) : accept(sent);
+    sent.code === null ? await compile(createReader(sent.modules), sent.file) : accept(sent);
   if (!compiled.ok) return void (await tell({ result: compiled }));
   try {
     if (sent.isFenced) await raiseFences();

@@ -116,10 +116,11 @@ it('ends with 2 when it gives up on a file that is stuck outside of any loop', a
   expect([await code, ...(await problem)]).toEqual([2, expect.stringContaining('still running')]);
 }, 120_000);
 
+const stuck = { file: other, args: [other], modules: { [other]: "/(a+)+b/.test('a'.repeat(99));" } };
+
 it('measures a stuck file in processor time, while its own clock stands still', async () => {
-  writeFileSync(other, "/(a+)+b/.test('a'.repeat(99));");
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const { problem } = await startTrial(cli, { file: other, args: [other], stuckMs: 2000 }, null).result;
+  const { problem } = await startTrial(cli, { ...stuck, stuckMs: 2000 }, null).result;
   vi.useRealTimers();
   expect(problem).toContain('processor time');
 }, 120_000);
@@ -142,9 +143,8 @@ it('grades a file that gets no processor for longer than --seconds', async () =>
 }, 120_000);
 
 it('ends a file that has used its processor time, while its own clock stands still', async () => {
-  writeFileSync(other, "/(a+)+b/.test('a'.repeat(99));");
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const { problem } = await startTrial(cli, { file: other, args: [other], maxSeconds: 1 }, null).result;
+  const { problem } = await startTrial(cli, { ...stuck, maxSeconds: 1 }, null).result;
   vi.useRealTimers();
   expect(problem).toContain('--seconds');
 }, 120_000);

@@ -88,7 +88,7 @@ it('gives honest code the result and the line that it gets on the page', async (
     }
     throw new Own();`;
   const files = {
-    'honest/passes.ts': inStep(checks),
+    'honest/a?password=.ts': inStep(checks),
     'honest/throws.ts': inStep(ownError),
     'honest/typo.ts': inStep('\nmissing();'),
     'honest/arguments.ts': `${solution}if (arguments.length > 0) throw new Error('the tracker');`,
@@ -101,7 +101,10 @@ it('gives honest code the result and the line that it gets on the page', async (
     expect(rows[name].because).toBe(line === null ? summary : `Line ${line}: ${summary}`);
   }
   vi.restoreAllMocks();
-  expect([rows['honest/passes.ts'].status, rows['honest/arguments.ts'].status]).toEqual(['passed', 'passed']);
+  expect([rows['honest/a?password=.ts'].status, rows['honest/arguments.ts'].status]).toEqual([
+    'passed',
+    'passed',
+  ]);
 }, 300_000);
 
 it('loads a student’s helper modules, and no other file', async () => {

@@ -1,5 +1,4 @@
 /** Grades protocol files: each is tried in a process of its own, with the same budget and the same seed. */
-import { isAbsolute } from 'node:path';
 import { limits as fileLimits } from '../../../../../assembly/custom/limits.ts';
 import { createProtocolError } from '../../../../../assembly/custom/watch.ts';
 import { known } from '../../../../../assembly/known.ts';
@@ -163,7 +162,7 @@ async function excuseBrokenStage(
   const file = 'solution.ts';
   const task = {
     file,
-    args: [file, ...flags],
+    args: flags,
     modules: { [file]: stage.solution },
     stage: stage.text,
     maxSeconds: cores * (seconds + limits.graceSeconds),
@@ -207,12 +206,7 @@ async function runTrials(
       return toRow(file, item.file.ok ? refuse('expected code, found none') : item.file);
     const task = {
       file,
-      // A name such as "--help.ts" must not read as a flag.
-      args: [
-        isAbsolute(file) || !file.startsWith('-') ? file : `./${file}`,
-        ...flags,
-        `--cores=${coresEach}`,
-      ],
+      args: [...flags, `--cores=${coresEach}`],
       modules: collectModules(item, all, cli),
       stage: stage?.text,
       maxSeconds: coresEach * (seconds + limits.graceSeconds),
@@ -240,11 +234,9 @@ async function runTrial<Result>(
   task: TrialTask,
   createRow: (file: string, result: Checked<Result>) => ProtocolRow,
 ): Promise<ProtocolRow> {
-  const result = await startTrial<Result>(
-    { ...cli, err() {} },
-    { ...task, command: 'grade', isFenced: true },
-    null,
-  ).result;
+  // A student chooses the file's name, so it stays off the command line, where it could read as a flag.
+  const fenced = { ...task, command: 'grade', args: ['FILE', ...task.args], isFenced: true };
+  const result = await startTrial<Result>({ ...cli, err() {} }, fenced, null).result;
   if (!result.ok && result.lacksFence) throw createProtocolError(result.problem);
   try {
     const row = createRow(task.file, result);

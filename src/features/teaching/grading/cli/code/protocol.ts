@@ -35,12 +35,11 @@ export function toProtocolRow(file: string, outcome: Outcome): ProtocolRow {
 
 /** The part of a file's own process. Its parent has checked the flags. */
 export async function serveProtocol(given: Arguments): Promise<void> {
-  const [file = ''] = given.positionals;
   const read = readDemands(given);
   const demands = (read.ok && read.value) || {};
   guardProcess(Number(given.value('--memory')));
   await serveProcess(
-    (files) => compileProtocol(files, file, demands),
+    (files, file) => compileProtocol(files, file, demands),
     (code, { onAlive }) => judgeProtocol(code, demands, given, onAlive),
   );
 }

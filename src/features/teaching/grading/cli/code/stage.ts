@@ -50,11 +50,10 @@ export function listStageCode(cli: Cli, own: WorkshopStage): readonly string[] {
 
 /** The part of a file's own process. As on the page, the file can import nothing but the kit. */
 export async function serveStage(given: Arguments): Promise<void> {
-  const [file = ''] = given.positionals;
   const { judgeStage } = await import('../../../../workshop/service/judge.ts');
   guardProcess(Number(given.value('--memory')));
   await serveProcess(
-    (files) => {
+    (files, file) => {
       const readText: Cli['readText'] = (path, max) =>
         path === file
           ? files.readText(path, max)
