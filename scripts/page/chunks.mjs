@@ -115,7 +115,8 @@ export function codeSplitting() {
 const PARTS = /\/src\/app\/(format|parts|routes|store\/hooks|widgets|widgets\/fields)\/[^/?]+$/;
 
 /** The cards of labs and tools. Each is tiny, and Learn would otherwise need a request for each. */
-const CARDS = /\/(ui\/entry|(figures|proofs|situations|workshop)\/ui\/entries|(lab|protocol)-entries)\.tsx?$/;
+const CARDS =
+  /\/(ui\/entry|(figures|proofs|situations|workshop)\/ui\/entries|(proofs|situations)\/ui\/protocols|(lab|protocol)-entries)\.tsx?$/;
 
 /** Files that only pass on the exports of others. */
 const BARRELS = /\/(src\/protocols\/kit\/index\.ts|lucide-react\/dist\/esm\/lucide-react\.mjs)$/;

@@ -21,7 +21,8 @@ const PAGE_LINK_TAG = /^<a data-page="(#\/[^"<>]*)">$|^<\/a>$/;
 
 /**
  * @param {string} text
- * @param {(href: string) => string} followLink returns the address of a link or a picture on the site
+ * @param {(href: string) => string | null} followLink returns the address of a link or a picture on the site,
+ *   or null if its file is missing
  * @returns {{ html: string, sections: Section[], unknownHtml: string[] }}
  */
 export function renderMarkdown(text, followLink) {
@@ -40,6 +41,7 @@ export function renderMarkdown(text, followLink) {
       },
       link({ href, tokens }) {
         const address = followLink(href);
+        if (address === null) return this.parser.parseInline(tokens);
         const target = address.startsWith('#') ? '' : ' target="_blank" rel="noopener"';
         return `<a href="${escapeHtml(address)}"${target}>${this.parser.parseInline(tokens)}</a>`;
       },
@@ -89,12 +91,14 @@ export function readLinkGroups(text) {
  * A GIF is large and cannot be paused, and the readers of the site can watch the product itself.
  * @param {string} href
  * @param {string} alt
- * @param {(href: string) => string} followLink
+ * @param {(href: string) => string | null} followLink
  */
 function renderPicture(href, alt, followLink) {
   if (href.endsWith('.gif'))
     return '<em>This copy leaves out the recording. You can <a href="#/">watch a live run</a> instead.</em>';
-  return `<img src="${escapeHtml(followLink(href))}" alt="${escapeHtml(alt)}">`;
+  const source = followLink(href);
+  if (source === null) return escapeHtml(alt);
+  return `<img src="${escapeHtml(source)}" alt="${escapeHtml(alt)}">`;
 }
 
 /** @param {string} text */

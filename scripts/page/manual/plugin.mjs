@@ -12,7 +12,7 @@ export function manualPlugin() {
     name: 'manual',
     generateBundle() {
       const { files, problems } = buildManual();
-      // A dead link fails a test. It must not stop somebody who has removed a lab from building the page.
+      // A dead link fails a test. It must not stop somebody who has removed a feature from building the page.
       for (const problem of problems) this.warn(problem);
       for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
     },

@@ -29,17 +29,21 @@ export function buildManual(read = readProjectFile) {
    */
   const addData = (name, data) => files.set(`manual/${name}.bin`, gzipSync(JSON.stringify(data)));
 
-  /** @type {(href: string, from: string) => string} */
+  /** @type {(href: string, from: string) => string | null} */
   const followLink = (href, from) => {
     if (/^(https?|mailto):/.test(href)) return href;
     const path = linkedPath(href, from);
     const content = read(path);
-    if (content === null) problems.push(`${from}: expected a link to a file, found "${href}"`);
-    else if (path.startsWith('public/')) return posix.relative('public', path);
-    else if (PICTURE.test(path)) {
+    if (content === null) {
+      problems.push(`${from}: expected a link to a file, found "${href}"`);
+      return null;
+    }
+    if (path.startsWith('public/')) return posix.relative('public', path);
+    if (PICTURE.test(path)) {
       files.set(`manual/${path}`, content);
       return `manual/${path}`;
-    } else paths.add(path);
+    }
+    paths.add(path);
     const [, part] = href.split('#');
     return `#/manual/${pageId(path)}${part ? `?part=${part}` : ''}`;
   };

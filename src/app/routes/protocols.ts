@@ -26,12 +26,6 @@ export function protocolsServedBy(
   return [...abouts].flatMap(([id, { title }]) => (served.includes(id) ? { id, title } : []));
 }
 
-/** The protocols whose state the user can set up. */
-export const situationProtocols = protocolsServedBy('situations');
-
-/** The protocols that have a model with a proof of agreement. */
-export const proofProtocols = protocolsServedBy('proofs');
-
 export function hasProof(protocol: string): boolean {
-  return proofProtocols.some(({ id }) => id === protocol);
+  return protocolsServedBy('proofs').some(({ id }) => id === protocol);
 }

@@ -3,9 +3,10 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { ColumnQuestion } from '../../../src/app/controls/files/custom-columns.ts';
 import { takeFiles } from '../../../src/app/controls/files/take-files.ts';
-import { abouts, situationProtocols } from '../../../src/app/routes/protocols.ts';
+import { abouts } from '../../../src/app/routes/protocols.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { openSituationFile } from '../../../src/features/situations/ui/files.ts';
+import { situationProtocols } from '../../../src/features/situations/ui/protocols.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 const file = (name: string, text: string) => new File([text], name);

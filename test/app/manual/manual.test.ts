@@ -1,4 +1,5 @@
 /** The built manual: its links, each screen's help and the search. */
+import { posix } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { isKept } from '../../../scripts/offline.mjs';
@@ -45,9 +46,12 @@ describe('the real manual', () => {
 
   it('has no dead link, and no HTML that the site cannot show', () => {
     // Whoever deletes a lab or a protocol need not edit the documents that mention it.
-    const isExcused = (link: string) => isInDeletedPack(`src/${/#\/manual\/([^?]*)/.exec(link)?.[1]}/`);
-    expect(findDeadLinks(manual).filter((link) => !isExcused(link))).toEqual([]);
-    expect(manual.problems.filter((problem) => problem.includes('<'))).toEqual([]);
+    const isExcused = (problem: string) => {
+      const [, from = '', href = ''] = /^(.+): expected a link to a file, found "(.+)"$/.exec(problem) ?? [];
+      return isInDeletedPack(posix.join(posix.dirname(from), href));
+    };
+    expect(manual.problems.filter((problem) => !isExcused(problem))).toEqual([]);
+    expect(findDeadLinks(manual)).toEqual([]);
   });
 
   it('has every document', () => {
@@ -114,7 +118,7 @@ describe('a small manual', () => {
       expect.stringContaining('gone.md'),
       expect.stringContaining('<script>'),
     ]);
-    expect(findDeadLinks(manual)).toEqual(['index: #/manual/gone', 'a: #/manual/a?part=else']);
+    expect(findDeadLinks(manual)).toEqual(['a: #/manual/a?part=else']);
     expect(read(manual, 'pages/a').html).not.toContain('<script');
     expect(read(manual, 'contents').groups).toEqual([{ title: 'Group', pages: [{ id: 'a', label: 'A' }] }]);
   });

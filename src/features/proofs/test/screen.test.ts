@@ -1,8 +1,8 @@
 /** What "Why is it safe?" derives from the solver's stored results. */
 
 import { expect, it } from 'vitest';
-import { proofProtocols } from '../../../app/routes/protocols.ts';
 import { served } from '../protocols/served.ts';
+import { proofProtocols } from '../ui/protocols.ts';
 import '../../../assembly/protocols.ts';
 import { summarise } from '../../../core/proof/results.ts';
 import { loadDroppableRules } from '../../../session/inspection/droppable-rules.ts';

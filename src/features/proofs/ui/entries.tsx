@@ -1,8 +1,8 @@
 /** The ways to "Why is it safe?", for Learn, a protocol's page and the search. */
 
 import type { NavEntry } from '../../../app/routes/entry.ts';
-import { proofProtocols } from '../../../app/routes/protocols.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
+import { proofProtocols } from './protocols.ts';
 
 const figure = (
   <>

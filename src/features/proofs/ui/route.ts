@@ -1,8 +1,8 @@
 /** The address of "Why is it safe?". The engine checks whether a model covers what it asks for. */
 import * as v from 'valibot';
-import { proofProtocols } from '../../../app/routes/protocols.ts';
 import { defineRoute, matching, wholeNumber, withDefault } from '../../../app/routes/route.ts';
 import type { ProofQuestion } from '../../../core/proof/proof.ts';
+import { proofProtocols } from './protocols.ts';
 
 const thresholds = v.pipe(
   matching(/^\w+:\d{1,6}(,\w+:\d{1,6})*$/, 'thresholds as NAME:N, separated by commas'),

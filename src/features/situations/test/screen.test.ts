@@ -1,9 +1,9 @@
 /** The address of a situation, and the changes to its table. */
 
 import { describe, expect, it } from 'vitest';
-import { situationProtocols } from '../../../app/routes/protocols.ts';
 import { screenForHash } from '../../../app/routes/screens.ts';
 import { served } from '../protocols/served.ts';
+import { situationProtocols } from '../ui/protocols.ts';
 import '../../../assembly/protocols.ts';
 import { repairHash } from '../../../core/scenario/links/repair.ts';
 import { writeSituationHash } from '../model/link.ts';

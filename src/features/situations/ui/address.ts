@@ -1,9 +1,9 @@
 /** The address is the screen's only state, so a reload, a link and an embed all show the same situation. */
 
-import { situationProtocols } from '../../../app/routes/protocols.ts';
 import { settingNames } from '../../../app/routes/route.ts';
 import { type Checked, formatList, refuse, show } from '../../../core/scenario/problem.ts';
 import { type Inquiry, isSituationKey, readSituationHash } from '../model/link.ts';
+import { situationProtocols } from './protocols.ts';
 
 const IDS = situationProtocols.map(({ id }) => id);
 

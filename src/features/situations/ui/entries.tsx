@@ -1,8 +1,8 @@
 /** The ways into a situation, for Learn, a protocol's page and the search. */
 
 import type { NavEntry } from '../../../app/routes/entry.ts';
-import { situationProtocols } from '../../../app/routes/protocols.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
+import { situationProtocols } from './protocols.ts';
 
 const figure = [3, 1, 2].map((length, row) =>
   Array.from({ length: length + 1 }, (_, column) => ({ x: 28 + column * 38, y: 6 + row * 22 })).map(

@@ -1,7 +1,6 @@
 /** A situation as text: pasted, opened from a file, or saved as one. The command `ask` reads these files. */
 
 import { type GivenFile, readUserText } from '../../../app/controls/files/file-kind.ts';
-import { situationProtocols } from '../../../app/routes/protocols.ts';
 import { screenForHash } from '../../../app/routes/screens.ts';
 import type { Notice } from '../../../app/store/state/state.ts';
 import { download } from '../../../app/widgets/download.ts';
@@ -16,6 +15,7 @@ import { readAddress } from './address.ts';
 import { situationCalls } from './calls.ts';
 import { type Draft, findDraft, moveDraft, replaceDraft } from './drafts.ts';
 import { alignViews, setRow } from './edits.ts';
+import { situationProtocols } from './protocols.ts';
 
 /**
  * Shows the table that was read from a text. A text with a mistake stays in the editor.

@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { ShareButton } from '../../../app/controls/header/header.tsx';
 import { ScenarioList } from '../../../app/controls/header/scenario-list.tsx';
 import { ReplicaStepper } from '../../../app/controls/settings/replica-count.tsx';
-import { abouts, situationProtocols } from '../../../app/routes/protocols.ts';
+import { abouts } from '../../../app/routes/protocols.ts';
 import { scenarioHash } from '../../../app/routes/scenario-hash.ts';
 import { useRuns } from '../../../app/store/hooks/use-catalogue.ts';
 import { DropDown } from '../../../app/widgets/drop-down.tsx';
@@ -16,6 +16,7 @@ import type { Situation, SituationForm } from '../model/situation.ts';
 import { type Draft, moveDraft } from './drafts.ts';
 import { resize } from './edits.ts';
 import { ListMenu } from './list-menu.tsx';
+import { situationProtocols } from './protocols.ts';
 
 const AlgorithmMenu = lazyPart(() => import('./algorithm-menu.tsx'), 'AlgorithmMenu');
 

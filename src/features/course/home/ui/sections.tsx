@@ -1,7 +1,9 @@
 /** What Home offers below its run: the course, the challenges, the labs and the teacher's tools. */
+
 import type { ReactNode } from 'react';
 import { Cards } from '../../../../app/parts/cards.tsx';
 import type { NavEntry } from '../../../../app/routes/entry.ts';
+import { screenForHash } from '../../../../app/routes/screens.ts';
 import { chapterFigures } from '../../pages/ui/chapter-figures.tsx';
 import { coreLessons, lessonToResume } from '../../pages/ui/course.ts';
 
@@ -44,5 +46,6 @@ export function HomeSections(): ReactNode {
       next?.title ?? `${coreLessons().length} short lessons lead from a single vote to modern blockchains.`,
     figure: chapterFigures[4],
   };
-  return <Cards entries={[course, ...OTHER_WAYS]} />;
+  const others = OTHER_WAYS.filter(({ hash }) => screenForHash(hash) !== 'unknown');
+  return <Cards entries={[course, ...others]} />;
 }

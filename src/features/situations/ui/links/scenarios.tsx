@@ -2,8 +2,8 @@
 
 import { PencilLine } from 'lucide-react';
 import type { ButtonLinks } from '../../../../app/routes/links.ts';
-import { situationProtocols } from '../../../../app/routes/protocols.ts';
 import { useUi } from '../../../../app/store/hooks/use-store.ts';
+import { situationProtocols } from '../protocols.ts';
 
 export const links: ButtonLinks = { Button: SituationLink };
 
