@@ -8,6 +8,8 @@ const CODE = new Map([
   ['src/all.ts', "import './a.ts';\nimport './protocols/one/steps.ts';"],
   ['src/protocols/one/test/one.test.ts', ''],
   ['src/protocols/one-more/test/more.test.ts', ''],
+  ['src/features/teaching/test/editor/drafts.test.ts', ''],
+  ['src/features/teaching/test/grading/grades.test.ts', ''],
   ['test/a.test.ts', "import { a } from '../src/a.ts';"],
   ['test/all.test.ts', "import '../src/all.ts';"],
   ['test/program.test.ts', "spawn(fromRoot('scripts/program.mjs'));"],
@@ -23,6 +25,7 @@ it.each([
   ['scripts/program.mjs', ['test/program.test.ts']],
   ['src/c.ts', []],
   ['src/protocols/one/steps.ts', ['src/protocols/one/test/one.test.ts']],
+  ['src/features/teaching/editor/service.ts', ['src/features/teaching/test/editor/drafts.test.ts']],
   ['src/protocols/one/README.md', []],
   ['src/app/parts/button.tsx', ['test/app/parts/button.test.ts', 'test/e2e/main-path.spec.ts']],
   ['src/app/stage/stage.css', ['test/e2e/main-path.spec.ts', 'test/e2e/stage/board.spec.ts']],
@@ -47,6 +50,7 @@ it.each([
     'src/features/course/test/challenges.slow.test.ts',
   ],
   ['src/features/course/files/challenges/new.challenge.txt', 'test/golden/released-course.slow.test.ts'],
+  ['src/features/course/challenges/service/new.ts', 'src/features/course/test/challenge-rules.slow.test.ts'],
   ['src/features/workshop/stages/9.stage.txt', 'src/features/workshop/test/stages.slow.test.ts'],
 ])('a change to %s runs %s', (changed, test) => {
   expect(affectedTests([changed], new Map(testsNamed(test).map((path) => [path, ''])))).toEqual([test]);

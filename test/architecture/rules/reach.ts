@@ -41,7 +41,7 @@ export function orphans(sources: readonly Source[], styles: readonly string[] = 
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
     if (reached.has(path)) continue;
     reached.add(path);
-    const pattern = new RegExp(`^${path.replace('*', '[^/]+')}$`);
+    const pattern = new RegExp(`^${path.replaceAll('*', '[^/]+')}$`);
     waiting.push(...(leadsTo.get(path) ?? [...leadsTo.keys()].filter((file) => pattern.test(file))));
   }
   // A declaration file is for the type checker, which finds it by itself.
