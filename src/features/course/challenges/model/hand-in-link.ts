@@ -1,7 +1,7 @@
 /** A hand-in as a link. It lies after the `#`, which a browser sends to no server. */
 import { encodeLink, LINK_KIND } from '../../../../core/scenario/links/encoding.ts';
-import { decodePieces } from '../../../../core/scenario/links/pieces.ts';
 import { type Checked, refuse } from '../../../../core/scenario/problem.ts';
+import { decodePieces } from '../../path/model/link-pieces.ts';
 import { checkHandIn, type HandIn, type HandInFile, type ReleasedHandIn } from './hand-in.ts';
 
 const LINK = /hand-in=(\d{1,3})\.([\w-]*)/g;

@@ -4,10 +4,10 @@
  */
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
-import { decodePieces } from '../../../../core/scenario/links/pieces.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
 import { type CustomKind, forStudents, kindOfText, listOwnFiles, OWN } from './custom-file.ts';
+import { decodePieces } from './link-pieces.ts';
 
 /** A link is put together from this many lines of a mail. */
 const MAX_PIECES = 200;

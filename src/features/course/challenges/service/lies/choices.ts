@@ -1,8 +1,8 @@
 /** Arranges the lies of a replica's menu as choices: one for each message, with options at each receiver. */
 import type { ReplicaId } from '../../../../../core/kernel/ids.ts';
 import { groupBy } from '../../../../../core/kernel/maps/group-by.ts';
-import { type Allowed, findOption, restrictOptions } from '../../../../../session/choices/restricted.ts';
 import type { ChoiceReceiver, OptionId } from '../../../../../session/frames/liar-choice.ts';
+import { type Allowed, findOption, restrictOptions } from '../../../script/service/restricted.ts';
 import type { MenuLie } from '../../model/menu-lie.ts';
 import { type GameState, hidesLiar } from '../state.ts';
 import { listReceivers, type Rehearsed, rehearseMenu } from './rehearse.ts';

@@ -6,12 +6,12 @@
 import { isRecord } from '../../../../../core/kernel/form.ts';
 import type { ReplicaId } from '../../../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../../../session/branches/intervention.ts';
-import { hearInFlight, hearNext, hearStatement } from '../../../../../session/choices/hearing.ts';
-import type { Allowed } from '../../../../../session/choices/restricted.ts';
 import { nullIfImpossible } from '../../../script/model/mistake.ts';
 import { atLine } from '../../../script/service/at-line.ts';
+import { hearInFlight, hearNext, hearStatement } from '../../../script/service/hearing.ts';
 import { afterCommands, type RunPosition } from '../../../script/service/moves.ts';
 import { frameAt } from '../../../script/service/reading.ts';
+import type { Allowed } from '../../../script/service/restricted.ts';
 import { stretchOf } from '../../../script/service/script-state.ts';
 import type { Offer } from '../../model/challenge-state.ts';
 import type { Subject } from '../../model/menu-lie.ts';

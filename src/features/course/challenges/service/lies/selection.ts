@@ -2,9 +2,10 @@
  * Shows the player's selection in a choice. Two moves can get in each other's way, so each further option is
  * tried together with the selected ones. It is refused unless every receiver then hears what the ring shows.
  */
-import { findOption } from '../../../../../session/choices/restricted.ts';
+
 import type { ChoiceReceiver } from '../../../../../session/frames/liar-choice.ts';
 import { nullIfImpossible } from '../../../script/model/mistake.ts';
+import { findOption } from '../../../script/service/restricted.ts';
 import type { PlayerTurn } from '../../model/challenge-state.ts';
 import { applySelection, type LieMove, type MenuLie } from '../../model/menu-lie.ts';
 import { listOffers } from '../offers.ts';

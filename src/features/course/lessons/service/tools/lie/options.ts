@@ -1,8 +1,9 @@
 /** Restricts a liar's options to those that the task's answers use, and chooses one to begin with. */
-import { type Heard, hearNext } from '../../../../../../session/choices/hearing.ts';
-import { restrictOptions } from '../../../../../../session/choices/restricted.ts';
+
 import type { LiarChoice, OptionId } from '../../../../../../session/frames/liar-choice.ts';
 import { unlessMistake } from '../../../../script/model/mistake.ts';
+import { type Heard, hearNext } from '../../../../script/service/hearing.ts';
+import { restrictOptions } from '../../../../script/service/restricted.ts';
 import { formatGestures, gestureOfSelection } from '../../../model/gestures.ts';
 import type { OfferedLie } from '../../../model/played.ts';
 import { namePayments } from '../../accounts/accounts.ts';

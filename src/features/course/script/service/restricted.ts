@@ -1,10 +1,10 @@
 /** The options of a liar that may send only some messages, such as those that a lesson's file allows. */
-import type { Digest } from '../../core/kernel/ids.ts';
-import type { Frame } from '../frames/frame.ts';
-import { type ChoiceOption, type OptionId, SILENCE } from '../frames/liar-choice.ts';
-import { limits } from '../limits.ts';
+import type { Digest } from '../../../../core/kernel/ids.ts';
+import { sortByLetter } from '../../../../session/choices/values.ts';
+import type { Frame } from '../../../../session/frames/frame.ts';
+import { type ChoiceOption, type OptionId, SILENCE } from '../../../../session/frames/liar-choice.ts';
+import { limits } from '../../../../session/limits.ts';
 import type { Heard } from './hearing.ts';
-import { sortByLetter } from './values.ts';
 
 /** A message brings its own id if addresses store that id. */
 export type Allowed = (Heard & { readonly id?: OptionId }) | 'silence';

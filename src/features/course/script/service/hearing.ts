@@ -1,11 +1,11 @@
 /** Reads from a run which option each replica is about to hear from a liar. */
-import { isSameStatement, type Statement, statementOf } from '../../core/kernel/choice.ts';
-import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
-import type { Message } from '../../core/kernel/message.ts';
-import type { ChoiceOption } from '../frames/liar-choice.ts';
-import type { PageRun } from '../run/page-run.ts';
-import { optionLabels } from './text/options.ts';
-import { describeValue } from './values.ts';
+import { isSameStatement, type Statement, statementOf } from '../../../../core/kernel/choice.ts';
+import type { Digest, ReplicaId } from '../../../../core/kernel/ids.ts';
+import type { Message } from '../../../../core/kernel/message.ts';
+import { optionLabels } from '../../../../session/choices/text/options.ts';
+import { describeValue } from '../../../../session/choices/values.ts';
+import type { ChoiceOption } from '../../../../session/frames/liar-choice.ts';
+import type { PageRun } from '../../../../session/run/page-run.ts';
 
 /** One message to one receiver, with the names that its run gives to its value. */
 export interface Heard extends Pick<ChoiceOption, 'value' | 'label'> {

@@ -1,5 +1,5 @@
 /** Decodes a link that a mail program has broken into lines, or run into the next word. */
-import { type DecodedLink, decodeLink } from './encoding.ts';
+import { type DecodedLink, decodeLink } from '../../../../core/scenario/links/encoding.ts';
 
 /**
  * Joins the pieces one by one, until the checksum fits. Null if it never does.
