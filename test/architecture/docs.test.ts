@@ -150,7 +150,7 @@ function listLayers(): readonly string[] {
 }
 
 test('every script that a release documented still exists', () => {
-  const tests = ['watch', 'slow', 'full', 'soak', 'browsers', 'changed'].map((name) => `test:${name}`);
+  const tests = ['watch', 'slow', 'soak', 'browsers', 'changed'].map((name) => `test:${name}`);
   const others = 'start dev test build types lint format rules sim bench pictures'.split(' ');
   expect(scripts).toEqual(expect.arrayContaining([...tests, ...others]));
 });

@@ -11,11 +11,14 @@ import { player } from '../../src/features/course/challenges/ui/student.ts';
 import { courseFiles } from '../../src/features/course/cli/course-text.ts';
 import { hashOfPlace, parseLessonPlace } from '../../src/features/course/frame/ui/lesson-place.ts';
 import { readLesson } from '../../src/features/course/lessons/model/lesson.ts';
+import {
+  ADDED_IN_EDITION,
+  releasedSteps,
+} from '../../src/features/course/migrations/model/released-steps.ts';
 import { lessonEntries } from '../../src/features/course/pages/ui/course.ts';
 import { openCourseFile, progressText } from '../../src/features/course/pages/ui/open-file.ts';
 import { readCourse } from '../../src/features/course/path/model/course.ts';
 import { parseOutline } from '../../src/features/course/path/model/path.ts';
-import { ADDED_IN_EDITION, releasedSteps } from '../../src/features/course/path/model/released-steps.ts';
 import { stepsOnPath } from '../../src/features/course/path/model/step-path.ts';
 import { path } from '../../src/features/course/path/ui/built-in.ts';
 import { useReported } from '../../src/features/course/path/ui/course-site.ts';
@@ -26,7 +29,8 @@ import {
 } from '../../src/features/course/path/ui/lesson-progress.ts';
 import { readItem } from '../../src/features/course/path/ui/linked.ts';
 import { setProgressStorage } from '../../src/features/course/path/ui/stored.ts';
-import { builtInMaterial } from '../../src/features/teaching/sites/model/material.ts';
+import { findLecture } from '../../src/features/teaching/migrations/model/lectures.ts';
+import { builtInCourse } from '../../src/features/teaching/sites/model/material.ts';
 import {
   computeResult,
   parseWork,
@@ -175,12 +179,12 @@ describe.each(frozenEditions)('edition %i', (edition) => {
   });
 });
 
-const material = builtInMaterial(path, inOrder(courseFiles(ROOT, 'challenge')));
+const challenges = inOrder(courseFiles(ROOT, 'challenge'));
 
 it.each(courses.filter(({ id }) => id.startsWith('lecture-')))(
   'today’s package of $id keeps the result of edition $edition, also at the next visit',
   ({ id, suspendData, result }) => {
-    const parts = readCourse(material.find((course) => course.id === id).text).items.map((item) => ({
+    const parts = readCourse(builtInCourse(findLecture(id, path), challenges).text).items.map((item) => ({
       id: item.id,
       asks: item.kind === 'lesson' ? readItem(item, stepsWithQuestions) : null,
     }));

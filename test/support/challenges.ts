@@ -6,10 +6,10 @@ import type { PlayerTurn } from '../../src/features/course/challenges/model/chal
 import { checkHandIn } from '../../src/features/course/challenges/model/hand-in.ts';
 import { seedOfName } from '../../src/features/course/challenges/model/seed.ts';
 import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
-import { judge } from '../../src/features/course/challenges/service/judge.ts';
 import { runRehearsal } from '../../src/features/course/challenges/service/play-solution.ts';
 import type { GameState } from '../../src/features/course/challenges/service/state.ts';
 import { courseFiles } from '../../src/features/course/cli/course-text.ts';
+import { judgeExercise } from '../../src/features/teaching/grading/service.ts';
 
 export const challenges = inOrder(courseFiles(ROOT, 'challenge'));
 
@@ -44,7 +44,7 @@ export function handInOf({ challenge: { id }, scene, turns }: GameState, changes
 export async function gradeFile(file: unknown) {
   const checked = checkHandIn(file);
   const grade = checked.ok
-    ? await judge(
+    ? await judgeExercise(
         checked.value,
         challenges.find(({ id }) => id === checked.value.handIn.challenge),
       )

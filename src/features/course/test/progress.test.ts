@@ -5,9 +5,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { nextCue, noteAt } from '../../../app/lecture/note-actions.ts';
 import { sessionKey } from '../../../app/store/state/teaching.ts';
+import { releasedSteps } from '../migrations/model/released-steps.ts';
 import { chapterEntries, lessonEntries, lessonToResume } from '../pages/ui/course.ts';
 import { readProgress } from '../path/model/progress.ts';
-import { releasedSteps } from '../path/model/released-steps.ts';
 import { stepsOnPath } from '../path/model/step-path.ts';
 import { listedLessons as path } from '../path/ui/contents.ts';
 import {

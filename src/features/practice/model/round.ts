@@ -5,18 +5,13 @@ import type { SeatContent, SeatFact, SeatTable } from './pack/shown.ts';
 
 export const DECISIONS = 6;
 
-/** New addresses name this version. A change to the round of any seed needs a new one. */
-export const ROUND_VERSION = 2;
-/** Version 1 may ask about a rule twice with the same answer. */
-export const ROUND_VERSIONS: readonly number[] = [1, ROUND_VERSION];
-
 export type SeatRole = 'follower' | 'leader';
 
 export interface RoundRequest {
   readonly protocol: string;
   /** A whole number from 0. */
   readonly seed: number;
-  /** The version of the generator. The default is 1, because the first rounds named none. */
+  /** The version of the generator, as an address names it. */
   readonly version?: number | undefined;
   /** Absent: the seed decides. */
   readonly role?: SeatRole;

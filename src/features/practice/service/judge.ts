@@ -1,8 +1,10 @@
 /** Grades the hand-in of an assigned round. It draws the round of the student's name again. */
+
 import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
 import { type Grade, UNPLAYED } from '../../course/challenges/model/grade.ts';
-import type { HandIn, ReleasedHandIn } from '../../course/challenges/model/hand-in.ts';
+import type { HandIn } from '../../course/challenges/model/hand-in.ts';
 import { seedOfName } from '../../course/challenges/model/seed.ts';
+import { UNNAMED_ROUND_VERSION } from '../migrations/model/round-versions.ts';
 import {
   ASSIGNED_VERSION,
   type AssignedRound,
@@ -13,14 +15,10 @@ import {
 } from '../model/assigned.ts';
 import { drawRound } from './round.ts';
 
-export async function judgeRound(
-  file: HandIn | ReleasedHandIn,
-  assigned: AssignedRound,
-): Promise<Checked<Grade>> {
+export async function judgeRound(file: HandIn, assigned: AssignedRound): Promise<Checked<Grade>> {
   const fail = (because: string) => accept({ ...UNPLAYED, solved: false, because });
-  if (file.version !== 2 || file.handIn.challenge !== assigned.id)
-    return fail(`it is for ${show(file.handIn.challenge)}`);
-  const { name, seed, turns, rules, roundVersion = 1 } = file.handIn;
+  if (file.handIn.challenge !== assigned.id) return fail(`it is for ${show(file.handIn.challenge)}`);
+  const { name, seed, turns, rules, roundVersion = UNNAMED_ROUND_VERSION } = file.handIn;
   if (seed !== seedOfName(name, assigned.title)) return fail(`seed ${seed} is not the seed of this name`);
   if (roundVersion !== ASSIGNED_VERSION)
     return refuse(`expected a round of version ${ASSIGNED_VERSION}, found version ${roundVersion}`);

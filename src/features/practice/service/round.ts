@@ -2,16 +2,12 @@
  * Draws a round. The seed picks a rule first, and runs are drawn until a seat meets it. So a rare rule comes
  * up in its share of the rounds.
  */
+
 import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
 import { createRng, type Rng } from '../../../explore/swarm/draw/rng.ts';
+import { readRoundVersion } from '../migrations/model/round-versions.ts';
 import { limits } from '../model/limits.ts';
-import {
-  DECISIONS,
-  type PracticeRound,
-  ROUND_VERSIONS,
-  type RoundRequest,
-  type SeatRole,
-} from '../model/round.ts';
+import { DECISIONS, type PracticeRound, type RoundRequest, type SeatRole } from '../model/round.ts';
 import { listHappenings } from '../text/run.ts';
 import { createDecision, shuffle } from './decision.ts';
 import { describeJump } from './jumps.ts';
@@ -22,11 +18,9 @@ import { drawRule, type PracticeRun, playDrawnRun, type SeatMoment } from './run
 const ASKED_COST = { often: -5, usual: 0, seldom: 12 } as const;
 
 export async function drawRound(request: RoundRequest): Promise<Checked<PracticeRound>> {
-  const { version = 1, chapter = Infinity } = request;
-  if (!ROUND_VERSIONS.includes(version))
-    return refuse(
-      `expected a round of version ${ROUND_VERSIONS.join(' or ')}, found version ${show(version)}`,
-    );
+  const { chapter = Infinity } = request;
+  const settings = readRoundVersion(request.version);
+  if (!settings.ok) return settings;
   const loaded = await loadPractice(request);
   if (!loaded.ok) return loaded;
   if (![undefined, 'follower', 'leader'].includes(request.role))
@@ -38,7 +32,7 @@ export async function drawRound(request: RoundRequest): Promise<Checked<Practice
   const names = taught.filter((name) => !request.role || describeRule(data, name).role === request.role);
   if (names.length === 0)
     return refuse(`expected a chapter that teaches this role, found chapter ${chapter}`);
-  const mayRepeat = version === 1;
+  const { mayRepeat } = settings.value;
   const fewest = mayRepeat ? DECISIONS : limits.fewestDecisions;
   const wanted = pickRule(data, names, request, rng);
   const { role } = describeRule(data, wanted);

@@ -126,6 +126,7 @@ const NEXT_STEP = {
   saved: 'The course site has your answers.',
   offline: 'Your answers will be sent when the connection is back. You can also hand them in yourself.',
   refused: 'Save the file or copy the link. Then you can see the right answers.',
+  newer: 'This visit is not saved. Save the file or copy the link to see the right answers.',
   'no-credit':
     'This visit does not change your score. Save the file or copy the link to see the right answers.',
 };

@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import { protocolsServedBy } from '../../../app/routes/protocols.ts';
 import { defineRoute, matching, wholeNumber } from '../../../app/routes/route.ts';
+import { ROUND_VERSIONS } from '../migrations/model/round-versions.ts';
 import { listAssignedRounds } from '../model/assigned-list.ts';
-import { ROUND_VERSIONS } from '../model/round.ts';
 
 export const practiceProtocols = protocolsServedBy('practice');
 

@@ -1,8 +1,11 @@
 /** Hand-ins of version 1 keep the rules of their release. Only those that show a cheat lose their grade. */
+
 import { describe, expect, it } from 'vitest';
 import { gradeFile } from '../../../../test/support/challenges.ts';
 import { goldenWords } from '../../../../test/support/golden-words.ts';
 import { hiddenLiar } from '../../../core/scenario/hidden.ts';
+import { checkHandIn } from '../../course/challenges/model/hand-in.ts';
+import { decisionFor } from '../grading/model/decisions.ts';
 
 const says = goldenWords();
 
@@ -109,4 +112,11 @@ it.each([
   ['nothing', gradeFile(null), /found null, at \/$/],
 ])('%s is refused in one sentence', async (_what, found, sentence) => {
   expect(await found).toEqual({ problem: expect.stringMatching(sentence) });
+});
+
+it('an upgraded hand-in keeps the checksum by which saved decisions find it', () => {
+  const attempts = [{ seed: 42, commands: [] }];
+  const handIn = { name: 'Ada', challenge: 'stop-progress', attempts, verdict: 'solved' };
+  const found = { source: 'ada.json', sender: { texts: [] }, file: checkHandIn({ version: 1, handIn }) };
+  expect(decisionFor(found, null, null).check).toBe('h6631aae489');
 });

@@ -15,14 +15,14 @@ import { builtInMaterial } from '../sites/model/material.ts';
 import { computeResult, parseWork, ROOM, serialiseWork, withGame } from '../sites/model/work.ts';
 import { connect } from '../sites/ui/api.ts';
 
-it.each(['unit-', 'lecture-'])('the courses %s… have each lesson and challenge once', (prefix) => {
+it('the units have each lesson and challenge once', () => {
   const all = builtInMaterial(
     orderLessons(courseFiles(ROOT, 'lesson')),
     inOrder(courseFiles(ROOT, 'challenge')),
   );
   const ids = (some) => some.map(({ id }) => id).sort();
-  const lectures = all.filter(({ id }) => id.startsWith(prefix));
-  const set = lectures.flatMap(({ text }) => readCourse(text).items);
+  const units = all.filter(({ id }) => id.startsWith('unit-'));
+  const set = units.flatMap(({ text }) => readCourse(text).items);
   expect(ids(set)).toEqual(ids(all.filter(({ kind, id }) => !BANKS.includes(id) && kind !== 'course')));
   expect(new Set(ids(all)).size).toBe(all.length);
   expect(ids(readCourse(all.find(({ id }) => id === 'all').text).items)).toEqual(ids(set));

@@ -1,8 +1,8 @@
 /** Reads a stage's file. It has the lines of a lesson file, and its code stands between fences. */
 import { normaliseId } from '../../../core/scenario/ids.ts';
 import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
+import { isBuiltInLesson } from '../../course/migrations/model/released-steps.ts';
 import { splitLines } from '../../course/path/model/custom-file.ts';
-import { isBuiltInLesson } from '../../course/path/model/released-steps.ts';
 import {
   checkKeys,
   isComment,

@@ -8,7 +8,7 @@ export interface Judgement {
 }
 
 export interface Grade extends Judgement {
-  /** Null if it is not solved, and for version 1. */
+  /** Null if it is not solved, and for a hand-in from the sandbox. */
   readonly score: Score | null;
   /** Only for an assigned round: the share of its decisions that are right. */
   readonly share?: number;
@@ -19,3 +19,7 @@ export interface Grade extends Judgement {
 }
 
 export const UNPLAYED = { score: null, played: 0, course: '' } as const;
+
+export function failure(because: string): Judgement {
+  return { solved: false, because };
+}

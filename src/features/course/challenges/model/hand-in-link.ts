@@ -1,8 +1,8 @@
 /** A hand-in as a link. It lies after the `#`, which a browser sends to no server. */
 import { encodeLink, LINK_KIND } from '../../../../core/scenario/links/encoding.ts';
-import { type Checked, refuse } from '../../../../core/scenario/problem.ts';
+import { refuse } from '../../../../core/scenario/problem.ts';
 import { decodePieces } from '../../path/model/link-pieces.ts';
-import { checkHandIn, type HandIn, type HandInFile, type ReleasedHandIn } from './hand-in.ts';
+import { checkHandIn, type HandIn, type HandInFile } from './hand-in.ts';
 
 const LINK = /hand-in=(\d{1,3})\.([\w-]*)/g;
 
@@ -34,7 +34,7 @@ export function decodeHandIn(
 }
 
 /** Each different link in a text that no mail program has changed, such as the data of a SCORM package. */
-export function handInsInLinks(text: string): readonly Checked<HandIn | ReleasedHandIn>[] {
+export function handInsInLinks(text: string): readonly HandInFile[] {
   const links = new Map([...text.matchAll(LINK)].map(([, kind, data = '']) => [data, Number(kind)]));
   return [...links].map(([data, kind]) => decodeHandIn(kind, [data]));
 }

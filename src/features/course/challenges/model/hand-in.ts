@@ -1,7 +1,5 @@
-/**
- * Checks the form of the file that a learner hands in. Version 2 holds the turns that were pressed. Version 1
- * comes from the first releases, and holds the commands of the sandbox.
- */
+/** Checks the form of the file that a learner hands in. It holds the turns that were pressed. */
+
 import * as v from 'valibot';
 import {
   check,
@@ -19,36 +17,30 @@ import { readJson } from '../../../../core/scenario/formats/json.ts';
 import { limits } from '../../../../core/scenario/limits.ts';
 import { findNonPlainDataError } from '../../../../core/scenario/plain.ts';
 import { accept, type Checked, formatProblem, refuse } from '../../../../core/scenario/problem.ts';
+import {
+  type SandboxFile,
+  sandboxFileSchema,
+  upgradeSandboxFile,
+} from '../../migrations/model/sandbox-hand-in.ts';
 import { MAX_TURNS } from './challenge-state.ts';
 
 const whole = integer(0, Number.MAX_SAFE_INTEGER);
 
 const two = orQuoted(v.literal(2));
 
-const shared = {
-  name: text(limits.titleCharacters),
-  challenge: matching(/^[a-z][a-z0-9-]*$/, 'the id of a challenge'),
-  predictions: v.optional(object({ possible: v.exactOptional(flag()), liar: v.exactOptional(replica) }), {}),
-  /** What the page said. The judge does not read it. */
-  verdict: choice(['solved', 'not solved']),
-};
-
-const attempt = object({
-  seed: whole,
-  commands: v.array(v.unknown(), 'a list'),
-  /** The time up to which the learner had played. The first release did not write it. */
-  playedMs: v.exactOptional(whole),
-});
-
-const released = object({
-  version: orQuoted(v.literal(1, '1 or 2')),
-  handIn: object({ ...shared, attempts: list(attempt, limits.attempts) }),
-});
+const name = text(limits.titleCharacters);
 
 const current = object({
   version: two,
   handIn: object({
-    ...shared,
+    name,
+    challenge: matching(/^[a-z][a-z0-9-]*$/, 'the id of a challenge'),
+    predictions: v.optional(
+      object({ possible: v.exactOptional(flag()), liar: v.exactOptional(replica) }),
+      {},
+    ),
+    /** What the page said. The judge does not read it. */
+    verdict: choice(['solved', 'not solved']),
     /** Finds the challenge in a course, also if its file was renamed. */
     title: v.optional(text(limits.titleCharacters), ''),
     seed: whole,
@@ -61,11 +53,15 @@ const current = object({
   }),
 });
 
-export type ReleasedHandIn = v.InferOutput<typeof released>;
-export type HandIn = v.InferOutput<typeof current>;
+const upgraded = v.pipe(sandboxFileSchema, v.transform(upgradeSandboxFile));
+
+export type HandIn = v.InferOutput<typeof current> & {
+  /** The file that it was upgraded from, if it was played in the sandbox. Such a hand-in has no turns. */
+  readonly sandboxFile?: SandboxFile;
+};
 
 /** `newer` marks a refused file that a later release may have written, and holds the name in it, if any. */
-export type HandInFile = Checked<HandIn | ReleasedHandIn> & { readonly newer?: { readonly name: string } };
+export type HandInFile = Checked<HandIn> & { readonly newer?: { readonly name: string } };
 
 export function parseHandIn(text: string): HandInFile {
   const json = readJson(text, limits.scenarioCharacters);
@@ -76,14 +72,19 @@ export function parseHandIn(text: string): HandInFile {
 export function checkHandIn(value: unknown): HandInFile {
   const plain = findNonPlainDataError(value);
   if (plain !== null) return refuse(formatProblem(plain));
-  const checked = check(v.is(v.object({ version: two }), value) ? current : released, value);
+  const checked = check(v.is(v.object({ version: two }), value) ? current : upgraded, value);
   if (!('fault' in checked)) return accept(checked.value);
   return { ...refuse(formatProblem(checked.fault)), ...findNewer(value) };
 }
 
+/** False for a refused file, and for a hand-in from the sandbox. */
+export function hasTurns(file: HandInFile): file is HandInFile & { readonly ok: true } {
+  return file.ok && file.value.sandboxFile === undefined;
+}
+
 const anyRelease = v.object({
   version: orQuoted(v.number()),
-  handIn: v.object({ name: v.fallback(shared.name, '') }),
+  handIn: v.object({ name: v.fallback(name, '') }),
 });
 
 /** A later release has a higher version, or keys that this one does not know. */

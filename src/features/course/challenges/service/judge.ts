@@ -5,13 +5,12 @@ import { limits } from '../../script/model/limits.ts';
 import { Mistake, nullIfImpossible, toProblem } from '../../script/model/mistake.ts';
 import type { Challenge } from '../model/challenge.ts';
 import { DELIVER, WAIT } from '../model/challenge-state.ts';
-import { type Grade, type Judgement, UNPLAYED } from '../model/grade.ts';
-import type { HandIn, ReleasedHandIn } from '../model/hand-in.ts';
+import { failure, type Grade, type Judgement } from '../model/grade.ts';
+import type { HandIn } from '../model/hand-in.ts';
 import { scoreWords, withHints } from '../model/score.ts';
 import { hasOwnSeed } from '../model/seed.ts';
 import { beginGame } from './begin.ts';
 import { buildChecklist } from './describe-game.ts';
-import { failure, judgeReleased } from './released.ts';
 import { computeScore, type GameState } from './state.ts';
 import { afterTurn } from './turns.ts';
 
@@ -19,18 +18,11 @@ import { afterTurn } from './turns.ts';
 const begun = new WeakMap<Challenge, { readonly seed: number | undefined; readonly game: GameState }>();
 
 /** @param challenge undefined if the hand-in names none that is known */
-export async function judge(
-  file: HandIn | ReleasedHandIn,
-  challenge: Challenge | undefined,
-): Promise<Checked<Grade>> {
+export async function judge(file: HandIn, challenge: Challenge | undefined): Promise<Checked<Grade>> {
   const { name, challenge: id } = file.handIn;
   if (challenge === undefined)
     return refuse(`expected the id of a challenge, found ${show(id)}, at /handIn/challenge`);
-  const replay =
-    file.version === 1
-      ? gradeReleasedFormat(file, challenge)
-      : replayHandIn(challenge, file.handIn).then(accept);
-  return finishGrade(name, replay);
+  return finishGrade(name, replayHandIn(challenge, file.handIn).then(accept));
 }
 
 /** One replay that fails must not cost a class its grades. A hand-in without a name gets no points. */
@@ -43,15 +35,6 @@ export async function finishGrade(name: string, replay: Promise<Checked<Grade>>)
   if (!graded.ok || /[\p{L}\p{N}]/u.test(name)) return graded;
   const { played, course } = graded.value;
   return accept({ played, course, ...failure('the submission has no name'), score: null });
-}
-
-async function gradeReleasedFormat(file: ReleasedHandIn, { id }: Challenge): Promise<Checked<Grade>> {
-  const { challenge, attempts } = file.handIn;
-  if (challenge !== id) return accept({ ...UNPLAYED, ...failure(`it is of version 1, for ${challenge}`) });
-  const judged = await judgeReleased(file);
-  const commands = attempts.flatMap((attempt) => attempt.commands);
-  const course = commands.length === 0 ? '' : JSON.stringify(commands);
-  return judged.ok ? accept({ ...UNPLAYED, ...judged.value, course }) : judged;
 }
 
 async function replayHandIn(challenge: Challenge, handIn: HandIn['handIn']): Promise<Grade> {

@@ -17,7 +17,7 @@ import { lazyScreen } from '../../../../app/widgets/lazy-part.tsx';
 import { challengeProgress, solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
 import { BANKS, CORE_ENDING, SEQUEL, summaryHash } from '../../path/model/curriculum.ts';
-import { lessonProgress } from '../../path/ui/lesson-progress.ts';
+import { hasNewerProgress, lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { chapterFigures } from './chapter-figures.tsx';
 import {
   chapterEntries,
@@ -207,6 +207,9 @@ function Footer() {
           <KeptWhere what="Your progress" isMade={hasProgress} /> Export it to keep a copy, or to add it to
           your progress in another browser. On a shared computer, erase it before you leave.
         </p>
+        {hasNewerProgress() && (
+          <p>A newer version of this page has saved progress here, which only that version can show.</p>
+        )}
         <OpenFile label="Import" kind="progress" after={<EraseButton />}>
           <Button look="large" onClick={async () => (await import('./open-file.ts')).saveProgress(page)}>
             Export

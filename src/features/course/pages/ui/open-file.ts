@@ -77,7 +77,7 @@ export async function openCourseFile(
 function addProgress(text: string): Problem | { readonly summary: string } {
   const read = readProgressFile(text);
   if (!read.ok) return read;
-  const { edition = 3, lessons } = read.value;
+  const { edition, lessons } = read.value;
   importProgress(lessons, [edition]);
   mergeChallengeProgress(read.value.challenges);
   const remarks = others.flatMap((other) => other.importProgress(read.value));

@@ -1,10 +1,10 @@
 /**
- * Released addresses and commands name chapters, as in `#/learn/3` and `scorm lecture-3`. Chapter 3 has the
- * lessons with the `number:` 3.1, 3.2 and so on. No list offers chapters.
+ * Released addresses name chapters, as in `#/learn/3` and `#/assign/lecture-3`. Chapter 3 has the lessons
+ * with the `number:` 3.1, 3.2 and so on. No list offers chapters.
  */
 import type { ListedLesson } from './path.ts';
 
-interface Chapter {
+export interface Chapter {
   /** Its number. The introduction has 0. */
   readonly id: string;
   readonly title: string;

@@ -2,7 +2,7 @@
  * A link that carries the text of a lesson, a challenge or a course as `file=`. It lies after the `#`, which
  * a browser sends to no server. It is compressed, checked and limited like the link of a session.
  */
-import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
+import { encodeLink, LINK_KIND } from '../../../../core/scenario/links/encoding.ts';
 import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
@@ -34,6 +34,8 @@ export function textInLink(link: string): Checked<string> {
     return refuse(`expected a link of at most ${groupDigits(LINK_LIMITS.characters)} characters, found more`);
   const [, kind = '', data = '', rest = ''] =
     /(?:^|[?&;]file=)(?:3D)?(\d{1,3})\.([\w-]*)([^&]*)/.exec(link) ?? [];
+  if (Number(kind) > LINK_KIND)
+    return refuse(`expected a link of kind ${LINK_KIND} or less, found ${kind}, which a newer version made`);
   const pieces = [data, ...(rest.match(/[\w-]+/g) ?? [])].slice(0, MAX_PIECES);
   const decoded = decodePieces(Number(kind), pieces, LINK_LIMITS.bytes);
   if (decoded !== null && 'problem' in decoded)

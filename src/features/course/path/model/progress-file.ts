@@ -1,18 +1,25 @@
 /** The file that takes a learner's progress to another browser. */
+
 import * as v from 'valibot';
+import { EDITION } from '../../../../core/scenario/edition.ts';
 import { readJson } from '../../../../core/scenario/formats/json.ts';
 import { accept, type Checked, refuse, show } from '../../../../core/scenario/problem.ts';
+import { UNNAMED_FILE_EDITION } from '../../migrations/model/progress.ts';
 import { ruleRecordSchema, stageDraftSchema, stepOutcomesSchema } from './progress.ts';
 
 /** Export and Import share this limit. It is far above what a browser stores for a page. */
 export const MAX_PROGRESS_BYTES = 64 * 2 ** 20;
 
+const editionSchema = v.pipe(
+  v.number('the number of an edition'),
+  v.maxValue(EDITION, `edition ${EDITION} or less, which this version knows`),
+);
+
 /** Each message says what was expected. The challenges check each game themselves. */
 const fileSchema = v.object(
   {
     progress: v.literal(1, 'version 1'),
-    /** The third release wrote none. */
-    edition: v.optional(v.number('the number of an edition')),
+    edition: v.optional(editionSchema, UNNAMED_FILE_EDITION),
     lessons: v.record(v.string(), stepOutcomesSchema, 'lessons by name'),
     challenges: v.object(
       {

@@ -1,8 +1,11 @@
 /** What a course site has saved of a student's work, when the page runs in a SCORM package. */
 import { create } from 'zustand';
 
-/** `no-credit`: the site has said that this visit does not count, whatever it receives. */
-export type SaveState = 'saving' | 'saved' | 'offline' | 'refused' | 'no-credit';
+/**
+ * `no-credit`: the site has said that this visit does not count, whatever it receives.
+ * `newer`: the site holds work from a newer version, so nothing is sent.
+ */
+export type SaveState = 'saving' | 'saved' | 'offline' | 'refused' | 'no-credit' | 'newer';
 
 export interface Reported {
   readonly state: SaveState;

@@ -1,7 +1,13 @@
 /** Where progress is kept: in this browser, or on a course site, where one browser serves many students. */
 
 import { saveLocal } from '../../../../app/storage/local.ts';
-import { readJson, type StorageArea, tabStorage, tryWrite } from '../../../../app/store/state/web-storage.ts';
+import {
+  readJson,
+  type StorageArea,
+  tabStorage,
+  tryRead,
+  tryWrite,
+} from '../../../../app/store/state/web-storage.ts';
 import { isPreview } from './preview.ts';
 
 /** Each change in the editor makes a new file, whose progress would crowd out the real one. */
@@ -19,6 +25,15 @@ export function isKeptInBrowser(): boolean {
 /** Null if storage is absent or forbidden, or holds no JSON. */
 export function load(key: string): unknown {
   return readJson(key, elsewhere);
+}
+
+/** A key ends in the number of its format, as in `quorumscope.lessons.6`. */
+export function hasNewerKey(key: string): boolean {
+  const prefix = key.replace(/\d+$/, '');
+  const formatOf = (name: string): number =>
+    name.startsWith(prefix) ? Number(name.slice(prefix.length)) : 0;
+  const names = tryRead(() => Object.keys(localStorage)) ?? [];
+  return names.some((name) => formatOf(name) > formatOf(key));
 }
 
 /** False in a private window, or with a full disk. */

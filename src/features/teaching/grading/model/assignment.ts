@@ -3,10 +3,10 @@
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
 import { remembered } from '../../../../core/kernel/maps/remembered.ts';
 import { type Challenge, readChallenge } from '../../../course/challenges/model/challenge.ts';
-import type { HandIn, ReleasedHandIn } from '../../../course/challenges/model/hand-in.ts';
-import { RELEASED_IDS } from '../../../course/challenges/model/released-ids.ts';
+import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { exactKey } from '../../../course/challenges/model/seed.ts';
 import { haveSameRules, isSimilarTitle } from '../../../course/challenges/model/versions.ts';
+import { RELEASED_IDS } from '../../../course/migrations/model/released-ids.ts';
 import { paddedText, readCourse } from '../../../course/path/model/course.ts';
 import { customId, kindOfText } from '../../../course/path/model/custom-file.ts';
 import { expectedError, unknownItemError } from '../../../course/script/model/mistake.ts';
@@ -113,12 +113,11 @@ export function inferAssignment(
  * every other hand-in, because a teacher may have renamed it since.
  */
 export function challengeFor(
-  file: HandIn | ReleasedHandIn,
+  file: HandIn,
   { challenges, versions = [], isSet }: Assignment,
 ): Exercise | undefined {
-  const { challenge: id } = file.handIn;
+  const { challenge: id, title } = file.handIn;
   if (!isSet) return challenges.find((challenge) => challenge.id === id);
-  const title = file.version === 2 ? file.handIn.title : '';
   const all = [...challenges, ...versions];
   return (
     all.find((challenge) => isPlayedOn(file, challenge)) ??
@@ -129,7 +128,7 @@ export function challengeFor(
 }
 
 /** False for a hand-in of another wording or version, and for one of another challenge. */
-export function isPlayedOn({ handIn }: HandIn | ReleasedHandIn, challenge: Exercise): boolean {
+export function isPlayedOn({ handIn }: HandIn, challenge: Exercise): boolean {
   return (
     [handIn.challenge, RELEASED_IDS.get(handIn.challenge)].includes(challenge.id) ||
     (!isRound(challenge) && handIn.challenge === cachedOwnId(challenge))

@@ -33,8 +33,10 @@ export function decisionFor(found: Submission, student: Student | null, finder: 
 }
 
 function checksum({ file, code }: Submission): string {
+  // Saved decisions know an upgraded hand-in by the file that the student sent.
+  const sent = file.ok ? { ...file, value: file.value.sandboxFile ?? file.value } : file;
   // The letter keeps a spreadsheet from reading it as a number.
-  return `h${sha256Hex(new TextEncoder().encode(code?.text ?? JSON.stringify(file))).slice(0, 10)}`;
+  return `h${sha256Hex(new TextEncoder().encode(code?.text ?? JSON.stringify(sent))).slice(0, 10)}`;
 }
 
 export function writeDecisions(decisions: readonly Decision[]): string {

@@ -2,7 +2,9 @@
  * Decides whose a hand-in is. The sender whom the site names comes first, then the id or name that was typed.
  * Nothing is guessed between two students.
  */
+
 import { remembered } from '../../../../core/kernel/maps/remembered.ts';
+import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { hasOwnSeed, seedOfName } from '../../../course/challenges/model/seed.ts';
 import type { Exercise } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
@@ -124,7 +126,7 @@ export function seedOwners<T>(
 ): (graded: Graded) => T | undefined {
   const cache = new Map<Exercise, ReadonlyMap<number, T>>();
   return ({ file, challenge }) => {
-    if (!file.ok || file.value.version !== 2 || challenge?.seed !== 'by name') return undefined;
+    if (!hasTurns(file) || challenge?.seed !== 'by name') return undefined;
     if (hasOwnSeed(file.value.handIn, challenge.title)) return undefined;
     if (!cache.has(challenge))
       cache.set(

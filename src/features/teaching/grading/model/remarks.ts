@@ -1,6 +1,9 @@
 /** What a teacher should look at: equal solutions, seeds of others, and names. A remark changes no grade. */
+
 import { joinWithAnd } from '../../../../core/text/names.ts';
+import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { hasOwnSeed, seedOfName } from '../../../course/challenges/model/seed.ts';
+import { isFromSandbox } from '../../../course/migrations/model/sandbox-hand-in.ts';
 import type { ClassList } from './class/class-list.ts';
 import { accentedWords, exactKey } from './class/spelling.ts';
 import { latenessRemark } from './lateness.ts';
@@ -45,12 +48,12 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
       match.seedOwner ?? ownerOf(graded),
     ];
     const remarks = [
-      row.version === 2 &&
+      !isFromSandbox(row) &&
         row.claimed === 'solved' &&
         !row.solved &&
         !row.playedInstead &&
         'claims to be solved',
-      row.version === 1 && 'made by an earlier release',
+      isFromSandbox(row) && 'made by an earlier release',
       graded.rulesMismatch !== undefined && RULES_REMARKS[graded.rulesMismatch],
       ...(row.playedInstead ? [] : replayRemarks(graded)),
       !graded.file.ok && graded.file.newer !== undefined && 'it may come from a newer version of Quorumscope',
@@ -103,7 +106,7 @@ function spellingRemark({
 
 /** What the replay alone shows: another title, which may have chosen the seed, and a point without a move. */
 function replayRemarks({ file, challenge, grade }: Graded): readonly (string | false)[] {
-  if (!file.ok || file.value.version !== 2 || challenge === undefined || !grade.ok) return [];
+  if (!hasTurns(file) || challenge === undefined || !grade.ok) return [];
   const { handIn } = file.value;
   const { name, title, seed } = handIn;
   const isSeedOfTitle =
@@ -120,8 +123,8 @@ function replayRemarks({ file, challenge, grade }: Graded): readonly (string | f
 
 function seedsKey({ file }: Graded): string {
   if (!file.ok) return '';
-  const { version, handIn } = file.value;
-  return String(version === 2 ? handIn.seed : handIn.attempts.map(({ seed }) => seed));
+  const { handIn, sandboxFile } = file.value;
+  return String(sandboxFile?.handIn.attempts.map(({ seed }) => seed) ?? handIn.seed);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The rows of a class for a gradebook: as CSV, and as Gradescope's results.json. */
 
 import { csvLine } from '../../../../core/scenario/formats/csv.ts';
+import { isFromSandbox } from '../../../course/migrations/model/sandbox-hand-in.ts';
 import type { Titled } from './assignment.ts';
 import type { MissingPolicy } from './missing/doubts.ts';
 import { findOpenStudents, listSubmissions } from './missing/submitters.ts';
@@ -82,11 +83,13 @@ export function formatGradescope(
   hasClass: boolean,
   pointsOf: PointsOf,
 ) {
-  const counts = ({ student, version }: GradeRow) => version === 2 && (!hasClass || student !== null);
+  const counts = (row: GradeRow) =>
+    row.version !== null && !isFromSandbox(row) && (!hasClass || row.student !== null);
   const isInDoubt = (row: GradeRow): boolean =>
     row.mayHaveWork === true && (!hasClass || row.student !== null || row.status === 'unreadable');
   const said = ({ file, status, because, remarks, version }: GradeRow) => {
-    if (version === 1) return onOneLine(`${file}: version 1 gets no point. Play the challenge again.`);
+    if (isFromSandbox({ version }))
+      return onOneLine(`${file}: version 1 gets no point. Play the challenge again.`);
     // The remarks on a missing student are for a teacher who grades a whole class.
     const reasons = status === 'missing' ? [because] : [because, ...remarks];
     return onOneLine(`${file && `${file}: `}${status}: ${reasons.join('. ')}.`);

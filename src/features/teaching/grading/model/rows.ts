@@ -3,6 +3,7 @@
  */
 
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
+import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { compareScores } from '../../../course/challenges/model/score.ts';
 import { hasOwnSeed } from '../../../course/challenges/model/seed.ts';
 import { isSimilarTitle } from '../../../course/challenges/model/versions.ts';
@@ -118,7 +119,7 @@ function buildRow(
   }
   if (!grade.ok) {
     // The file is valid, so the grader may lack its challenge or its release.
-    const mayHaveWork = file.value.version === 2 || undefined;
+    const mayHaveWork = hasTurns(file) || undefined;
     return { ...row, outcome: 'needs a look', status: 'unreadable', because: grade.problem, mayHaveWork };
   }
   const { solved, because, score } = grade.value;
@@ -138,7 +139,7 @@ function buildRow(
       challenge !== undefined &&
       !isRound(challenge) &&
       compareScores(score, challenge.par) <= 0,
-    version: file.value.version,
+    version: (file.value.sandboxFile ?? file.value).version,
   };
 }
 
@@ -227,7 +228,7 @@ function compareRounds(a: Graded, b: Graded, byLateness: number): number {
 
 /** A renamed act or a changed goal makes an honest solution fail. */
 function maySolveOtherVersion({ file, challenge, grade, sender, rulesMismatch }: Graded): boolean {
-  if (!file.ok || file.value.version !== 2 || challenge === undefined || !grade.ok) return false;
+  if (!hasTurns(file) || challenge === undefined || !grade.ok) return false;
   if (rulesMismatch === 'unknown') return !grade.value.solved;
   const { handIn } = file.value;
   // A round earns points even if it is only partly right.
@@ -269,8 +270,8 @@ function flagOtherChallenges(
     const isSettled = row.solved || decided?.has(at) || successful.has(keyOf(entry));
     if (!graded.file.ok || graded.task || row.outcome === 'ignored' || isSettled || isForAssignment(graded))
       return entry;
-    const { version, handIn } = graded.file.value;
-    const playedInstead = (version === 2 && handIn.title) || handIn.challenge;
+    const { handIn } = graded.file.value;
+    const playedInstead = handIn.title || handIn.challenge;
     const because = `expected a submission for the assignment, found one for “${playedInstead}”`;
     return { ...entry, row: { ...row, outcome: 'needs a look', mayHaveWork: true, playedInstead, because } };
   });
@@ -278,10 +279,7 @@ function flagOtherChallenges(
 
 function isForAssignment({ file, challenge }: Graded): boolean {
   if (!file.ok || challenge === undefined) return false;
-  const { version, handIn } = file.value;
-  return (
-    isPlayedOn(file.value, challenge) || (version === 2 && isSimilarTitle(challenge.title, handIn.title))
-  );
+  return isPlayedOn(file.value, challenge) || isSimilarTitle(challenge.title, file.value.handIn.title);
 }
 
 /** Marks each submission without points whose student has more time or a draft. */

@@ -7,6 +7,7 @@ import {
   type PlayerTurn,
   WAIT,
 } from '../../../course/challenges/model/challenge-state.ts';
+import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import { type Graded, listGroups } from './row.ts';
 
@@ -33,7 +34,7 @@ export function groupSolutions(all: readonly Graded[], challenge: Challenge): re
 
 /** The game of a hand-in, as far as its turns were possible. Null if it has none to show. */
 export function replayableGame({ file, grade, challenge }: Graded) {
-  if (!grade.ok || !file.ok || file.value.version !== 2 || challenge === undefined) return null;
+  if (!grade.ok || !hasTurns(file) || challenge === undefined) return null;
   if (isRound(challenge) && grade.value.played === 0) return null;
   const { name, seed, hints, turns } = file.value.handIn;
   return { challenge, name, grade: grade.value, seed, hints, turns: turns.slice(0, grade.value.played) };

@@ -1,8 +1,10 @@
 /**
  * Collects the hand-ins of one call up to its limits, before any is replayed. The page and `grade` share it.
  */
+
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
+import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { flattenCells } from '../model/class/records.ts';
 import { limits } from '../model/limits.ts';
 import { foundAt, foundInText, type Workbook } from '../model/sources/files.ts';
@@ -19,12 +21,7 @@ export async function collectHandIns(items: HandInSource): Promise<Checked<reado
   let turns = 0;
   for await (const item of items)
     for (const found of 'workbook' in item ? await inWorkbook(item) : [item]) {
-      const handIn = found.file.ok ? found.file.value.handIn : null;
-      if (handIn !== null)
-        turns +=
-          'turns' in handIn
-            ? handIn.turns.length
-            : handIn.attempts.flatMap(({ commands }) => commands).length;
+      if (found.file.ok) turns += countTurns(found.file.value);
       const exceeded =
         (all.push(found) > limits.items && `${groupDigits(limits.items)} files, rows and links`) ||
         (turns > limits.turns && `${groupDigits(limits.turns)} turns in all submissions`);
@@ -47,4 +44,9 @@ function* inSheets(source: string, sheets: readonly string[]): Generator<Submiss
     if (hasLink(sheet)) yield* foundInText(name, sheet);
     else yield ignoredAt(name, 'a sheet without links');
   }
+}
+
+/** A command from the sandbox takes as long to replay as a turn. */
+function countTurns({ handIn, sandboxFile }: HandIn): number {
+  return sandboxFile?.handIn.attempts.flatMap(({ commands }) => commands).length ?? handIn.turns.length;
 }

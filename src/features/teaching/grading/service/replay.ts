@@ -5,14 +5,14 @@
 import type { Checked } from '../../../../core/scenario/problem.ts';
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
 import type { Grade } from '../../../course/challenges/model/grade.ts';
-import type { HandIn, ReleasedHandIn } from '../../../course/challenges/model/hand-in.ts';
+import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { likeliestFirst, rulesId } from '../../../course/challenges/model/versions.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import type { Exercise } from '../model/assignment.ts';
 import type { Graded } from '../model/row.ts';
 
 export interface Replayer {
-  judge(file: HandIn | ReleasedHandIn, exercise: Exercise | undefined): Promise<Checked<Grade>>;
+  judge(file: HandIn, exercise: Exercise | undefined): Promise<Checked<Grade>>;
   loadEarlierTexts(challenge: Challenge): readonly Challenge[] | Promise<readonly Challenge[]>;
   /** A submission may name the rules of a built-in challenge that was not assigned. */
   readonly builtIn?: readonly Challenge[];
@@ -21,15 +21,15 @@ export interface Replayer {
 type Replayed = Pick<Graded, 'challenge' | 'grade' | 'rulesMismatch'>;
 
 export async function replaySubmission(
-  file: HandIn | ReleasedHandIn,
+  file: HandIn,
   current: Exercise | undefined,
   replayer: Replayer,
 ): Promise<Replayed> {
-  if (file.version === 2 && current !== undefined && !isRound(current))
+  if (file.sandboxFile === undefined && current !== undefined && !isRound(current))
     return replayChallenge(file, current, replayer);
   const grade = await replayer.judge(file, current);
   // The judge refuses a challenge that it lacks, and a round whose situations it cannot draw.
-  const isUnknown = !grade.ok && file.version === 2 && (await namesUnknownRules(file, replayer));
+  const isUnknown = !grade.ok && (await namesUnknownRules(file, replayer));
   return { challenge: current, grade, ...(isUnknown && { rulesMismatch: 'unknown' }) };
 }
 

@@ -1,7 +1,6 @@
 /** What a teacher can assign: a round of practice, or a built-in or own lesson, challenge or course. */
 
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
-import { listChapters } from '../../../course/path/model/chapters.ts';
 import { paddedText, readCourse } from '../../../course/path/model/course.ts';
 import { arrangeLessons } from '../../../course/path/model/curriculum.ts';
 import {
@@ -16,8 +15,6 @@ import { readLanguage, readScript } from '../../../course/script/model/lines.ts'
 import { unknownItemError } from '../../../course/script/model/mistake.ts';
 import type { AssignedRound } from '../../../practice/model/assigned.ts';
 
-export const CHAPTER_PREFIX = 'lecture-';
-
 export interface Material extends CourseFile {
   /** A round has no file, so its text is empty. */
   readonly kind: CustomKind | 'round';
@@ -25,34 +22,16 @@ export interface Material extends CourseFile {
   readonly isBuiltIn: boolean;
 }
 
-/** Each unit, the whole course as `all`, each chapter, and then each lesson, challenge and round. */
+/** Each unit, the whole course as `all`, and then each lesson, challenge and round. */
 export function builtInMaterial(
   path: readonly LessonOutline[],
   challenges: readonly Challenge[],
   rounds: readonly AssignedRound[] = [],
 ): readonly Material[] {
-  const linesOf = (lessons: readonly { readonly id: string }[]): readonly string[] => [
-    ...lessons.map(({ id }) => `=== lesson: ${id}`),
-    ...challenges
-      .filter(({ lesson }) => lessons.some(({ id }) => id === lesson))
-      .map(({ id }) => `=== challenge: ${id}`),
-  ];
-  const units = arrangeLessons(path).map(({ id, title, lessons }) => ({
-    id: `unit-${id}`,
-    title,
-    lines: linesOf(lessons),
-  }));
-  const all = { id: 'all', title: 'The whole course', lines: units.flatMap(({ lines }) => lines) };
-  const chapters = listChapters(path).map(({ id, title, lessons }) => ({
-    id: `${CHAPTER_PREFIX}${id}`,
-    title: `Lecture ${id}: ${title}`,
-    lines: linesOf(lessons),
-  }));
-  const courses = [...units, all, ...chapters].map(({ id, title, lines }) => ({
-    id,
-    title,
-    text: [`# ${title}`, 'licence: CC BY 4.0', '', ...lines, ''].join('\n'),
-  }));
+  const groups = arrangeLessons(path);
+  const units = groups.map((unit) => ({ id: `unit-${unit.id}`, title: unit.title, groups: [unit] }));
+  const all = { id: 'all', title: 'The whole course', groups };
+  const courses = [...units, all].map((course) => builtInCourse(course, challenges));
   const as =
     (kind: Material['kind']) =>
     ({ id, title, text }: Omit<Material, 'kind' | 'isBuiltIn'>) => ({
@@ -63,11 +42,32 @@ export function builtInMaterial(
       isBuiltIn: true,
     });
   return [
-    ...courses.map(as('course')),
+    ...courses,
     ...arrangeLessons(path).flatMap(({ lessons }) => lessons.map(as('lesson'))),
     ...challenges.map(as('challenge')),
     ...rounds.map((round) => as('round')({ ...round, text: '' })),
   ];
+}
+
+interface CourseOutline {
+  readonly id: string;
+  readonly title: string;
+  readonly groups: readonly { readonly lessons: readonly { readonly id: string }[] }[];
+}
+
+/** Each group of lessons is followed by its challenges. */
+export function builtInCourse(
+  { id, title, groups }: CourseOutline,
+  challenges: readonly Challenge[],
+): Material {
+  const lines = groups.flatMap(({ lessons }) => [
+    ...lessons.map((lesson) => `=== lesson: ${lesson.id}`),
+    ...challenges
+      .filter((challenge) => lessons.some((lesson) => lesson.id === challenge.lesson))
+      .map((challenge) => `=== challenge: ${challenge.id}`),
+  ]);
+  const text = [`# ${title}`, 'licence: CC BY 4.0', '', ...lines, ''].join('\n');
+  return { id, title, text, kind: 'course', isBuiltIn: true };
 }
 
 export interface CustomMaterial {

@@ -5,30 +5,27 @@
  * quote.
  */
 
-import { EDITION } from '../../../../core/scenario/edition.ts';
-import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
+import { type HandIn, hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { handInHash, handInsInLinks } from '../../../course/challenges/model/hand-in-link.ts';
 import { type CourseFile, readOptionalSteps, readStepIds } from '../../../course/path/model/path.ts';
 import { type LessonProgress, OUTCOMES, type StepOutcomes } from '../../../course/path/model/progress.ts';
-import {
-  ADDED_IN_EDITION,
-  isBuiltInLesson,
-  releasedSteps,
-} from '../../../course/path/model/released-steps.ts';
 import { readScript } from '../../../course/script/model/lines.ts';
+import {
+  listCourses,
+  namesNewerEdition,
+  readEditions,
+  type WorkEditions,
+  writeEditions,
+} from '../../migrations/model/scorm-editions.ts';
 
 /** SCORM 1.2 gives `cmi.suspend_data` this many characters. */
 export const ROOM = 4_096;
 
-export interface Work {
+export interface Work extends WorkEditions {
   readonly lessons: LessonProgress;
   readonly solved: readonly string[];
   /** For each challenge the best game that solves it, or else the last try. */
   readonly handIns: readonly HandIn[];
-  /** The edition in which it was begun, if that is an earlier one. Edition 3 did not write its number. */
-  readonly edition?: number;
-  /** The last edition in which such work was continued. Editions up to 6 did not write this. */
-  readonly continued?: number;
   /** The work on files that the package no longer has. `words` are by id. */
   readonly earlier?: {
     readonly words: Readonly<Record<string, string>>;
@@ -69,31 +66,9 @@ export interface ScormResult {
  * best result counts. So an upgrade alone changes no result.
  */
 export function computeResult(parts: readonly PackagePart[], work: Work): ScormResult {
-  const results = listEditions(work).map((edition) => scoreParts(asReleased(parts, edition), work));
+  const results = listCourses(parts, work).map((course) => scoreParts(course, work));
   const best = STATUSES.findLast((status) => results.some((result) => result.status === status));
   return { score: Math.max(...results.map(({ score }) => score)), status: best ?? 'incomplete' };
-}
-
-/** Work that names no later edition may have been continued up to edition 6. */
-export function listEditions({ edition = EDITION, continued }: Work): readonly number[] {
-  if (continued === undefined) return [edition, Math.max(edition, 6)];
-  const later = Array.from({ length: EDITION - 6 }, (_, at) => 7 + at);
-  return [edition, ...later.filter((other) => other > edition && other <= continued)];
-}
-
-function asReleased(parts: readonly PackagePart[], edition: number): readonly PackagePart[] {
-  const released = parts.flatMap((part) => {
-    if ((ADDED_IN_EDITION.get(part.id) ?? 0) > edition) return [];
-    const steps = releasedSteps(part.id, edition);
-    if (steps === undefined) return part;
-    return { ...part, asks: [...steps].map((step) => (step === '-' ? null : step === '?')) };
-  });
-  // A teacher may have replaced the whole package.
-  return released.length > 0 ? released : parts;
-}
-
-function hasBuiltInLesson(parts: readonly PackagePart[]): boolean {
-  return parts.some(({ id }) => isBuiltInLesson(id));
 }
 
 /** All parts weigh the same. A lesson gives the share of its questions that were answered right. */
@@ -122,17 +97,14 @@ export interface SerialisedWork {
 }
 
 /** What the score needs always comes first. Solutions follow, then earlier ones, then tries. */
-export function serialiseWork(
-  parts: readonly PackagePart[],
-  { lessons, solved, handIns, earlier, edition = EDITION, continued }: Work,
-): SerialisedWork {
+export function serialiseWork(parts: readonly PackagePart[], work: Work): SerialisedWork {
+  const { lessons, solved, handIns, earlier } = work;
   const words = parts.flatMap(({ id, asks }) => {
     if (asks === null) return solved.includes(id) ? `${id}:solved` : [];
     return lessons[id] ? `${id}:${asks.map((_, at) => lessons[id]?.[at + 1]?.[0] ?? '-').join('')}` : [];
   });
   words.push(...Object.entries(earlier?.words ?? {}).map((word) => word.join(':')));
-  if (words.length > 0 && hasBuiltInLesson(parts) && edition > 3) words.push(`edition=${edition}`);
-  if (continued !== undefined) words.push(`continued=${continued}`);
+  words.push(...writeEditions(work, parts, words.length > 0));
   const links = [...handIns, ...(earlier?.handIns ?? [])]
     .map((entry) => {
       const [id, link] = [entry.handIn.challenge, handInHash(entry).replace(/^.*\?/, '')];
@@ -150,6 +122,11 @@ export function serialiseWork(
   return { text, leftOut };
 }
 
+/** Reading such a text skips what this version does not know, so it must not be written back. */
+export function isFromNewerVersion(text: string): boolean {
+  return namesNewerEdition(text) || handInsInLinks(text).some(({ newer }) => newer !== undefined);
+}
+
 /** Skips what is damaged, and hand-ins with another name. */
 export function parseWork(text: string, parts: readonly PackagePart[], student: string): Work {
   const said = new Map(
@@ -160,13 +137,9 @@ export function parseWork(text: string, parts: readonly PackagePart[], student: 
   );
   const isPart = (id: string | undefined): boolean => parts.some((part) => part.id === id);
   const all = handInsInLinks(text)
-    .flatMap((result) => (result.ok && result.value.version === 2 ? result.value : []))
+    .flatMap((result) => (hasTurns(result) ? result.value : []))
     .filter(({ handIn }) => handIn.name === student);
   const words = [...said].filter(([id]) => !isPart(id));
-  // Up to edition 6, a package wrote its edition only if it had a lesson of edition 3.
-  const unwritten = parts.some(({ id }) => releasedSteps(id, 3) !== undefined) ? 3 : 6;
-  const edition = Number(/ edition=(\d+)/.exec(text)?.[1] ?? unwritten);
-  const continued = / continued=(\d+)/.exec(text)?.[1];
   const earlier = {
     words: Object.fromEntries(words),
     handIns: all.filter(({ handIn }) => !isPart(handIn.challenge)),
@@ -175,8 +148,7 @@ export function parseWork(text: string, parts: readonly PackagePart[], student: 
     lessons: Object.fromEntries(lessons),
     solved: parts.flatMap(({ id }) => (said.get(id) === 'solved' ? id : [])),
     handIns: all.filter(({ handIn }) => isPart(handIn.challenge)),
-    ...(said.size > 0 && hasBuiltInLesson(parts) && edition < EDITION && { edition }),
-    ...(continued !== undefined && { continued: Number(continued) }),
+    ...readEditions(text, parts, said.size > 0),
     ...(words.length + earlier.handIns.length > 0 && { earlier }),
   };
 }

@@ -24,8 +24,9 @@ import { path } from '../../../course/path/ui/built-in.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { assignedRounds } from '../../../practice/ui/route.ts';
+import { findLecture } from '../../migrations/model/lectures.ts';
 import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
-import { builtInMaterial, CHAPTER_PREFIX, type Material, readCustom } from '../model/material.ts';
+import { builtInCourse, builtInMaterial, type Material, readCustom } from '../model/material.ts';
 import { type AssignedStage, AssignStage, assignedStages, readAssignedStage } from './assign-stage.tsx';
 import { AsLink, AsScorm, SiteSettings, WholePage } from './assign-ways.tsx';
 
@@ -119,6 +120,7 @@ interface ChoiceProps {
 }
 
 function Choice({ material, refusal, onChoose, onOpen }: ChoiceProps) {
+  const chosen = choices.find(({ id }) => material?.isBuiltIn && id === material.id);
   return (
     <div className="surface box">
       <div className="actions">
@@ -126,15 +128,14 @@ function Choice({ material, refusal, onChoose, onOpen }: ChoiceProps) {
           What to assign
           <select
             className="input"
-            value={material?.isBuiltIn ? material.id : ''}
+            value={chosen?.id ?? ''}
             onChange={({ target }) => onChoose(target.value)}
           >
-            {!material?.isBuiltIn && <option value="">{material?.title ?? 'Choose …'}</option>}
+            {chosen === undefined && <option value="">{material?.title ?? 'Choose …'}</option>}
             {Object.entries(GROUPS).map(([kind, label]) => (
               <optgroup key={kind} label={label}>
                 {choices
                   .filter((candidate) => candidate.kind === kind)
-                  .filter(({ id }) => id === material?.id || !id.startsWith(CHAPTER_PREFIX))
                   .map(({ id, title }) => (
                     <option key={id} value={id}>
                       {title}
@@ -169,7 +170,11 @@ async function loadMaterial(engine: EngineApi, hash: string): Promise<Assigned |
   const unknown = {
     problem: `expected the id of a unit, a lesson, a challenge or a round, found "${id}"`,
   };
-  if (file === undefined) return choices.find((material) => material.id === id) ?? unknown;
+  if (file === undefined) {
+    const lecture = findLecture(id, path);
+    if (lecture !== undefined) return builtInCourse(lecture, challenges);
+    return choices.find((material) => material.id === id) ?? unknown;
+  }
   const text = textInLink(file);
   return text.ok ? playMaterial(engine, text.value) : text;
 }

@@ -1,14 +1,14 @@
 /** Takes a student's progress from a course site, and sends each change back at once. */
 
-import { EDITION } from '../../../../core/scenario/edition.ts';
 import { mergeChallengeProgress } from '../../../course/challenges/ui/challenge-progress.ts';
 import { handInTo } from '../../../course/challenges/ui/student.ts';
 import { type SaveState, useReported } from '../../../course/path/ui/course-site.ts';
 import { importProgress, lessonProgress } from '../../../course/path/ui/lesson-progress.ts';
 import { setProgressStorage } from '../../../course/path/ui/stored.ts';
+import { listEditions, markContinued } from '../../migrations/model/scorm-editions.ts';
 import {
   computeResult,
-  listEditions,
+  isFromNewerVersion,
   type PackagePart,
   parseWork,
   type ScormResult,
@@ -35,13 +35,15 @@ export async function reportTo(
   const student = login ?? 'student';
   const onSite = site.get('cmi.suspend_data').trim();
   const backup = openBackup(login === undefined ? null : `${packageKey} ${login}`, onSite);
-  let work = await update(parseWork(backup.restored ?? onSite, parts, student));
+  const stored = backup.restored ?? onSite;
+  const isNewer = isFromNewerVersion(stored);
+  let work = await update(parseWork(stored, parts, student));
   const earlierScore = Number(site.get('cmi.core.score.raw')) || 0;
   const ids = parts.map(({ id }) => id);
   // Without credit the work is still sent, because Moodle stores it anyway. But it never counts as saved, so
   // the backup of an earlier visit stays as it is.
   const hasCredit = givesCredit(site);
-  let state: SaveState | undefined;
+  let state: SaveState | undefined = isNewer ? 'newer' : undefined;
   const onState = (now: SaveState): void => {
     state = hasCredit ? now : 'no-credit';
     if (state === 'saved') backup.clear();
@@ -53,18 +55,22 @@ export async function reportTo(
     const [{ text, leftOut }, result] = [serialiseWork(parts, work), computeResult(parts, work)];
     const isBehind =
       Object.keys(work.earlier?.words ?? {}).length > 0 && result.score < Math.max(1, earlierScore);
-    if (hasCredit) backup.add(text);
-    saver.save({ ...toScormValues(text, isBehind ? null : result), ...toInteractions(site, text) });
+    if (!isNewer) {
+      if (hasCredit) backup.add(text);
+      saver.save({ ...toScormValues(text, isBehind ? null : result), ...toInteractions(site, text) });
+    }
     const isDone = result.status !== 'incomplete';
     useReported.setState({ state: state ?? 'saving', score: result.score, isDone, ids, leftOut, isBehind });
   };
+  // The site would forget the newer work if the visit did not end as suspended.
+  if (isNewer) site.send({ 'cmi.core.exit': 'suspend' });
   const memory = new Map<string, string>();
   setProgressStorage({
     getItem: (key) => memory.get(key) ?? null,
     setItem(key, value) {
       memory.set(key, value);
       if (state === undefined) return;
-      if (work.edition !== undefined) work = { ...work, continued: EDITION };
+      work = markContinued(work);
       // The writer of the progress must finish first.
       queueMicrotask(report);
     },

@@ -36,6 +36,7 @@ function describeStatus(reported: Reported | null): string {
   if (reported === null) return 'The course site is not responding, so your score is not reported.';
   const { state, isBehind, isDone, score, leftOut } = reported;
   if (state === 'no-credit') return 'The course site says that this visit does not change your score.';
+  if (state === 'newer') return 'Your saved work comes from a newer package, so this visit is not saved.';
   if (state === 'saving') return 'Saving …';
   if (state === 'offline') return 'No connection. Keep this page open until your work has been sent.';
   if (state === 'refused') return 'The course site did not accept your last step. Trying again …';

@@ -55,7 +55,7 @@ async function startReporting(
   addEventListener('online', saver.retry);
   addEventListener('beforeunload', (event) => {
     const state = useReported.getState()?.state;
-    if (state !== 'saved' && state !== 'no-credit') event.preventDefault();
+    if (state !== 'saved' && state !== 'no-credit' && state !== 'newer') event.preventDefault();
   });
   const leave = (): void => {
     saver.flush();

@@ -1,8 +1,10 @@
 /** A package on a site with Moodle's habits says "saved" only when the site has the work. */
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { handIn } from '../../../../../test/support/grading.ts';
 import { addMoodleHabits } from '../../../../../test/support/moodle-habits.ts';
-import { handInsInLinks, joinPieces } from '../../../course/challenges/model/hand-in-link.ts';
+import { EDITION } from '../../../../core/scenario/edition.ts';
+import { handInHash, handInsInLinks, joinPieces } from '../../../course/challenges/model/hand-in-link.ts';
 import { player } from '../../../course/challenges/ui/student.ts';
 import { useReported } from '../../../course/path/ui/course-site.ts';
 import { setProgressStorage } from '../../../course/path/ui/stored.ts';
@@ -38,7 +40,7 @@ async function stateAfter(milliseconds = 0) {
   return useReported.getState().state;
 }
 
-async function visit(student = 's1', stored = site.stored) {
+async function visit(student = 's1', stored = site.stored, update = async (work) => work) {
   vi.clearAllTimers();
   const given = { ...stored, ...site.launch, 'cmi.core.student_id': student, 'cmi.interactions._count': '0' };
   const API = {
@@ -47,12 +49,7 @@ async function visit(student = 's1', stored = site.stored) {
     LMSSetValue: () => String(site.accepts),
   };
   addMoodleHabits(API, () => site.isUp, stored);
-  const saver = await reportTo(
-    connect({ API }),
-    [{ id: 'own-1', asks: null }],
-    async (work) => work,
-    'package',
-  );
+  const saver = await reportTo(connect({ API }), [{ id: 'own-1', asks: null }], update, 'package');
   await stateAfter();
   return saver;
 }
@@ -174,4 +171,33 @@ it('the work of a visit without credit does not reach a later visit through the 
   site.launch = {};
   await visit();
   expect(site.stored['cmi.suspend_data']).toBe('');
+});
+
+const link = handInHash(handIn('s1', true, { predictions: {} })).replace(/^.*\?/, '');
+const newerHandIn = handInHash({ ...handIn('s1', true, { predictions: {} }), version: 3 }).replace(
+  /^.*\?/,
+  '',
+);
+
+it.each([
+  `own-1:solved edition=${EDITION + 1}`,
+  `own-1:solved edition=8 continued=${EDITION + 1}`,
+  `own-1:solved ${newerHandIn}`,
+  `own-1:solved ${link.replace('hand-in=3', 'hand-in=4')}`,
+])('work from a newer version stays on the site as it is (%#)', async (text) => {
+  const before = { 'cmi.suspend_data': text, 'cmi.core.score.raw': '80' };
+  site.stored = { ...before };
+  const saver = await visit();
+  play();
+  saver.flush();
+  expect(await stateAfter()).toBe('newer');
+  expect(site.stored).toEqual({ ...before, 'cmi.core.exit': 'suspend' });
+  expect(browser.size).toBe(0);
+});
+
+it('work stays on the site as it is if its upgrade fails', async () => {
+  const before = { 'cmi.suspend_data': 'own-0:solved', 'cmi.core.score.raw': '100' };
+  site.stored = { ...before };
+  await expect(visit('s1', site.stored, () => Promise.reject(new Error('no replay')))).rejects.toThrow();
+  expect(site.stored).toEqual(before);
 });

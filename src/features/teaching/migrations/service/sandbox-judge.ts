@@ -13,9 +13,9 @@ import { accept, type Checked, refuse, show } from '../../../../core/scenario/pr
 import type { ScenarioCommand } from '../../../../core/scenario/types.ts';
 import { checkCommands } from '../../../../core/scenario/validate.ts';
 import type { RunReport } from '../../../../core/sim/report-types.ts';
-import type { Judgement } from '../model/grade.ts';
-import type { ReleasedHandIn } from '../model/hand-in.ts';
-import { findLiars } from './deceit.ts';
+import { failure, type Grade, type Judgement, UNPLAYED } from '../../../course/challenges/model/grade.ts';
+import { findLiars } from '../../../course/challenges/service/deceit.ts';
+import type { SandboxFile } from '../../../course/migrations/model/sandbox-hand-in.ts';
 
 /** An attempt with the report of its complete run. */
 interface PlayedAttempt {
@@ -43,7 +43,17 @@ const RULES: ReadonlyMap<string, Rules> = new Map([
   ['fork-with-two', { scenario: 'proving-ground', liars: 2, crashes: 0, judge: judgeFork }],
 ]);
 
-export async function judgeReleased({ handIn }: ReleasedHandIn): Promise<Checked<Judgement>> {
+/** @param id that of the challenge for which it is graded */
+export async function gradeSandboxFile(file: SandboxFile, id: string): Promise<Checked<Grade>> {
+  const { challenge, attempts } = file.handIn;
+  if (challenge !== id) return accept({ ...UNPLAYED, ...failure(`it is of version 1, for ${challenge}`) });
+  const judged = await judgeAttempts(file);
+  const commands = attempts.flatMap((attempt) => attempt.commands);
+  const course = commands.length === 0 ? '' : JSON.stringify(commands);
+  return judged.ok ? accept({ ...UNPLAYED, ...judged.value, course }) : judged;
+}
+
+async function judgeAttempts({ handIn }: SandboxFile): Promise<Checked<Judgement>> {
   const rules = RULES.get(handIn.challenge);
   const scenario = rules && findScenario(rules.scenario, known);
   if (!rules || !scenario)
@@ -165,8 +175,4 @@ function judgeConviction(
   if (proof === undefined) return failure('no correct replica holds evidence against the liar yet');
   const caveat = `version 1 cannot show that seed ${seed} and the answer are the student’s own`;
   return { solved: true, because: `R${liar} ${proof.because}; ${caveat}` };
-}
-
-export function failure(because: string): Judgement {
-  return { solved: false, because };
 }
