@@ -3,7 +3,7 @@
  * What is needed together is gathered in a few files; the bundler cuts the rest at each `import()`.
  */
 import { readFileSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, parse, resolve } from 'node:path';
 import { normalizePath } from 'vite';
 import { fromRoot } from '../run.mjs';
 import { featureBuilds } from './features.mjs';
@@ -68,16 +68,14 @@ export function separateSha512() {
   };
 }
 
-/** Home would have to carry the list of each screen's imports. These screens find theirs when they load. */
-const RARE_SCREENS =
-  /^(assign|custom|embed|figure|grade|manual|proof|quiz|situation|teach|unknown|workshop|write)-screen-/;
+/** Home would have to carry the list of each part's imports. These parts find theirs when they load. */
+const RARE_PARTS = /^((custom|embed|manual|unknown)-screen|message-menu|open-files|results|table)-/;
 
-/** So do the pages of the labs. */
-const LAB_PAGES = /^[a-z]+-page-/;
+/** So does all that a feature's `ui/index.ts` loads, unless it is one of these screens. */
+const COMMON_SCREENS = featureBuilds.flatMap(({ commonScreens = [] }) => commonScreens);
 
-/** So do these parts, which join a screen that is already open. */
-const RARE_PARTS =
-  /^(books|dispute-figure|fund|market-panel|message-menu|open-files|prices|proofs|results|table|vectors|worlds)-/;
+/** The names of these rare parts, once the build has met them. @type {string[]} */
+let rareFeatureParts = [];
 
 /** index.html loads these files, so no script needs to list them. */
 const ALWAYS_LOADED = /^(common|react|rolldown-runtime)-/;
@@ -90,7 +88,8 @@ const ALWAYS_LOADED = /^(common|react|rolldown-runtime)-/;
  * @param {{ hostType: 'html' | 'js' }} importer
  */
 export function selectPreloads(file, imports, { hostType }) {
-  if ([RARE_SCREENS, LAB_PAGES, RARE_PARTS].some((names) => names.test(basename(file)))) return [];
+  const name = basename(file);
+  if (RARE_PARTS.test(name) || rareFeatureParts.includes(name.replace(/-\w+\.js$/, ''))) return [];
   if (!imports.some((path) => basename(path).startsWith('react-'))) return [];
   return imports.filter((path) => hostType === 'html' || !ALWAYS_LOADED.test(basename(path)));
 }
@@ -103,7 +102,11 @@ export function codeSplitting() {
   let fileOf;
   /** @type {(id: string, graph: Graph) => string | null} */
   const name = (id, graph) => {
-    fileOf ??= createChunkGroups(graph);
+    if (fileOf === undefined) {
+      fileOf = createChunkGroups(graph);
+      const names = listFeatureParts(graph).map((part) => parse(part).name);
+      rareFeatureParts = names.filter((part) => !COMMON_SCREENS.includes(part));
+    }
     return fileOf(id);
   };
   return { includeDependenciesRecursively: false, groups: [{ name, debugName: 'files' }] };
@@ -176,11 +179,9 @@ function createSharedFiles(graph, threads) {
   const atOnce = (/** @type {readonly string[]} */ starts) => importedBy(graph, starts, () => false);
   const joined = [{ ...SANDBOX, name: 'sandbox' }, ...JOINED_SCREENS];
   const ofJoined = joined.map(({ page, workers }) => atOnce([...page, ...workers]));
-  const loadedBy = (/** @type {string} */ id) => graph.getModuleInfo(id)?.dynamicallyImportedIds ?? [];
-  const featureUis = graph.getModuleInfo(moduleId('src/app/routes/features.ts'))?.importedIds ?? [];
   const screens = [
-    ...loadedBy(moduleId('src/app/shell/app.tsx')),
-    ...featureUis.flatMap(loadedBy).filter((id) => id.endsWith('-screen.tsx')),
+    ...(graph.getModuleInfo(moduleId('src/app/shell/app.tsx'))?.dynamicallyImportedIds ?? []),
+    ...listFeatureParts(graph).filter((id) => id.endsWith('-screen.tsx')),
   ];
   const isOther = (/** @type {string} */ id) => !ofJoined.some((modules) => modules.has(id));
   const others = [...screens.filter(isOther).map((id) => [id]), ...OTHER_STARTS].map(atOnce);
@@ -194,6 +195,15 @@ function createSharedFiles(graph, threads) {
     if (!names.has(users)) names.set(users, `shared${names.size}`);
     return names.get(users) ?? null;
   };
+}
+
+/**
+ * The modules that the features' `ui/index.ts` load with `import()`.
+ * @param {Graph} graph
+ */
+function listFeatureParts(graph) {
+  const indexes = graph.getModuleInfo(moduleId('src/app/routes/features.ts'))?.importedIds ?? [];
+  return indexes.flatMap((id) => graph.getModuleInfo(id)?.dynamicallyImportedIds ?? []);
 }
 
 /**

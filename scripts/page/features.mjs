@@ -16,6 +16,8 @@ import { fromRoot } from '../run.mjs';
  * @property {Starts & { name: string, early: readonly string[] }} [joinedScreen] a screen whose modules are
  *   joined into a few files, as the sandbox's are; `early` are parts that most of its visits need at once
  * @property {readonly (readonly string[])[]} [otherStarts] visits that must not get these joined files
+ * @property {readonly string[]} [commonScreens] the names of the screens' files whose imports are worth
+ *   listing in every first visit
  * @property {{ hashes: readonly string[], script: string, styles: string }} [firstScreens] the addresses of
  *   which `index.html` holds a copy, and the files that show it
  */

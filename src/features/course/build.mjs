@@ -71,6 +71,7 @@ export const build = {
   ],
   joinedScreen: { ...LESSON, name: 'lesson-screen', early: INTRODUCTION.page },
   otherStarts: [['src/features/course/home/ui/home.tsx'], ['src/features/course/challenges/service.ts']],
+  commonScreens: ['home', 'learn-screen', 'lesson-screen', 'challenges-screen', 'challenge-screen'],
   firstScreens: {
     hashes: ['#/', `#/lesson/${INTRODUCTION.id}`],
     script: 'src/features/course/first-screen/ui/main.ts',
