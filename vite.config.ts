@@ -21,6 +21,7 @@ export default defineConfig({
   plugins: [
     react(),
     plainWhileDeveloping(),
+    withoutComments(),
     workersInOneBuild(),
     separateSha512(),
     textExcerpts(),
@@ -70,4 +71,9 @@ function plainWhileDeveloping(): Plugin {
         .replace(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, '')
         .replace(/<p class="from-disk">.*?<\/p>/s, ''),
   };
+}
+
+/** The comments in `index.html` are for developers, and every visit would load them. */
+function withoutComments(): Plugin {
+  return { name: 'without-comments', transformIndexHtml: (html) => html.replace(/\s*<!--.*?-->/gs, '') };
 }

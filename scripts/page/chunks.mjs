@@ -117,6 +117,11 @@ export function codeSplitting() {
  */
 const PARTS = /\/src\/app\/(format|parts|routes|store\/hooks|widgets|widgets\/fields)\/[^/?]+$/;
 
+/** The addresses of a feature, and the calls of its services, are as small and as widely used. */
+const FEATURE_PARTS = /\/(ui\/(calls|routes)|engine\/feature-calls)\.ts$/;
+
+const isSmall = (/** @type {string} */ id) => PARTS.test(id) || FEATURE_PARTS.test(id);
+
 /** The cards of labs and tools. Each is tiny, and Learn would otherwise need a request for each. */
 const CARDS =
   /\/(ui\/entry|(figures|proofs|situations|workshop)\/ui\/entries|(proofs|situations)\/ui\/protocols|(lab|protocol)-entries)\.tsx?$/;
@@ -146,7 +151,7 @@ function createChunkGroups(graph) {
   const joined = atOnce(...JOINED_SCREENS.flatMap(({ page, early }) => [...page, ...early]));
   const sharedFile = createSharedFiles(graph, [onPage, inWorkers]);
   const isPart = (/** @type {string} */ id) =>
-    [...atOnce(id)].every((used) => home.has(used) || (PARTS.test(used) && !inWorkers.has(used)));
+    [...atOnce(id)].every((used) => home.has(used) || (isSmall(used) && !inWorkers.has(used)));
   return (id) => {
     if (workers.has(id)) return null;
     if (id.startsWith('\0') || (home.has(id) && inWorkers.has(id))) return 'common';
@@ -158,7 +163,7 @@ function createChunkGroups(graph) {
     if (engine.has(id)) return /\/src\/(engine|session)\//.test(id) ? 'run' : 'engine';
     if (/\/node_modules\/(react|react-dom|scheduler)\//.test(id)) return 'react';
     if (home.has(id)) return 'page';
-    if (id.includes('/node_modules/lucide-react/') || (PARTS.test(id) && isPart(id)))
+    if (id.includes('/node_modules/lucide-react/') || (isSmall(id) && isPart(id)))
       return joined.has(id) || id.endsWith('.css') ? 'parts' : 'more-parts';
     if (homeProtocol.has(id)) return HOME_PROTOCOL;
     if (protocols.has(id) || id.includes('/node_modules/')) return null;

@@ -71,7 +71,8 @@ export const build = {
   ],
   joinedScreen: { ...LESSON, name: 'lesson-screen', early: INTRODUCTION.page },
   otherStarts: [['src/features/course/home/ui/home.tsx'], ['src/features/course/challenges/service.ts']],
-  commonScreens: ['home', 'learn-screen', 'lesson-screen', 'challenges-screen', 'challenge-screen'],
+  // Embeds and SCORM packages show these, and preload nothing.
+  commonScreens: ['lesson-screen', 'challenge-screen'],
   firstScreens: {
     hashes: ['#/', `#/lesson/${INTRODUCTION.id}`],
     script: 'src/features/course/first-screen/ui/main.ts',
