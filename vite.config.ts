@@ -52,8 +52,8 @@ export default defineConfig({
       output: { codeSplitting: codeSplitting(), hashCharacters: 'hex' },
     },
     reportCompressedSize: false,
-    // The file with all lessons is over Vite's 500 kB. scripts/size.mjs limits what a visit loads.
-    chunkSizeWarningLimit: 1000,
+    // The lessons and the decoders are over Vite's 500 kB. scripts/size.mjs limits what a visit loads.
+    chunkSizeWarningLimit: 1500,
   },
   server: { host: '127.0.0.1' },
 });

@@ -92,7 +92,15 @@ export const IMPORT_TABLE = [
   {
     files: 'core/scenario',
     imports: ['core/kernel', 'core/sim (types)'],
-    packages: ['valibot', '@valibot/to-json-schema', 'papaparse', 'jsonc-parser', 'fflate'],
+    packages: [
+      'valibot',
+      '@valibot/to-json-schema',
+      'papaparse',
+      'jsonc-parser',
+      'fflate',
+      'jschardet',
+      '@exodus/bytes',
+    ],
   },
   { files: 'core/run', imports: ['core'], packages: [] },
   { files: 'protocols/registry.ts', imports: ['protocols/*/pack.ts'], packages: [], alone: true },
@@ -185,7 +193,7 @@ export const IMPORT_TABLE = [
   {
     files: 'features',
     imports: [...ENGINE_IMPORTS, 'protocols/kit', 'protocols/pack.ts (types)'],
-    packages: ['valibot', 'birpc', 'read-excel-file'],
+    packages: ['valibot', 'birpc', 'read-excel-file', '@exodus/bytes'],
   },
   {
     files: 'engine',

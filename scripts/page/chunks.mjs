@@ -162,6 +162,7 @@ function createChunkGroups(graph) {
     if (run.has(id) && onPage.has(id)) return 'engine';
     if (engine.has(id)) return /\/src\/(engine|session)\//.test(id) ? 'run' : 'engine';
     if (/\/node_modules\/(react|react-dom|scheduler)\//.test(id)) return 'react';
+    if (/\/node_modules\/(jschardet|@exodus\/bytes)\//.test(id)) return 'decoders';
     if (home.has(id)) return 'page';
     if (id.includes('/node_modules/lucide-react/') || (isSmall(id) && isPart(id)))
       return joined.has(id) || id.endsWith('.css') ? 'parts' : 'more-parts';

@@ -20,7 +20,7 @@ export function classicScripts() {
       // A deferred script runs after the modules above it.
       handler: () => [{ tag: 'script', attrs: { defer: true, src: './start.js' }, injectTo: 'body' }],
     },
-    async writeBundle({ dir = '' }) {
+    async writeBundle({ dir = '' }, bundle) {
       const html = readFileSync(join(dir, 'index.html'), 'utf8');
       const modules = [...html.matchAll(/<script type="module"[^>]* src="[^"]*?([^/"]+\/[^/"]+)"/g)];
       const paths = modules.map(([, path = '']) => path);
@@ -28,6 +28,7 @@ export function classicScripts() {
       const code = await bundlePage(
         paths.map((path) => join(dir, path)),
         sheets.map(([, name]) => `./${name}`),
+        await decodersOnDemand(dir, bundle),
       );
       const digest = createHash('sha256').update(code).digest('hex').slice(0, 8);
       const path = posix.join(posix.dirname(paths[0] ?? ''), `classic-${digest}.js`);
@@ -57,8 +58,9 @@ function starter(path) {
  * Joins the built modules. Each part still starts when it is first needed, and adds its style sheets then.
  * @param {readonly string[]} modules that the page starts with
  * @param {readonly string[]} sheets that it starts with
+ * @param {import('rolldown').Plugin} decoders
  */
-async function bundlePage(modules, sheets) {
+async function bundlePage(modules, sheets, decoders) {
   const folder = dirname(modules[0] ?? '');
   const styles = readdirSync(folder)
     .filter((name) => name.endsWith('.css'))
@@ -83,9 +85,41 @@ async function bundlePage(modules, sheets) {
   };
   const define = { 'import.meta.url': 'scriptAddress', 'import.meta.resolve': 'undefined' };
   return classic(
-    { input: 'page', plugins: [joined, withoutCodeEditor, textsOnce(folder)], transform: { define } },
-    intro,
+    {
+      input: 'page',
+      plugins: [joined, decoders, withoutCodeEditor, textsOnce(folder)],
+      transform: { define },
+    },
+    { intro },
   );
+}
+
+/**
+ * The decoders of text files are half as large as the rest of the page. So they get a script of their own,
+ * which is fetched before the first part that needs it.
+ * @param {string} dir
+ * @param {import('rolldown').OutputBundle} bundle
+ * @returns {Promise<import('rolldown').Plugin>}
+ */
+async function decodersOnDemand(dir, bundle) {
+  const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+  const decoders = chunks.find(({ name }) => name === 'decoders');
+  if (decoders === undefined) throw new Error('expected a file with the decoders, found none');
+  const name = basename(decoders.fileName);
+  const code = await classic({ input: join(dir, decoders.fileName) }, { name: 'decoders' });
+  writeFileSync(join(dir, dirname(decoders.fileName), `classic-${name}`), code);
+  const users = new Set([decoders.fileName]);
+  for (const used of users)
+    for (const { fileName, imports } of chunks) if (imports.includes(used)) users.add(fileName);
+  const imports = [...users].map((path) => `import(\`./${basename(path)}\`)`);
+  const fetched = `new Promise((onload, onerror) => self.decoders ? onload() : document.head.append(Object.assign(
+    document.createElement('script'), { src: new URL('classic-${name}', scriptAddress), onload, onerror })))`;
+  return {
+    name: 'decoders-on-demand',
+    load: (id) => (basename(id) === name ? `export const { ${decoders.exports} } = self.decoders;` : null),
+    transform: (part) =>
+      imports.reduce((all, one) => all.replaceAll(one, `${fetched}.then(() => ${one})`), part),
+  };
 }
 
 /**
@@ -120,10 +154,18 @@ function textsOnce(folder) {
   };
 }
 
-/** @param {import('rolldown').InputOptions} options */
-export async function classic(options, intro = '') {
+/**
+ * @param {import('rolldown').InputOptions} options
+ * @param {import('rolldown').OutputOptions} [format]
+ */
+export async function classic(options, format = {}) {
   const build = await rolldown({ platform: 'browser', logLevel: 'warn', ...options });
-  const { output } = await build.generate({ format: 'iife', codeSplitting: false, minify: true, intro });
+  const { output } = await build.generate({
+    format: 'iife',
+    codeSplitting: false,
+    minify: true,
+    ...format,
+  });
   await build.close();
   return output[0].code;
 }

@@ -5,6 +5,7 @@ import { availableParallelism } from 'node:os';
 import { isMistake } from '../assembly/custom/watch.ts';
 import { known } from '../assembly/known.ts';
 import { runScenario } from '../assembly/run.ts';
+import { isUnicode } from '../core/scenario/formats/encodings.ts';
 import { decodeText, detectEncoding } from '../core/scenario/formats/text-of.ts';
 import type { Checked } from '../core/scenario/problem.ts';
 import type { Known } from '../core/scenario/types.ts';
@@ -105,8 +106,9 @@ function visible(text: string): string {
 function readText(path: string, maxBytes: number): Checked<string> {
   const bytes = readBytes(path, maxBytes);
   if (!bytes.ok) return { ok: false, problem: bytes.problem };
-  const text = decodeText(bytes.value);
-  if (text.ok && detectEncoding(bytes.value) === 'windows-1252')
+  const encoding = detectEncoding(bytes.value);
+  const text = decodeText(bytes.value, encoding);
+  if (text.ok && !isUnicode(encoding))
     process.stderr.write(visible(`${path}: not in UTF-8, read as Windows-1252\n`));
   return text;
 }

@@ -2,8 +2,9 @@
  * Recognises an opened file by its content: a scenario or session, or rows. The engine checks the content
  * itself.
  */
+
+import { isUnicode } from '../../../core/scenario/formats/encodings.ts';
 import { firstCharacter, readJson } from '../../../core/scenario/formats/json.ts';
-import { decodeText, detectEncoding } from '../../../core/scenario/formats/text-of.ts';
 
 export type UserFile =
   | {
@@ -47,15 +48,12 @@ export async function readUserText(
     };
   }
   try {
+    const { decodeText, detectEncoding } = await import('../../../core/scenario/formats/text-of.ts');
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const text = decodeText(bytes);
+    const encoding = detectEncoding(bytes);
+    const text = decodeText(bytes, encoding);
     if (!text.ok) return { kind: 'problem', text: `${file.name}: ${text.problem}.` };
-    return {
-      kind: 'rows',
-      name: file.name,
-      text: text.value,
-      isGuess: detectEncoding(bytes) === 'windows-1252',
-    };
+    return { kind: 'rows', name: file.name, text: text.value, isGuess: !isUnicode(encoding) };
   } catch {
     return {
       kind: 'problem',

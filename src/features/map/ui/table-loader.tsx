@@ -3,7 +3,6 @@ import { useState } from 'react';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Alert } from '../../../app/widgets/alert.tsx';
 import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
-import { decodeText } from '../../../core/scenario/formats/text-of.ts';
 import { type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { type DelayChoices, type DelayFile, readDelayFile, tableLimits } from '../model/delay-table.ts';
 import type { Placement } from '../model/placement.ts';
@@ -131,6 +130,10 @@ function NoticeItem({ kind, about }: TableNotice) {
 async function readFileText(file: File): Promise<Checked<string>> {
   if (file.size > tableLimits.bytes)
     return refuse(`expected at most ${tableLimits.bytes} bytes, found ${file.size}`);
-  const bytes = await file.arrayBuffer().catch(() => null);
-  return bytes === null ? refuse('the browser could not read it') : decodeText(new Uint8Array(bytes));
+  try {
+    const { decodeText } = await import('../../../core/scenario/formats/text-of.ts');
+    return decodeText(new Uint8Array(await file.arrayBuffer()));
+  } catch {
+    return refuse('the browser could not read it');
+  }
 }

@@ -8,7 +8,8 @@ import { readClassList } from '../grading/model/class/class-list.ts';
 import { getFinder } from '../grading/model/class/finder.ts';
 import { buildRows } from '../grading/model/rows.ts';
 import { parseItems } from '../grading/model/sources/files.ts';
-import { NO_INPUTS, withFiles } from '../grading/ui/inputs.ts';
+import { withFiles } from '../grading/ui/add-files.ts';
+import { NO_INPUTS } from '../grading/ui/inputs.ts';
 
 const handIn = (name: string) => ({
   version: 2,

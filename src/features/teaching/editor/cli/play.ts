@@ -99,7 +99,7 @@ async function parseOptions(cli: Cli, given: Arguments): Promise<Checked<Options
   const options = { variation: { replicas: replicas ?? undefined, seed: seed ?? undefined }, search };
   if (flag === undefined || flag === '--seed') return accept({ ...options, names: null });
   const path = given.value('--class');
-  const list = path === null ? accept(null) : await readList(cli, given, path, []);
+  const list = path === null ? accept(null) : await readList(cli, given, path);
   if (!list.ok) return list;
   const listed = namesToTry(list.value?.students ?? []);
   const count = seeds ?? listed.length;

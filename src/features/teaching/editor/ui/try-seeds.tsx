@@ -20,7 +20,7 @@ import {
   seedWarnings,
   turnsToCopy,
 } from '../../../course/challenges/model/seed-trial.ts';
-import { type ClassList, readClassList } from '../../grading/model/class/class-list.ts';
+import type { ClassList } from '../../grading/model/class/class-list.ts';
 import { limits, sizeLimit } from '../../grading/model/limits.ts';
 import { isWorkbook, readWorkbook } from '../../grading/service/workbook.ts';
 import { editorCalls } from './calls.ts';
@@ -140,6 +140,7 @@ async function readNames(file: File): Promise<Checked<readonly string[]>> {
 
 async function readClassListFile(file: File): Promise<Checked<ClassList>> {
   if (file.size > limits.tableBytes) return refuse(sizeLimit('a table', limits.tableBytes).problem);
+  const { readClassList } = await import('../../grading/model/class/class-list.ts');
   const bytes = new Uint8Array(await file.arrayBuffer());
   const content = isWorkbook(bytes) ? await readWorkbook(bytes) : accept(bytes);
   return content.ok ? readClassList(content.value) : content;

@@ -2,10 +2,10 @@
 
 import type { Arguments, Flag } from '../../../../cli/arguments.ts';
 import type { Cli } from '../../../../cli/cli.ts';
+import { ENCODINGS } from '../../../../core/scenario/formats/encodings.ts';
 import { readNumber } from '../../../../core/scenario/formats/numbers.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../../../core/scenario/problem.ts';
 import { type ClassList, readClassList } from '../model/class/class-list.ts';
-import { ENCODINGS, typedWords } from '../model/class/encodings.ts';
 import { exactKey } from '../model/class/spelling.ts';
 import { type Decision, readDecisions, resolveDecisions } from '../model/decisions.ts';
 import { NEW_COLUMN } from '../model/gradebook/column.ts';
@@ -105,7 +105,7 @@ export async function readClass(
   if (missing !== 'keep' && missing !== 'zero')
     return refuse(`expected keep or zero, found ${show(missing)}, at --missing`);
   const path = given.value('--class') ?? given.value('--gradebook');
-  const list = path === null ? accept(null) : await readList(cli, given, path, found);
+  const list = path === null ? accept(null) : await readList(cli, given, path);
   if (!list.ok) return list;
   const column = parseColumns(given, '--column', list.value?.headings ?? []);
   if (!column.ok) return column;
@@ -157,20 +157,14 @@ function flagProblem(given: Arguments): string | null {
   return `expected one of ${ENCODINGS.join(', ')}, found ${show(encoding)}, at --encoding`;
 }
 
-/** @param found its names help to tell the list's encoding */
-export async function readList(
-  cli: Cli,
-  given: Arguments,
-  path: string,
-  found: readonly Submission[],
-): Promise<Checked<ClassList>> {
+export async function readList(cli: Cli, given: Arguments, path: string): Promise<Checked<ClassList>> {
   const refuseInFile = ({ problem }: { problem: string }) => refuse(inFile(problem, path));
   const bytes = readUpTo(cli, path, sizeLimit('a table', limits.tableBytes), 'a class list');
   if (!bytes.ok) return refuseInFile(bytes);
   const file = isWorkbook(bytes.value) ? await readWorkbook(bytes.value) : bytes;
   if (!file.ok) return refuseInFile(file);
-  const [encoding, typed] = [given.value('--encoding')?.toLowerCase(), typedWords(found)];
-  const detected = readClassList(file.value, { encoding }, typed);
+  const encoding = given.value('--encoding')?.toLowerCase();
+  const detected = readClassList(file.value, { encoding });
   const headings = detected.ok ? detected.value.headings : [];
   const [names, ids] = [
     parseColumns(given, '--name-columns', headings),
@@ -180,7 +174,7 @@ export async function readList(
   if (!ids.ok) return ids;
   const list =
     names.value || ids.value
-      ? readClassList(file.value, { encoding, names: names.value, ids: ids.value }, typed)
+      ? readClassList(file.value, { encoding, names: names.value, ids: ids.value })
       : detected;
   return list.ok ? list : refuseInFile(list);
 }

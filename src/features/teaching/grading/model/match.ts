@@ -8,7 +8,7 @@ import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { hasOwnSeed, seedOfName } from '../../../course/challenges/model/seed.ts';
 import type { Exercise } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
-import { type Finder, getFinder, isSimilar } from './class/finder.ts';
+import { type Finder, findMisread, getFinder, isSimilar } from './class/finder.ts';
 import { findSenders, findSendersByName, findTeam, isUnknownFolder } from './class/senders.ts';
 import type { Graded } from './row.ts';
 import type { Sender } from './sources/sender.ts';
@@ -93,7 +93,8 @@ function matchStudent(
   const both = senders.filter((student) => namedSet.has(student));
   if (both.length === 1) return createMatch(both);
   if (second !== undefined) return doubtful([...senders, ...named], SEVERAL);
-  const isOwn = named.length === 0 && (isScorm || meant.length === 0 || isSimilar(name, sender));
+  const isMisread = meant.length === 1 && findMisread(name, [sender]).length === 1;
+  const isOwn = named.length === 0 && (isScorm || meant.length === 0 || isMisread || isSimilar(name, sender));
   if (isOwn) return createMatch(senders, COUNTS_FOR_SENDER);
   return doubtful([sender, ...meant], `sent by ${sender.name}`);
 }

@@ -1,4 +1,5 @@
 /** The sentences that sum up a class, for the page and the command line. */
+import { isUnicode } from '../../../../core/scenario/formats/encodings.ts';
 import { formatCount, groupDigits, joinWithAnd } from '../../../../core/text/names.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { latenessNotes } from './lateness.ts';
@@ -51,7 +52,7 @@ export function itemsWords(count: number): string {
 export function classListWords({ students, site, headings, columns, encoding }: ClassList): string {
   const quoteHeadings = (indexes: readonly number[]): string =>
     joinWithAnd(indexes.map((at) => `“${headings[at] ?? `column ${at + 1}`}”`)) || 'no column';
-  const guessed = encoding === null || encoding.startsWith('utf') ? '' : ` The file was read as ${encoding}.`;
+  const guessed = encoding === null || isUnicode(encoding) ? '' : ` The file was read as ${encoding}.`;
   const names = quoteHeadings(columns.names.map(({ at }) => at));
   const from = site === null ? '' : ` from ${site}`;
   const used = `Names are read from ${names}, and ids from ${quoteHeadings(columns.ids)}.`;
@@ -61,6 +62,25 @@ export function classListWords({ students, site, headings, columns, encoding }: 
 export function studentWords({ name, id, ids, lines }: Student): string {
   const key = id || (ids[0] ?? `line ${lines[0]}`);
   return key === name ? name : `${name} (${key})`;
+}
+
+/**
+ * Null unless the list's encoding was guessed and a name has found no student.
+ * @param how the way to choose an encoding, such as "with --encoding"
+ */
+export function guessedEncodingWords(
+  rows: readonly GradeRow[],
+  list: ClassList | null,
+  how: string,
+): string | null {
+  if (!list?.isGuess) return null;
+  const unmatched = rows.filter(({ outcome, student }) => outcome === 'needs a look' && student === null);
+  const names = new Set(unmatched.flatMap(({ name, sender }) => name || sender || []));
+  if (names.size === 0) return null;
+  return (
+    `No student was found for ${listSome([...names].map((name) => `“${name}”`))}. The class list is not in ` +
+    `Unicode, and its encoding was guessed to be ${list.encoding}. If its names look wrong, choose another ${how}.`
+  );
 }
 
 /** Null if every hand-in has found its challenge. */

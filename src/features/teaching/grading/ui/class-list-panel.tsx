@@ -3,10 +3,10 @@
 import { Button } from '../../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../../app/widgets/fields/checkbox.tsx';
 import { Select } from '../../../../app/widgets/fields/select.tsx';
+import { ENCODINGS, isUnicode } from '../../../../core/scenario/formats/encodings.ts';
 import type { Checked } from '../../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import type { ClassList, ClassListChoices } from '../model/class/class-list.ts';
-import { ENCODINGS } from '../model/class/encodings.ts';
 import { onOneLine } from '../model/reports.ts';
 import { classListWords, studentWords } from '../model/summary.ts';
 import type { ChangeInputs } from './use-grading.ts';
@@ -20,14 +20,14 @@ interface PanelProps {
 const SAMPLE_STUDENTS = 3;
 
 export function ClassListPanel({ name, list, change }: PanelProps) {
-  const choose = (choices: ClassListChoices | null): void =>
-    change((before) => ({
-      ...before,
-      list: before.list && {
-        ...before.list,
-        choices: choices === null ? {} : { ...before.list.choices, ...choices },
-      },
-    }));
+  const choose = (changed: ClassListChoices | null): void =>
+    change(async (before) => {
+      if (before.list === null) return before;
+      const { readClassList } = await import('../model/class/class-list.ts');
+      const choices = changed === null ? {} : { ...before.list.choices, ...changed };
+      const content = readClassList(before.list.file, choices);
+      return { ...before, list: { ...before.list, choices, content } };
+    });
   return (
     <details className="grading-list">
       <summary>
@@ -70,12 +70,12 @@ function Columns({
           ))}
         </fieldset>
       ))}
-      {encoding !== null && !encoding.startsWith('utf') && (
+      {encoding !== null && !isUnicode(encoding) && (
         <label>
           Encoding{' '}
           <Select
             value={encoding}
-            options={ENCODINGS.filter((other) => !other.startsWith('utf')).map((other) => [other, other])}
+            options={ENCODINGS.filter((other) => !isUnicode(other)).map((other) => [other, other])}
             onChange={(chosen) => choose({ encoding: chosen })}
           />
         </label>

@@ -1,18 +1,16 @@
 /** The screen for grading: it takes hand-ins, an assignment and a class list, and shows what came of them. */
 
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { redirect } from '../../../../app/routes/mistake.ts';
 import { useHash, usePath } from '../../../../app/routes/use-route.ts';
 import { Alert } from '../../../../app/widgets/alert.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { FileButton } from '../../../../app/widgets/fields/file-button.tsx';
+import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
 import { formatCount, groupDigits } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import { InstallLink, ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
-import { readClassList } from '../model/class/class-list.ts';
-import { typedWords } from '../model/class/encodings.ts';
-import { EXAMPLE_CHALLENGE, EXAMPLE_LIST, exampleClass } from '../model/example.ts';
 import { replayableGame } from '../model/spread.ts';
 import { itemsWords } from '../model/summary.ts';
 import { AssignedChoice } from './assigned-choice.tsx';
@@ -21,10 +19,11 @@ import { type DroppedFile, useDrop } from './drop.ts';
 import { GradingUpdate } from './grading-update.tsx';
 import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
 import { HomeworkKey, Replay, RoundReplay } from './replay.tsx';
-import { Results } from './results.tsx';
 import { GRADE } from './table.tsx';
 import { type GradingProgress, useGrading } from './use-grading.ts';
 import './grade.css';
+
+const Results = lazyPart(() => import('./results.tsx'), 'Results');
 
 export function GradeScreen() {
   return (
@@ -40,10 +39,7 @@ function GradeView() {
   usePath(['example', 'hand-in', 'key', 'show']);
   const { inputs, assignment, progress, all, add, change } = useGrading();
   const isOver = useDrop(add);
-  const list = useMemo(
-    () => inputs.list && readClassList(inputs.list.file, inputs.list.choices, typedWords(inputs.found)),
-    [inputs.list, inputs.found],
-  );
+  const list = inputs.list?.content ?? null;
   const query = new URLSearchParams(hash.split('?')[1]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an address is taken once.
   useEffect(() => {
@@ -171,9 +167,12 @@ function ProgressBar({ task, done, total, toggle }: GradingProgress & { readonly
   );
 }
 
-function example(): Inputs {
+async function example(): Promise<Inputs> {
+  const { readClassList } = await import('../model/class/class-list.ts');
+  const { EXAMPLE_CHALLENGE, EXAMPLE_LIST, exampleClass } = await import('../model/example.ts');
   const assignment = { challenges: challenges.filter(({ id }) => id === EXAMPLE_CHALLENGE), isSet: true };
-  const list = { name: 'example.csv', file: new TextEncoder().encode(EXAMPLE_LIST), choices: {} };
+  const file = new TextEncoder().encode(EXAMPLE_LIST);
+  const list = { name: 'example.csv', file, choices: {}, content: readClassList(file) };
   return {
     ...NO_INPUTS,
     found: assignment.challenges.flatMap(exampleClass),

@@ -16,7 +16,12 @@ import { buildGradebook, createPointsOf, listItems } from '../model/gradebook/gr
 import type { Graded } from '../model/row.ts';
 import { buildRows } from '../model/rows.ts';
 import { groupSolutions } from '../model/spread.ts';
-import { formatInputCounts, formatSummary, unknownChallengeWords } from '../model/summary.ts';
+import {
+  formatInputCounts,
+  formatSummary,
+  guessedEncodingWords,
+  unknownChallengeWords,
+} from '../model/summary.ts';
 import { Doubts } from './doubts.tsx';
 import { GradebookPanel } from './gradebook-panel.tsx';
 import type { Inputs } from './inputs.ts';
@@ -51,6 +56,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
     [rows, list, assignment, points, columns, missing],
   );
   const unknown = unknownChallengeWords(all);
+  const guess = guessedEncodingWords(rows, list, 'under Change, beside the list’s name');
   const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
   return (
     <>
@@ -66,6 +72,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
         />
       </section>
       {unknown !== null && <p className="problem">{unknown}</p>}
+      {guess !== null && <p className="problem">{guess}</p>}
       {resolved.problems.length > 0 && (
         <p className="problem">{resolved.problems.slice(0, 5).map(wholeSentence).join(' ')}</p>
       )}

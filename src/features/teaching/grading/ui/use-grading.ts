@@ -13,7 +13,7 @@ import type { Submission } from '../model/sources/submission.ts';
 import { type Replayer, replaySubmission } from '../service/replay.ts';
 import { gradingCalls } from './calls.ts';
 import type { DroppedFile } from './drop.ts';
-import { hasUnsavedDecisions, type Inputs, NO_INPUTS, withFiles } from './inputs.ts';
+import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
 
 let latestInputs: Promise<Inputs> = Promise.resolve(NO_INPUTS);
 const grades = new WeakMap<
@@ -68,6 +68,7 @@ export function useGrading() {
       setRead(0);
       resume();
       try {
+        const { withFiles } = await import('./add-files.ts');
         return await withFiles(before, await files, engine, onRead);
       } finally {
         setRead(null);

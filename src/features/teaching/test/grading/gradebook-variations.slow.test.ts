@@ -11,7 +11,8 @@ import { judge } from '../../../course/challenges/service/judge.ts';
 import { readClassList } from '../../grading/model/class/class-list.ts';
 import { buildGradebook } from '../../grading/model/gradebook/gradebook.ts';
 import { buildRows } from '../../grading/model/rows.ts';
-import { NO_INPUTS, withFiles } from '../../grading/ui/inputs.ts';
+import { withFiles } from '../../grading/ui/add-files.ts';
+import { NO_INPUTS } from '../../grading/ui/inputs.ts';
 
 const RUNS = Number(process.env.RUNS ?? 25);
 

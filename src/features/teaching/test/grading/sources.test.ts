@@ -7,7 +7,8 @@ import { splitIntoPieces } from '../../../course/challenges/model/hand-in-link.t
 import { parseItems } from '../../grading/model/sources/files.ts';
 import { senderOfPath } from '../../grading/model/sources/sender.ts';
 import { collectHandIns } from '../../grading/service/collect.ts';
-import { NO_INPUTS, withFiles } from '../../grading/ui/inputs.ts';
+import { withFiles } from '../../grading/ui/add-files.ts';
+import { NO_INPUTS } from '../../grading/ui/inputs.ts';
 
 const found = (name: string, content: string | Uint8Array) =>
   collectHandIns(parseItems(name, accept(bytesOf(content))));

@@ -2,8 +2,11 @@
  * Reads a list of students as spreadsheets and course sites save it. A file that is none makes no students.
  */
 
+import { legacyHookDecode } from '@exodus/bytes/encoding.js';
 import * as v from 'valibot';
+import { ALL_ENCODINGS, isUnicode } from '../../../../../core/scenario/formats/encodings.ts';
 import { isJson, readJson } from '../../../../../core/scenario/formats/json.ts';
+import { detectEncoding } from '../../../../../core/scenario/formats/text-of.ts';
 import type { TextRow } from '../../../../../core/scenario/formats/text-table.ts';
 import { isZip } from '../../../../../core/scenario/formats/zip.ts';
 import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
@@ -11,7 +14,6 @@ import { kindOfText } from '../../../../course/path/model/custom-file.ts';
 import { limits } from '../limits.ts';
 import type { CourseSiteName } from '../sources/sender.ts';
 import { type ClassColumns, chosenNames, detectColumns, nameVariants } from './columns.ts';
-import { decode, guessEncoding } from './encodings.ts';
 import { isKnownHeading } from './headings.ts';
 import { flattenCells } from './records.ts';
 import { detectSite, withoutSiteRows } from './sites.ts';
@@ -27,6 +29,8 @@ export interface Student {
   readonly id: string;
   /** The name as it may be typed: "Ada Lovelace" for "Lovelace, Ada". */
   readonly spellings: readonly string[];
+  /** The name has letters that are wrong if the list's encoding was guessed wrongly. */
+  readonly isNameGuessed?: true;
   /** Its lines in the list. A student may be listed twice. */
   readonly lines: readonly number[];
   /** The cells of each of these lines. */
@@ -58,8 +62,10 @@ export interface ClassList {
   readonly headerLine: number | null;
   /** Null for a workbook. */
   readonly encoding: string | null;
-  /** It begins with the byte order mark of UTF-8. */
-  readonly hasMark?: boolean;
+  /** The encoding is not Unicode, and the teacher has not chosen it. */
+  readonly isGuess?: boolean;
+  /** The file that `text` was decoded from. */
+  readonly bytes?: Uint8Array;
 }
 
 /** A text file, or the sheets of a workbook as text with tabs. */
@@ -72,12 +78,7 @@ export interface ClassListChoices {
   readonly encoding?: string | undefined;
 }
 
-/** @param typedWords see {@link guessEncoding} */
-export function readClassList(
-  file: ClassFile,
-  choices: ClassListChoices = {},
-  typedWords: ReadonlySet<string> = new Set(),
-): Checked<ClassList> {
+export function readClassList(file: ClassFile, choices: ClassListChoices = {}): Checked<ClassList> {
   if (!(file instanceof Uint8Array)) {
     const lists = file.map((sheet) => ofSheet(sheet, choices));
     return (
@@ -88,12 +89,20 @@ export function readClassList(
       refuse(NO_STUDENTS)
     );
   }
-  const encoding = choices.encoding ?? guessEncoding(file, typedWords);
-  const text = decode(file, encoding);
+  const encoding = choices.encoding ?? detectEncoding(file, ALL_ENCODINGS);
+  const text = legacyHookDecode(file, encoding);
   const other = otherKind(file, text);
   if (other !== null) return refuse(`expected ${READABLE_EXPORT}, found ${other}`);
-  const list = isJson(text) ? ofSubmission(text) : ofText(text, encoding, choices);
-  return list.ok ? accept({ ...list.value, hasMark: file[0] === 0xef && file[1] === 0xbb }) : list;
+  if (isJson(text)) return ofSubmission(text);
+  const list = ofText(text, encoding, choices);
+  if (!list.ok) return list;
+  const isGuess = choices.encoding === undefined && !isUnicode(encoding);
+  const students = isGuess ? list.value.students.map(markGuessedName) : list.value.students;
+  return accept({ ...list.value, students, isGuess, bytes: file });
+}
+
+function markGuessedName(student: Student): Student {
+  return /\P{ASCII}/u.test(student.spellings.join()) ? { ...student, isNameGuessed: true } : student;
 }
 
 /** Saved decisions may name a student without an id by the number of the row. */
@@ -120,7 +129,7 @@ function otherKind(bytes: Uint8Array, text: string): string | null {
     return 'an old Excel file, or one with a password';
   if (text.startsWith('%PDF')) return 'a PDF';
   // Some programs of DOS end a text with the character 26.
-  if (/[^\P{Cc}\s\u0080-\u009f]./u.test(text.slice(0, 10_000))) return 'a file that is no text';
+  if (/\0|[^\P{Cc}\s\u0080-\u009f]./u.test(text.slice(0, 10_000))) return 'a file that is no text';
   if (/^\s*(<(!doctype|\?xml|html|table|head|body|meta|svg|results)|\{\\rtf)/i.test(text))
     return 'a page or a document with markup';
   const kind = kindOfText(text);

@@ -4,7 +4,9 @@ import type { Student } from './class-list.ts';
 import {
   accentedWords,
   exactKey,
+  guessedWords,
   hasOtherAccents,
+  mayBeMisread,
   plainWords,
   withoutAccents,
   withUmlautsSpelt,
@@ -68,6 +70,9 @@ const COMPARISONS: readonly Comparison[] = [
 /** The first comparison in which the order of the names makes no difference. */
 const ANY_ORDER = 2;
 
+/** The first comparison that ignores accents. */
+const WITHOUT_ACCENTS = 3;
+
 function rotations(words: readonly string[]): readonly string[] {
   return words.slice(0, MAX_WORDS).map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(''));
 }
@@ -82,13 +87,17 @@ function createFinder(students: readonly Student[]): Finder {
     ...student.ids.map(joinWords),
     ...logins(student),
   ]);
+  const guessed = students.filter(({ isNameGuessed }) => isNameGuessed);
   return {
     find(text, order) {
-      for (const { keyOf, lookUp } of indexes.slice(order === undefined ? 0 : ANY_ORDER)) {
+      for (const [at, { keyOf, lookUp }] of indexes.entries()) {
+        if (order !== undefined && at < ANY_ORDER) continue;
         const found = lookUp(keyOf(text)).filter(
           ({ spellings }) => !hasOtherAccents(text, spellings.join(' ')),
         );
-        if (found.length > 0) return found;
+        if (found.length === 0) continue;
+        // A loose match counts only if no other encoding could make it another student's name.
+        return at < WITHOUT_ACCENTS ? found : [...new Set([...found, ...findMisread(text, guessed)])];
       }
       return [];
     },
@@ -99,7 +108,8 @@ function createFinder(students: readonly Student[]): Finder {
         .filter(({ length }) => length > 0)
         .sort((a, b) => a.length - b.length);
       const candidates = new Set([...rarest.slice(0, MAX_COMPARED), ...second.slice(0, MAX_COMPARED)]);
-      return [...candidates].filter((student) => isSimilar(text, student));
+      const similar = [...candidates].filter((student) => isSimilar(text, student));
+      return [...new Set([...similar, ...findMisread(text, guessed)])];
     },
     bySiteId: indexBy(students, ({ siteId = '' }) => [siteId]),
   };
@@ -107,6 +117,19 @@ function createFinder(students: readonly Student[]): Finder {
 
 /** A large class has many students with one word in their names. */
 const MAX_COMPARED = 100;
+
+/** The students whose whole name the text may have, if the list is in another encoding than was guessed. */
+export function findMisread(text: string, students: readonly Student[]): readonly Student[] {
+  const typed = accentedWords(text).slice(0, 2 * MAX_WORDS);
+  const isTyped = (listed: string): boolean => typed.some((word) => mayBeMisread(word, listed));
+  const found: Student[] = [];
+  for (const student of students) {
+    if (student.isNameGuessed && student.spellings.some((name) => guessedWords(name).every(isTyped)))
+      found.push(student);
+    if (found.length === MAX_COMPARED) break;
+  }
+  return found;
+}
 
 /** True if the text has the student's id or likely login, or if one of the two names is part of the other. */
 export function isSimilar(text: string, student: Student): boolean {

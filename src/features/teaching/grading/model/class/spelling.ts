@@ -54,3 +54,22 @@ export function hasOtherAccents(typed: string, listed: string): boolean {
 export function withUmlautsSpelt(text: string): string {
   return text.normalize('NFD').replace(/([aou])\u0308/gi, '$1e');
 }
+
+/**
+ * Whether a typed word may be a listed one whose encoding was guessed. Only the ASCII letters at its two ends
+ * are certain: "Dvoøák" may be "Dvořák" or "Dvorak".
+ */
+export function mayBeMisread(typed: string, listed: string): boolean {
+  const parts = listed.split(/\P{ASCII}+/u).map((part) => part.toLowerCase());
+  const start = parts[0] ?? '';
+  const end = parts.at(-1) ?? '';
+  const plain = withoutAccents(typed);
+  if (parts.length === 1) return plain === start;
+  if (start === '' && end === '') return /\P{ASCII}/u.test(typed);
+  return plain.length > start.length + end.length && plain.startsWith(start) && plain.endsWith(end);
+}
+
+/** Splits only at ASCII, because a misread letter may look like punctuation. */
+export function guessedWords(name: string): readonly string[] {
+  return name.match(/[a-zA-Z\d\P{ASCII}]+/gu) ?? [];
+}

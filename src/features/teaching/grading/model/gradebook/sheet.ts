@@ -1,7 +1,11 @@
 /**
  * A gradebook as a table, and the same table with some cells filled and some columns added. Any other cell
- * that is written keeps its exact text.
+ * that is written keeps its exact text, and the file keeps its encoding.
  */
+import { getBOMEncoding, isomorphicDecode, isomorphicEncode } from '@exodus/bytes/encoding.js';
+import { utf16fromStringLoose } from '@exodus/bytes/utf16.js';
+import { percentEncodeAfterEncoding } from '@exodus/bytes/whatwg.js';
+import { isUnicode } from '../../../../../core/scenario/formats/encodings.ts';
 import { detectDelimiter } from '../../../../../core/scenario/formats/text-table.ts';
 import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
 import type { ClassList, Student } from '../class/class-list.ts';
@@ -40,7 +44,10 @@ export function readSheet(list: ClassList): Checked<Sheet> {
     return refuse('expected the export of your gradebook (Grades › Export), found a SCORM report');
   const separator = findExportSeparator(text) ?? detectDelimiter(text.split(/\r\n?|\n/));
   const read = splitRecords(text, separator ?? ',');
-  const converted = encoding === null ? convertWorkbook(read, list, separator ?? ',') : accept(read);
+  const converted =
+    encoding === null
+      ? convertWorkbook(read, list, separator ?? ',')
+      : keepBytes(read, list, separator ?? ',');
   if (!converted.ok) return converted;
   const all = converted.value;
   const header = all.find(({ line }) => line === headerLine);
@@ -53,6 +60,22 @@ export function readSheet(list: ClassList): Checked<Sheet> {
     header,
     possible: findPointsPossible(all, list),
   });
+}
+
+/** Outside Unicode, `raw` has a character for each byte of the file, so a wrong guess changes no cell. */
+function keepBytes(
+  records: readonly CsvRecord[],
+  { bytes, encoding }: ClassList,
+  separator: string,
+): Checked<readonly CsvRecord[]> {
+  if (bytes === undefined || encoding === null || isUnicode(encoding)) return accept(records);
+  const rows = splitRecords(isomorphicDecode(bytes), separator).map(({ raw }) => raw);
+  const shifted = records.find(({ raw }, row) => raw.length !== rows[row]?.length);
+  if (shifted !== undefined)
+    return refuse(
+      `expected an export in UTF-8, found one whose columns depend on its encoding, at line ${shifted.line}`,
+    );
+  return accept(records.map((record, row) => ({ ...record, raw: rows[row] ?? [] })));
 }
 
 /** A workbook marks a cell as text, but CSV cannot. So text that looks like a formula is refused. */
@@ -112,7 +135,7 @@ export function writeSheet(
   // Brightspace's last column must stay the last.
   const end = header.cells.length - Number(/End-of-Line/i.test(header.cells.at(-1) ?? ''));
   const isAllQuoted = header.raw.every((cell) => cell.startsWith('"'));
-  const quote = (cell: string): string => quoteCell(cell, separator, isAllQuoted);
+  const quote = (cell: string): string => quoteCell(toRaw(cell, list), separator, isAllQuoted);
   const editRecord = (record: CsvRecord): readonly string[] => {
     const student = students.get(record.line);
     if (record.line < header.line || (record.raw.length === 1 && student === undefined)) return record.raw;
@@ -137,7 +160,7 @@ export function writeSheet(
   const lines = [...records.values()]
     .filter(isWritten)
     .map((record) => editRecord(record).join(separator) + record.lineEnding);
-  return encode(lines.join(''), list);
+  return new Uint8Array(toBytes(lines.join(''), list));
 }
 
 /** A spreadsheet may split a cell at a semicolon, so a formula can begin there too. */
@@ -151,12 +174,17 @@ function quoteCell(cell: string, separator: string, isForced = false): string {
     : cell;
 }
 
-/** UTF-16 stays. All else becomes UTF-8, with the mark by which Excel knows it unless the export had none. */
-function encode(text: string, { encoding, hasMark }: ClassList): Uint8Array<ArrayBuffer> {
-  const marked = encoding === 'utf-8' && !hasMark ? text : `\ufeff${text}`;
-  if (!encoding?.startsWith('utf-16')) return new Uint8Array(new TextEncoder().encode(marked));
-  const view = new DataView(new ArrayBuffer(2 * marked.length));
-  for (let at = 0; at < marked.length; at++)
-    view.setUint16(2 * at, marked.charCodeAt(at), encoding === 'utf-16le');
-  return new Uint8Array(view.buffer);
+/** A new cell in the form of {@link keepBytes}. A letter that the encoding lacks is written as in HTML. */
+function toRaw(cell: string, { encoding }: ClassList): string {
+  if (encoding === null || isUnicode(encoding)) return cell;
+  return unescape(percentEncodeAfterEncoding(encoding, cell, '%'));
+}
+
+/** A workbook becomes UTF-8, with the byte order mark by which Excel knows it. */
+function toBytes(raw: string, { encoding, bytes = new Uint8Array() }: ClassList): Uint8Array {
+  if (encoding === null) return new TextEncoder().encode(`\ufeff${raw}`);
+  if (!isUnicode(encoding)) return isomorphicEncode(raw);
+  const marked = getBOMEncoding(bytes);
+  if (encoding === 'utf-8') return new TextEncoder().encode(marked === null ? raw : `\ufeff${raw}`);
+  return utf16fromStringLoose(`\ufeff${raw}`, (marked ?? encoding) === 'utf-16be' ? 'uint8-be' : 'uint8-le');
 }

@@ -1,6 +1,7 @@
 /** Finds the students who may have worked with a partner, in a class that otherwise submits alone. */
 import { groupBy } from '../../../../../core/kernel/maps/group-by.ts';
 import type { Student } from '../class/class-list.ts';
+import { findMisread } from '../class/finder.ts';
 import { plainWords } from '../class/spelling.ts';
 import type { GradeRow } from '../row.ts';
 import { senderOfPath } from '../sources/sender.ts';
@@ -27,6 +28,7 @@ export function findPartners(
       const words = plainWords(text).filter((word) => text === name || !isFromSite || /\D/.test(word));
       if (!words.some((word) => own.has(word))) continue;
       const added = words.filter((word) => !own.has(word) && word.length > 2);
+      if (added.length > 0) for (const other of findMisread(text, missing)) partners.set(other, text);
       const isList = JOINED.test(text);
       for (const { student: other } of added.flatMap((word) => byWord.get(word) ?? []))
         if (isList || listNames(other).some((parts) => parts.every((part) => words.includes(part))))

@@ -1,0 +1,88 @@
+/** A wrong guess of a class list's encoding changes no grade, and no cell that the grader does not fill. */
+import { createMultibyteEncoder } from '@exodus/bytes/multi-byte.js';
+import { createSinglebyteEncoder } from '@exodus/bytes/single-byte.js';
+import { expect, it } from 'vitest';
+import { QUIET } from '../../../../../test/support/custom-challenge.ts';
+import { type Files, zipOf } from '../../../../../test/support/files.ts';
+import { grade, handIn, TITLE } from '../../../../../test/support/grading.ts';
+
+const western = createSinglebyteEncoder('windows-1252');
+const central = createSinglebyteEncoder('windows-1250');
+
+/** A section with such a name leads the detector to this encoding, whatever the students' names are in. */
+const SECTIONS = {
+  'windows-1252': western('Introducción a la computación para niños y señores del año próximo '.repeat(4)),
+  'windows-1250': central('Wstęp do systemów rozproszonych dla początkujących słuchaczy '.repeat(4)),
+  shift_jis: createMultibyteEncoder('shift_jis')('はじめての分散システムについて学びます'.repeat(4)),
+};
+
+function rowOf(guess: string, name: Uint8Array, at: number, points = ''): Buffer {
+  return Buffer.concat([name, western(`,${301 + at},s${at},`), SECTIONS[guess], western(`,${points}\r\n`)]);
+}
+
+const HEADER = western(`Student,ID,SIS Login ID,Section,${TITLE}\r\n`);
+
+function bookOf(guess: string, names: readonly Uint8Array[]): Buffer {
+  return Buffer.concat([HEADER, ...names.map((name, at) => rowOf(guess, name, at))]);
+}
+
+/** Canvas gets only the rows with new points. */
+function filledOf(guess: string, names: readonly Uint8Array[], ...points: string[]): Buffer {
+  const rows = names.flatMap((name, at) => (points[at] ? rowOf(guess, name, at, points[at]) : []));
+  return Buffer.concat([HEADER, ...rows]);
+}
+
+async function fill(book: Buffer, encoding: string, files: Files, ...args: string[]) {
+  const all = { book, z: zipOf(files) };
+  const { store, out, err } = await grade(all, 'z', '--gradebook', 'book', '--out', 'new', ...args);
+  expect(out + err).toContain(`read as ${encoding}`);
+  return { written: Buffer.from(store.get('new') ?? HEADER), said: out + err };
+}
+
+it.each([
+  ['windows-1252', central('Jan Dvořák')],
+  ['windows-1250', western('Søren Peña')],
+  // Shift JIS has two codes for the first letter, and an encoder would write the other.
+  ['shift_jis', Uint8Array.of(0xee, 0xe0, 0x8b, 0xb4)],
+])('a gradebook that is taken for %s keeps its bytes', async (guess, name) => {
+  const names = [name, western('Ben Ito')];
+  const { written } = await fill(bookOf(guess, names), guess, { 'a.json': handIn('s0') });
+  expect(written).toEqual(filledOf(guess, names, '1', '0'));
+});
+
+it('a new heading is written in the encoding of the gradebook', async () => {
+  const files = { 'quiet.txt': QUIET.replace(TITLE, 'Übung'), a: handIn('7001', true, { title: 'Übung' }) };
+  const book = western('Name,ID\nJörg Müller,7001\n');
+  const { store } = await grade({ ...files, book }, 'a', '--class', 'book', '--out', 'new');
+  expect(Buffer.from(store.get('new')).toString('latin1')).toMatch(/^Name,ID,Übung\nJörg Müller,7001,\d\n$/);
+});
+
+it.each([
+  ['Ana Peña', 'windows-1250', ['Ana Peña', 'Ana Pena'].map(western)],
+  ['Ana Koler', 'windows-1252', ['Ana Koléř', 'Ana Kolér'].map(central)],
+])('%s counts for no other student in a list that is taken for %s', async (typed, guess, names) => {
+  const book = bookOf(guess, names);
+  expect((await fill(book, guess, { 'a.json': handIn(typed) })).written).toEqual(filledOf(guess, names));
+});
+
+it('a misread name still counts for its sender, but its copy and a misread partner wait', async () => {
+  const names = ['Jan Dvořák', 'Ben Ito', 'Eva Kučera', 'Cy Roy', 'Jiří Černý'].map(central);
+  const { written } = await fill(bookOf('windows-1252', names), 'windows-1252', {
+    'dvorakjan_301_1_a.json': handIn('Jan Dvořák'),
+    'itoben_302_2_a.json': handIn('Eva Kučera'),
+    'roycy_304_3_Cy Roy Jiří Černý.json': handIn('Cy Roy'),
+  });
+  expect(written).toEqual(filledOf('windows-1252', names, '1', '', '', '1', ''));
+});
+
+it('a name that matches nobody leads to the choice of another encoding', async () => {
+  const names = [central('Jan Dvořák')];
+  const book = bookOf('windows-1252', names);
+  const files = { 'a.json': handIn('Jan Dvořák') };
+  const guessed = await fill(book, 'windows-1252', files);
+  expect(guessed.written).toEqual(filledOf('windows-1252', names));
+  expect(guessed.said).toMatch(/Jan Dvořák.*windows-1252.*--encoding/);
+  const chosen = await fill(book, 'windows-1250', files, '--encoding', 'windows-1250');
+  expect(chosen.written).toEqual(filledOf('windows-1252', names, '1'));
+  expect(chosen.said).not.toContain('--encoding');
+});
