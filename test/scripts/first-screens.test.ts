@@ -1,14 +1,18 @@
 /** The parts of the build that write the copies of the first screens. */
+import { Window } from 'happy-dom';
 import { expect, test } from 'vitest';
-import { ElementNode } from '../../scripts/page/first-screens/nodes.mjs';
 import { usedStyles } from '../../scripts/page/first-screens/styles.mjs';
+import { copyContent } from '../../scripts/page/first-screens/window.mjs';
 
 test('text stays text, and no style attribute is written', () => {
-  const element = new ElementNode('p');
+  const { document } = new Window();
+  const element = document.body.appendChild(document.createElement('p'));
   element.textContent = '<b>&';
   element.setAttribute('title', '"');
   element.style.marginTop = '1px';
-  expect(element.outerHTML).toBe('<p title="&#34;" data-style="margin-top:1px">&#60;b>&#38;</p>');
+  expect(copyContent(document.body)).toBe(
+    '<p title="&quot;" data-style="margin-top: 1px;">&lt;b&gt;&amp;</p>',
+  );
 });
 
 test.each([

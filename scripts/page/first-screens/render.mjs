@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
-import { installWindow, observed } from './window.mjs';
+import { copyContent, installWindow, observed } from './window.mjs';
 
 /** The box of Home's ring on a phone, a laptop and a monitor. The browser adjusts the nearest drawing. */
 const STAGE_SIZES = [
@@ -17,14 +17,15 @@ const ROUND_MS = 5;
 const QUIET_ROUNDS = 5;
 const MAX_ROUNDS = 3000;
 
-const { root, head } = installWindow(workerData.hash);
+const root = installWindow(workerData.hash);
 runInThisContext(readFileSync(workerData.script, 'utf8'), { displayErrors: false });
 await waitForRest();
-const screen = root.innerHTML;
+const screen = copyContent(root);
 const stages = await drawStages();
 if (root.innerHTML.includes('role="alert"') || !root.innerHTML.includes('aria-label="R0'))
   throw new Error(`expected a picture with replicas, found "${root.textContent}"`);
-parentPort?.postMessage({ html: screen + stages, sheets: head.children.map((sheet) => sheet.textContent) });
+const sheets = [...root.ownerDocument.head.children].map((sheet) => sheet.textContent);
+parentPort?.postMessage({ html: screen + stages, sheets });
 
 /** Returns a template for each size, or nothing if the screen has no stage. */
 async function drawStages() {
@@ -34,7 +35,9 @@ async function drawStages() {
   for (const size of STAGE_SIZES) {
     resize([{ contentRect: size }]);
     await waitForRest();
-    const drawing = stage.innerHTML.replace(/(\.\d\d)\d+/g, '$1').replace(/<title>.*?<\/title>/g, '');
+    const drawing = copyContent(stage)
+      .replace(/(\.\d\d)\d+/g, '$1')
+      .replace(/<title>.*?<\/title>/g, '');
     templates += `<template data-width="${size.width}" data-height="${size.height}">${drawing}</template>`;
   }
   return templates;
