@@ -20,7 +20,7 @@ const SERVICE_WORKER = 'sw.js';
 /** Chromium may ask for the tab's icon again whenever the address changes. The page has no say in that. */
 const TAB_ICON = 'icon.svg';
 
-const { flag, ...certificate } = createCertificate();
+const { flag, ...certificate } = await createCertificate();
 
 /**
  * Each file is named once, by its path below the page's folder.

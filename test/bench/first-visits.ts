@@ -33,7 +33,7 @@ const SCREENS = [
 type Screen = (typeof SCREENS)[number];
 type Visit = Record<'readable' | 'pictured' | 'responds' | 'shift' | 'move', number>;
 
-const { flag, ...certificate } = createCertificate();
+const { flag, ...certificate } = await createCertificate();
 const compressed = new Map<string, Buffer>();
 
 /** @param other the folder of the other built page */
