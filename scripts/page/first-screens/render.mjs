@@ -24,7 +24,7 @@ const screen = copyContent(root);
 const stages = await drawStages();
 if (root.innerHTML.includes('role="alert"') || !root.innerHTML.includes('aria-label="R0'))
   throw new Error(`expected a picture with replicas, found "${root.textContent}"`);
-const sheets = [...root.ownerDocument.head.children].map((sheet) => sheet.textContent);
+const sheets = [...root.ownerDocument.querySelectorAll('style')].map((sheet) => sheet.textContent);
 parentPort?.postMessage({ html: screen + stages, sheets });
 
 /** Returns a template for each size, or nothing if the screen has no stage. */
