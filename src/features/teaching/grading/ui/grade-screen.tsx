@@ -89,7 +89,7 @@ function GradeView() {
 
 const DISCARD = 'You have not saved your decisions about these submissions. Discard them?';
 
-function replaceWith(next: Inputs): (before: Inputs) => Inputs {
+function replaceWith(next: Inputs | Promise<Inputs>): (before: Inputs) => Inputs | Promise<Inputs> {
   return (before) => (hasUnsavedDecisions(before) && !confirm(DISCARD) ? before : next);
 }
 

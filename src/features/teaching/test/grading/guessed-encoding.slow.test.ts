@@ -34,7 +34,17 @@ function filledOf(guess: string, names: readonly Uint8Array[], ...points: string
 
 async function fill(book: Buffer, encoding: string, files: Files, ...args: string[]) {
   const all = { book, z: zipOf(files) };
-  const { store, out, err } = await grade(all, 'z', '--gradebook', 'book', '--out', 'new', ...args);
+  const { store, out, err } = await grade(
+    all,
+    'z',
+    '--gradebook',
+    'book',
+    '--out',
+    'new',
+    '--missing',
+    'zero',
+    ...args,
+  );
   expect(out + err).toContain(`read as ${encoding}`);
   return { written: Buffer.from(store.get('new') ?? HEADER), said: out + err };
 }
