@@ -79,7 +79,8 @@ export function guessedEncodingWords(
   if (names.size === 0) return null;
   return (
     `No student was found for ${listSome([...names].map((name) => `“${name}”`))}. The class list is not in ` +
-    `Unicode, and its encoding was guessed to be ${list.encoding}. If its names look wrong, choose another ${how}.`
+    `Unicode, so its encoding was guessed: ${list.encoding}. If its names look wrong, choose another ` +
+    `encoding ${how}.`
   );
 }
 
