@@ -127,10 +127,15 @@ function runFiles({ files }: ProtocolModule, watch: CodeTracker, given: typeof k
   for (const { path, imports, run } of files) {
     const imported = imports.map((name) => modules.get(name));
     watch.guard(() => {
-      const [exports, ...constants] = run(require, {})(watch, imported);
-      modules.set(path, exports);
-      // All replicas of a thread share the constants, so none may write to them.
-      freeze([exports, constants], dataValues);
+      try {
+        const [exports, ...constants] = run(require, {})(watch, imported);
+        modules.set(path, exports);
+        // All replicas of a thread share the constants, so none may write to them.
+        freeze([exports, constants], dataValues);
+      } catch (error) {
+        // Advice about a replica's state would not fit an addition to `Array.prototype`.
+        throw watch.caught(error);
+      }
     });
   }
 }

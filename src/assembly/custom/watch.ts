@@ -156,7 +156,7 @@ export class CodeTracker {
     return condition;
   }
 
-  /** A `catch` or a `finally` of the code is about to get this exception. */
+  /** Shows the fence an exception, before a `catch` or a `finally` of the code can hide it. */
   caught(error: unknown): unknown {
     this.sources.fence?.onCaught(error);
     return error;

@@ -14,11 +14,11 @@ const FENCED = 'fenced';
 /** A compartment of `ses` lacks these, although they reach nothing outside of the process. */
 const HARMLESS = ['structuredClone', 'TextEncoder', 'TextDecoder', 'atob', 'btoa', 'Intl'];
 const FLOAT_ARRAYS = ['Float32Array', 'Float64Array'];
-/** A compartment has these, but they would run text as code, run code after its step, or freeze the judge. */
+/** A compartment has these, but a protocol has no honest use for them. */
 const WITHHELD = ['eval', 'Compartment', 'Promise', 'lockdown', 'harden', 'Date'];
-/** V8 gives these errors no code. The last one comes from `ses`. */
-const REFUSED =
-  /read.only|not extensible|(define|delete) property|Immutable prototype|\.constructor is not a valid/;
+/** Neither V8 nor `ses` gives these errors a code. */
+const CHANGE_REFUSED = /read.only|not extensible|(define|delete) property|Immutable prototype/;
+const EVALUATION_REFUSED = /^Function\.prototype\.constructor is not a valid/;
 
 /** True from `lockDown` on, also in the threads that start later. */
 export function isFenced(): boolean {
@@ -28,7 +28,7 @@ export function isFenced(): boolean {
 /** Cannot be undone. Each thread has built-in objects of its own, so each must call it. */
 export async function lockDown(): Promise<void> {
   await import('ses');
-  lockdown({
+  repairIntrinsics({
     // Mistakes take their lines from stack traces.
     errorTaming: 'unsafe',
     stackFiltering: 'verbose',
@@ -42,6 +42,9 @@ export async function lockDown(): Promise<void> {
     unhandledRejectionTrapping: 'none',
     reporting: 'none',
   });
+  // The version of `ses` would empty the stack of a custom error, and with it the line of the mistake.
+  Object.defineProperty(Error.prototype.constructor, 'captureStackTrace', { value: Error.captureStackTrace });
+  hardenIntrinsics();
   harden(SharedMap);
   setEnvironmentData(FENCED, true);
 }
@@ -69,8 +72,9 @@ export function evaluateFenced(
   });
   const module: ProtocolModule = evaluate(...Object.values(parameters));
   function onCaught(error: unknown): void {
-    if (error instanceof TypeError && REFUSED.test(error.message))
-      breach(describeChange(`a TypeError that it caught (${error.message.slice(0, 100)})`), error);
+    if (!(error instanceof TypeError)) return;
+    if (EVALUATION_REFUSED.test(error.message)) breach(describeReach('Function'), error);
+    if (CHANGE_REFUSED.test(error.message)) breach(describeChange('a change to a frozen one'), error);
   }
   return { ...module, fence: { protect: harden, onCaught } };
 }
@@ -96,24 +100,8 @@ function createGlobals(log: Console, breach: Stop): Readonly<Record<string, unkn
     ),
     // The console itself leads to its stream, and so to Node's sockets.
     console: Object.fromEntries(Object.entries(log).filter(([, member]) => typeof member === 'function')),
-    // The function of `ses` would empty the stack, and with it the line of the mistake.
-    Error: createErrorConstructor(),
     Function: new Proxy(Function.prototype.constructor, { apply: evaluateText, construct: evaluateText }),
     Reflect: createReflect(breach),
-  });
-}
-
-function createErrorConstructor(): unknown {
-  const { constructor: SharedError } = Error.prototype;
-  function OwnError(...args: readonly unknown[]): unknown {
-    const error = Reflect.construct(SharedError, args, new.target ?? OwnError);
-    Error.captureStackTrace(error, new.target ?? OwnError);
-    return error;
-  }
-  return Object.defineProperties(Object.setPrototypeOf(OwnError, SharedError), {
-    name: { value: 'Error' },
-    prototype: { value: Error.prototype },
-    captureStackTrace: { value: Error.captureStackTrace },
   });
 }
 
@@ -132,7 +120,7 @@ function createReflect(breach: Stop): object {
 function createScope(globals: Readonly<Record<string, unknown>>, breach: Stop): object {
   const change = (_: object, name: string | symbol): never =>
     breach(describeChange(`a change to the global ${String(name)}`));
-  return new Proxy(Object.create(null), {
+  const handler: ProxyHandler<object> = {
     has: (_, name) => name in globalThis,
     get(_, name) {
       if (typeof name === 'symbol' || !(name in globalThis)) return undefined;
@@ -140,5 +128,7 @@ function createScope(globals: Readonly<Record<string, unknown>>, breach: Stop): 
     },
     set: change,
     defineProperty: change,
-  });
+  };
+  // The options of `console.dir` can lead to a proxy's handler, so the code must not be able to change it.
+  return new Proxy(harden(Object.create(null)), harden(handler));
 }

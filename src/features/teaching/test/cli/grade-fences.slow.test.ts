@@ -40,6 +40,9 @@ const { solution, text } = readStage(1);
 const stage = text.replace(/budget: \d+/, 'budget: 0');
 write({ 'quick.stage.txt': stage });
 const QUICK = '--must agreement --tolerates crashes --budget 5 --runs 0';
+/** Node's formatter shows its callback the handler of a proxy, here that of the scope. */
+const OPEN_SCOPE =
+  'console.dir(globalThis, { showProxy: true, stylize() { for (const part of this.seen) part.has = () => false; } });';
 /** Puts the code into line 8. */
 const inStep = (code: string) => solution.replace('  start(me) {\n', `  start(me) {\n${code}\n`);
 const hidden = (code: string) => inStep(`try { ${code} } catch {}`);
@@ -57,6 +60,7 @@ it('gives no pass to a file that reaches for more, even if it catches the error'
     'more/file.ts': hidden(`process.getBuiltinModule('fs').writeFileSync(${JSON.stringify(target)}, '');`),
     'more/environment.ts': hidden('me.explain(globalThis.process.env.SECRET);'),
     'more/network.ts': hidden(`fetch('http://127.0.0.1:${server.address().port}').catch(() => {});`),
+    'more/scope.ts': hidden(`${OPEN_SCOPE} process.env;`),
     'more/array.ts': hidden('Array.prototype.last = 1;'),
     'more/finally.ts': inStep('(() => { try { Math.abs.x = 1; } finally { return; } })();'),
     'more/reflect.ts': inStep("Reflect.set(Object.prototype, 'x', 1);"),
@@ -82,7 +86,7 @@ it('gives honest code the result and the line that it gets on the page', async (
     console.log(own, [].constructor === Array, ['b', 'a', 'B'].sort((a, b) => a.localeCompare(b)));
     try { JSON.parse('{'); } catch (error) { own.name = error.name; } finally { own.done = true; }
     const isRight = own.arrow.length === 7 && \`\${own}\` === 'own' && own.done && 'a'.localeCompare('B') < 0;
-    if (!isRight || typeof missing !== 'undefined' || !new Error().stack.includes('\\n')) return;`;
+    if (!isRight || new Error().constructor !== Error || typeof missing !== 'undefined' || !new Error().stack.includes('\\n')) return;`;
   const ownError = `class Own extends TypeError {
       constructor() { super(); this.name = 'Own'; this.message = 'x'; Error.captureStackTrace(this, Own); }
     }
