@@ -15,12 +15,17 @@ export interface Outcome {
 
 const engine = createEngineClient() as unknown as Record<string, (...asked: unknown[]) => Promise<object>>;
 const outcomes: Outcome[] = [];
-for (const calls of JSON.parse(readFileSync(0, 'utf8')) as readonly (readonly Call[])[]) {
+// JSON writes an absent argument as null.
+const visits: readonly (readonly Call[])[] = JSON.parse(
+  readFileSync(0, 'utf8'),
+  (_, value) => value ?? undefined,
+);
+for (const calls of visits) {
   // A module cannot be unloaded, but each visit begins as if no pack were there.
   if (!loaded.isComplete) Object.assign(loaded, { packs: [], protocols: {} });
   let problem: string | null = null;
   for (const [name, ...asked] of calls) {
-    const answer = await engine[name]?.(...asked.map((value) => value ?? undefined));
+    const answer = await engine[name]?.(...asked);
     if (answer && 'problem' in answer) problem ??= String(answer.problem);
   }
   outcomes.push({ problem, packs: loaded.packs.map(({ definition }) => definition.id) });
