@@ -6,7 +6,13 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { offlinePlugin } from './scripts/offline.mjs';
-import { codeSplitting, selectPreloads, separateSha512, workersInOneBuild } from './scripts/page/chunks.mjs';
+import {
+  codeSplitting,
+  selectPreloads,
+  separateSha512,
+  unnumberedSharedFiles,
+  workersInOneBuild,
+} from './scripts/page/chunks.mjs';
 import { classicScripts } from './scripts/page/classic.mjs';
 import { textExcerpts } from './scripts/page/excerpts.mjs';
 import { featureBuilds } from './scripts/page/features.mjs';
@@ -24,6 +30,7 @@ export default defineConfig({
     withoutComments(),
     workersInOneBuild(),
     separateSha512(),
+    unnumberedSharedFiles(),
     textExcerpts(),
     precomputedModules(),
     featureBuilds.flatMap(({ plugins = [] }) => plugins),

@@ -68,8 +68,24 @@ export function separateSha512() {
   };
 }
 
+/**
+ * Leaves the numbers of the shared files out of their names, which a first visit repeats hundreds of times.
+ * @returns {import('vite').Plugin}
+ */
+export function unnumberedSharedFiles() {
+  return {
+    name: 'unnumbered-shared-files',
+    outputOptions: (options) => ({
+      ...options,
+      chunkFileNames: ({ name }) =>
+        String(options.chunkFileNames).replace('[name]', /^shared\d+$/.test(name) ? 'shared' : '$&'),
+    }),
+  };
+}
+
 /** Home would have to carry the list of each part's imports. These parts find theirs when they load. */
-const RARE_PARTS = /^((custom|embed|manual|unknown)-screen|message-menu|open-files|results|table)-/;
+const RARE_PARTS =
+  /^((custom|embed|manual|terms|unknown)-screen|custom-protocol|message-menu|open-files|results|site-notice|table)-/;
 
 /** So does all that a feature's `ui/index.ts` loads, unless it is one of these screens. */
 const COMMON_SCREENS = featureBuilds.flatMap(({ commonScreens = [] }) => commonScreens);
@@ -120,7 +136,8 @@ const PARTS = /\/src\/app\/(format|parts|routes|store\/hooks|widgets|widgets\/fi
 /** The addresses of a feature, and the calls of its services, are as small and as widely used. */
 const FEATURE_PARTS = /\/(ui\/(calls|routes)|engine\/feature-calls)\.ts$/;
 
-const isSmall = (/** @type {string} */ id) => PARTS.test(id) || FEATURE_PARTS.test(id);
+/** Each of these is smaller than the lines that would import it from a file of its own. */
+const TINY = /\/protocols\/(pack|served)\.ts$/;
 
 /** The cards of labs and tools. Each is tiny, and Learn would otherwise need a request for each. */
 const CARDS =
@@ -150,11 +167,12 @@ function createChunkGroups(graph) {
   const run = atOnce(...RUN);
   const joined = atOnce(...JOINED_SCREENS.flatMap(({ page, early }) => [...page, ...early]));
   const sharedFile = createSharedFiles(graph, [onPage, inWorkers]);
+  const isSmall = (/** @type {string} */ id) => PARTS.test(id) || (FEATURE_PARTS.test(id) && joined.has(id));
   const isPart = (/** @type {string} */ id) =>
     [...atOnce(id)].every((used) => home.has(used) || (isSmall(used) && !inWorkers.has(used)));
   return (id) => {
     if (workers.has(id)) return null;
-    if (id.startsWith('\0') || (home.has(id) && inWorkers.has(id))) return 'common';
+    if (id.startsWith('\0') || TINY.test(id) || (home.has(id) && inWorkers.has(id))) return 'common';
     // Every address is checked against these limits, and a list must not load the engine for them.
     if (id.endsWith('/src/core/scenario/limits.ts')) return 'common';
     if (replica.has(id) || (kit.has(id) && (homeProtocol.has(id) || engine.has(id)))) return 'replica';

@@ -59,9 +59,9 @@ export function allSources(): readonly Source[] {
   return sources;
 }
 
-/** Every TypeScript file of the product. */
+/** Every TypeScript file of the product. A feature's `build.mjs` is one of the build's scripts. */
 export function productSources(): readonly Source[] {
-  return allSources().filter(({ path }) => path.startsWith('src/') && !path.includes('/test/'));
+  return allSources().filter(({ path }) => /^src\/.*\.tsx?$/.test(path) && !path.includes('/test/'));
 }
 
 /** A source from its text; `path` need not exist. */
