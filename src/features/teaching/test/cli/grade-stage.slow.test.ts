@@ -89,6 +89,12 @@ it('takes a zip to the gradebook, where a copy and code that was not judged get 
   ]);
 }, 300_000);
 
+it('gives no 0 to a file that was saved from another stage', async () => {
+  write('stage-2.ts', readStage(1).start);
+  const { code, out } = await run('grade stage-2.ts --stage 1 --gradescope');
+  expect([code, JSON.parse(out).score]).toEqual([0, undefined]);
+}, 300_000);
+
 it.each([
   ['grade . --stage 9', '9'],
   ['grade . --stage 1 --budget 5', '--budget'],

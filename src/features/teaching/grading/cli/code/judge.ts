@@ -15,6 +15,7 @@ import { accept, type Checked, refuse } from '../../../../../core/scenario/probl
 import { limits as searchLimits } from '../../../../../explore/attack/limits.ts';
 import { UNPLAYED } from '../../../../course/challenges/model/grade.ts';
 import type { Titled } from '../../model/assignment.ts';
+import { readStageId } from '../../model/sources/code.ts';
 import type { Submission } from '../../model/sources/submission.ts';
 import { isMissingPath } from '../inputs.ts';
 import type { Judge, Judged } from '../judge.ts';
@@ -185,6 +186,20 @@ async function excuseBrokenStage(
   );
 }
 
+/** Either the student or the teacher may have taken the wrong stage, so such a failure needs a look. */
+function excuseOtherStage(row: ProtocolRow, stage: NamedStage | null): ProtocolRow {
+  const id = readStageId(row.file);
+  if (row.status !== 'failed' || !stage?.isBuiltIn || id === undefined || id === stage.id) return row;
+  const because = `expected code for stage ${stage.id}, found a file of stage ${id}, which fails it`;
+  return {
+    ...row,
+    status: 'not judged',
+    isForOtherStage: true,
+    because,
+    report: `${because}\n${row.report}`,
+  };
+}
+
 function readGivenCode(cli: Cli, stage: NamedStage | null): GivenCode {
   if (stage !== null) return { texts: listStageCode(cli, stage), isComplete: stage.solution !== null };
   const template = cli.readText(cli.custom?.template ?? '', fileLimits.bytes);
@@ -219,7 +234,7 @@ async function runTrials(
   const progress = createProgress(cli);
   async function work(): Promise<void> {
     for (const item of waiting) {
-      trials.set(item, await judge(item));
+      trials.set(item, excuseOtherStage(await judge(item), stage));
       if (selected.length > 1) progress(() => `${trials.size} of ${selected.length} files`);
     }
   }

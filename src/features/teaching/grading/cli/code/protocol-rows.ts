@@ -21,6 +21,8 @@ export interface ProtocolRow {
   readonly isAtLimit?: true;
   /** It was not judged because the teacher's flags or stage may be at fault. */
   readonly isMismatch?: true;
+  /** It fails, but its name says that it was written for another stage. */
+  readonly isForOtherStage?: true;
   /** The violated one. */
   readonly verdict: string | null;
   readonly because: string;
@@ -113,7 +115,8 @@ export function formatGradescope(rows: readonly ProtocolRow[], points = 1, isUnf
   const unpassed = rows.filter(({ passed }) => !passed);
   if (unpassed.length > 0 && unpassed.every(({ isAtLimit }) => isAtLimit))
     return { output: NO_SCORE, tests: [test] };
-  const isAtFault = !isUnfinished && unpassed.some(({ isAtLimit, isMismatch }) => !isAtLimit && !isMismatch);
+  const isAtFault =
+    !isUnfinished && unpassed.some((row) => !row.isAtLimit && !row.isMismatch && !row.isForOtherStage);
   if (unpassed.length > 0 && !isAtFault) return { output: NO_SCORE_YET, tests: [test] };
   const score = unpassed.length === 0 ? points : 0;
   const isUnjudged = unpassed.some(({ status }) => status === 'not judged');

@@ -28,10 +28,15 @@ export function hasOnlyCode(found: readonly Submission[]): boolean {
   return found.some(({ code }) => code !== undefined) && !found.some(({ file }) => file.ok);
 }
 
-/** Tells the teacher which command grades this code. The workshop puts the stage into a file's name. */
+/** The workshop puts the id of a built-in stage into the name of the file that it saves. */
+export function readStageId(path: string): string | undefined {
+  return /stage-([1-8]|free)\b[^/\\]*$/.exec(path)?.[1];
+}
+
+/** Tells the teacher which command grades this code. */
 export function formatCodeAdvice(found: readonly Submission[]): string {
   const paths = found.flatMap(({ source, code }) => (code === undefined ? [] : source));
-  const stages = new Set(paths.flatMap((path) => /stage-([1-8]|free)\b[^/]*$/.exec(path)?.[1] ?? []));
+  const stages = new Set(paths.flatMap((path) => readStageId(path) ?? []));
   const stage = stages.size === 1 ? [...stages].join() : 'N';
   return (
     'These files are code, so nothing was graded here. Grade them on the command line: ' +
