@@ -99,8 +99,9 @@ describe('Moodle’s export', () => {
     expect(rows.map((cells) => cells[4])).toEqual(['100', '100', '100']);
   });
 
-  it('states no maximum, so a solution does not get 1 point unasked', async () => {
-    const { err, store } = await gradeFiles(files, ...SAVE, '--challenge', 'c');
+  it.each(['c', 'renamed'])('states no maximum, so a solution of %s gets no points unasked', async (name) => {
+    const renamed = files.c.toString().replace('Depose the leader', 'Another title');
+    const { err, store } = await gradeFiles({ ...files, renamed }, ...SAVE, '--challenge', name);
     expect([err, store.has('o.csv')]).toEqual([expect.stringContaining('--points'), false]);
   });
 });

@@ -40,8 +40,7 @@ async function run(download, book, ...args) {
     ...flags,
   );
   const saved = result.store.get('o');
-  const before = book === 'export.xlsx' ? load('export.csv') : load(book);
-  return { ...result, saved, gradesOf: (heading) => gradesAfterImport(before, saved, heading) };
+  return { ...result, saved, gradesOf: (heading) => gradesAfterImport(load(book), saved, heading) };
 }
 
 function renamed(zip, from, to) {

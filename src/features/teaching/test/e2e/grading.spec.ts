@@ -8,7 +8,7 @@ import { button, savedBy, textOf } from '../../../../../test/e2e/support/page.ts
 import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
 import { workbookOf } from '../../../../../test/support/files.ts';
-import { gradesAfterImport, gradesIn, MOODLE_CASES, moodleFile } from '../../../../../test/support/moodle.ts';
+import { gradesIn, MOODLE_CASES, moodleFile } from '../../../../../test/support/moodle.ts';
 import { findReleased, challenges as released } from '../../../../../test/support/released.ts';
 import { handInHash } from '../../../course/challenges/model/hand-in-link.ts';
 
@@ -50,8 +50,7 @@ test(
         const preview = page.getByRole('table', { name: `Grades in ${heading}` });
         await expect(preview.locator('b')).toHaveText(grades.replaceAll('_', '–').split(' '));
         const saved = await textOf(await savedBy(button(page, 'Save the gradebook for Moodle')));
-        const before = moodleFile(book.replace('.xlsx', '.csv'));
-        expect(gradesAfterImport(before, saved, heading)).toBe(grades);
+        expect(gradesIn(saved, heading)).toBe(grades);
         await button(page, 'Clear all').click();
       }
       await choose('export.ods');

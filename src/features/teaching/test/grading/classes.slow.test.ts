@@ -64,7 +64,7 @@ const classes = fc.array(fc.tuple(fc.constantFrom(...NAMES), fc.array(sent, { ma
 
 const challenge = readChallenge({ id: 'quiet', text: QUIET });
 const assignment = { challenges: [challenge], isSet: true };
-const choices = { columns: new Map([['quiet', NEW_COLUMN]]), missing: 'zero' };
+const choices = { columns: new Map([['quiet', NEW_COLUMN]]), missing: 'zero', points: 1 };
 const replays = new Map();
 
 async function replay(found) {

@@ -143,7 +143,7 @@ function readExportScale(
     if (reading.kind === 'unread' && !ONLY_ONE.test(stated)) return askForPoints(show(stated));
     const higher = grades.find((cell) => (parsePoints(cell, mark) ?? 0) > 1);
     if (higher !== undefined) return askForPoints(`only grades such as ${higher}`);
-    if (at >= 0 && list.site === 'Moodle') return askForPoints('none');
+    if (list.site === 'Moodle') return askForPoints('none');
   }
   const scale = createPointScale(points ?? maximum ?? 1, maximum, mark);
   return accept({
