@@ -85,7 +85,7 @@ export function unnumberedSharedFiles() {
 
 /** Home would have to carry the list of each part's imports. These parts find theirs when they load. */
 const RARE_PARTS =
-  /^((custom|embed|manual|terms|unknown)-screen|custom-protocol|message-menu|open-files|results|site-notice|table)-/;
+  /^((custom|embed|manual|terms|unknown)-screen|custom-protocol|message-menu|open-files|results|sandbox|site-notice|table)-/;
 
 /** So does all that a feature's `ui/index.ts` loads, unless it is one of these screens. */
 const COMMON_SCREENS = featureBuilds.flatMap(({ commonScreens = [] }) => commonScreens);
@@ -137,7 +137,7 @@ const PARTS = /\/src\/app\/(format|parts|routes|store\/hooks|widgets|widgets\/fi
 const FEATURE_PARTS = /\/(ui\/(calls|routes)|engine\/feature-calls)\.ts$/;
 
 /** Each of these is smaller than the lines that would import it from a file of its own. */
-const TINY = /\/protocols\/(pack|served)\.ts$/;
+const TINY = /\/(protocols\/(pack|served)|sandbox-queue)\.ts$/;
 
 /** The cards of labs and tools. Each is tiny, and Learn would otherwise need a request for each. */
 const CARDS =
@@ -185,6 +185,8 @@ function createChunkGroups(graph) {
     if (id.includes('/node_modules/lucide-react/') || (isSmall(id) && isPart(id)))
       return joined.has(id) || id.endsWith('.css') ? 'parts' : 'more-parts';
     if (homeProtocol.has(id)) return HOME_PROTOCOL;
+    // Whoever builds a scenario needs both.
+    if (/\/core\/scenario\/(builders|expectations)\.ts$/.test(id)) return 'builders';
     if (protocols.has(id) || id.includes('/node_modules/')) return null;
     if (run.has(id)) return 'run';
     if (ledgerModules.has(id)) return onPage.has(id) ? null : 'ledger-modules';

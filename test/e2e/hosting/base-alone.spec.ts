@@ -64,7 +64,7 @@ test('without any feature, the base checks and builds, and its sandbox plays PBF
     );
 
     await page.goto(`${site.address}#/manual`);
-    await expect(page.locator('a[href="#/manual/experiment/sandbox"]').first()).toBeVisible();
+    await expect(page.locator('a[href="#/manual/experiment/sandbox"]:visible').first()).toBeVisible();
     await expect(page.locator('a[href^="#/manual/teach/grading"]')).toHaveCount(0);
     expect(errors).toEqual([]);
   } finally {
