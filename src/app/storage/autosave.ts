@@ -5,7 +5,6 @@
  * session has no more room gets an entry too.
  */
 
-import { limits as fileLimits } from '../../core/scenario/limits.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
 import type { RemovedBranch, RunInfo } from '../../session/open/run-info.ts';
 import { formatCount, inMs } from '../format/names.ts';
@@ -147,11 +146,13 @@ async function saveBranch(options: Autosave, branch: RemovedBranch): Promise<voi
   });
   const isKept = record !== null && 'value' in (await options.sessions.put(record));
   if (!isKept) saveSession(branch, seen, file);
-  const where = isKept
-    ? 'has moved to Recent sessions, in the menu.'
-    : 'was saved as a file. Recent sessions could not keep it.';
-  const text = `A session holds ${fileLimits.branches} branches, so branch ${id} ${where}`;
-  options.store.getState().actions.notify('files', { tone: 'info', text });
+  const text = isKept
+    ? `Branch ${id} has moved to Recent sessions to make room.`
+    : `Branch ${id} was downloaded, because Recent sessions could not keep it.`;
+  const { notify } = options.store.getState().actions;
+  // The bar has room for one notice, and this one matters more than the hint about the act.
+  notify('act', null);
+  notify('files', { tone: 'info', text });
 }
 
 async function resolveEntry(

@@ -150,7 +150,7 @@ describe('a ninth branch', () => {
     expect(ids()).toEqual([2, 3, 4, 5, 6, 7, 8, 9]);
     expect(await saved()).toEqual([file(), oldest]);
     expect([...records.values()].map(({ kind }) => kind)).toEqual(['changed', 'changed']);
-    expect(store.getState().notices.files?.text).toContain('branch 1');
+    expect(store.getState().notices.files?.text).toContain('Branch 1');
   });
 
   it('downloads the oldest if the browser has no room for it', async () => {

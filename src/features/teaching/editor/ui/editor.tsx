@@ -6,7 +6,6 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
-import { useEngine } from '../../../../app/store/hooks/use-store.ts';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { useSize } from '../../../../app/widgets/use-size.ts';
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
@@ -61,7 +60,6 @@ const REST_MS = 400;
 
 export function Editor({ draft }: { readonly draft: CourseFile }) {
   const area = useRef<HTMLTextAreaElement>(null);
-  const engine = useEngine();
   const [selection, setSelection] = useState({ from: 0, to: 0 });
   const writing = useMemo((): Writing => ({ text: draft.text, ...selection }), [draft.text, selection]);
   const { review, hash, isBusy, hasMistake } = useReview(writing);
@@ -99,11 +97,7 @@ export function Editor({ draft }: { readonly draft: CourseFile }) {
         here={parseTitle(writing.text)}
         language={language}
       >
-        <HandOut
-          text={writing.text}
-          review={isBusy ? null : review}
-          check={(text) => reviewDraft(engine, text)}
-        />
+        <HandOut text={writing.text} review={isBusy ? null : review} />
       </Breadcrumbs>
       <section className="write-file surface box" aria-label="Text">
         <Insert writing={writing} apply={(edit) => change(() => edit)} />

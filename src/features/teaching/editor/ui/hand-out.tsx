@@ -3,7 +3,7 @@
  * checked.
  */
 import { Download, Link } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { copyText } from '../../../../app/widgets/copy.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
@@ -18,28 +18,35 @@ interface HandOutProps {
   readonly text: string;
   /** Null while this text is being checked. */
   readonly review: Review | null;
-  readonly check: (text: string) => Promise<Review>;
 }
 
-export function HandOut({ text, review, check }: HandOutProps) {
+export function HandOut({ text, review }: HandOutProps) {
   const kind = kindOfDraft(text);
   const hash = useMemo(() => hashOfFile(forStudents(text), kind), [text, kind]);
   const lecturerHash = useMemo(() => hashOfFile(forLecturer(text), kind), [text, kind]);
   const [said, say] = useState({ text, words: '' });
-  const copy = async (copied: string | null) => {
+  // A press during the check waits for its result, and lapses if the text changes.
+  const [wanted, setWanted] = useState<{ text: string; hash: string | null } | null>(null);
+  const blocker = review && findBlocker(review);
+  useEffect(() => {
+    if (wanted === null || review === null) return;
+    setWanted(null);
+    if (wanted.text !== text) return;
+    if (blocker) say({ text, words: `Correct line ${blocker.line} first.` });
+    else void copyLink(wanted.hash).then((words) => say({ text, words }));
+  }, [wanted, review, blocker, text]);
+  const copy = (chosen: string | null) => {
     say({ text, words: 'Checking the file …' });
-    const words = await copyLink(copied, check(text)).catch((error: Error) => error.message);
-    say({ text, words });
+    setWanted({ text, hash: chosen });
   };
   // The links keep their places during a check, but lead nowhere.
   const linkTo = (href: string) => (review === null ? { 'aria-disabled': true } : { href });
-  const isBlocked = review !== null && findBlocker(review) !== undefined;
   const letters = parseTitle(text).normalize('NFKD').replace(/\p{M}/gu, '');
   const name = `${fileName(letters).toLowerCase() || 'my'}.${kind}.txt`;
   return (
     <div className="actions">
       <span role="status">{said.text === text && said.words}</span>
-      {hash !== null && !isBlocked && (
+      {hash !== null && !blocker && (
         <>
           <a className="button quiet" {...linkTo(hash)} target="_blank" rel="noopener">
             Try it
@@ -55,7 +62,7 @@ export function HandOut({ text, review, check }: HandOutProps) {
             </>
           )}
           {lecturerHash !== hash && (
-            <Button look="quiet" onClick={() => void copy(lecturerHash)}>
+            <Button look="quiet" onClick={() => copy(lecturerHash)}>
               Copy the lecturer’s link
             </Button>
           )}
@@ -67,23 +74,17 @@ export function HandOut({ text, review, check }: HandOutProps) {
       <Button onClick={() => download(name, text, 'text/plain')}>
         <Download size={16} /> Save the file
       </Button>
-      <Button look="primary" onClick={() => void copy(hash)} data-in-view>
+      <Button look="primary" onClick={() => copy(hash)} data-in-view>
         <Link size={16} /> Copy the students’ link
       </Button>
     </div>
   );
 }
 
-/** Says what came of it. If the review finds a reason to keep the text back, it throws that reason. */
-async function copyLink(hash: string | null, reviewing: Promise<Review>): Promise<string> {
+async function copyLink(hash: string | null): Promise<string> {
   if (hash === null) return 'The text is too long for a link, so split it into smaller files.';
   const { href } = new URL(hash, location.href);
-  const checked = reviewing.then((review) => {
-    const blocker = findBlocker(review);
-    if (blocker !== undefined) throw new Error(`Correct line ${blocker.line} first.`);
-    return href;
-  });
-  if (!(await copyText(checked))) return 'The link could not be copied. Use the address of “Try it”.';
+  if (!(await copyText(href))) return 'The link could not be copied. Use the address of “Try it”.';
   const isLong = href.length > LINK_LIMITS.comfortable;
   return isLong
     ? `Copied. The link has ${groupDigits(href.length)} characters, so some chat programs may cut it off.`
