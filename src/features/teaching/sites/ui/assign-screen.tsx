@@ -120,7 +120,6 @@ interface ChoiceProps {
 }
 
 function Choice({ material, refusal, onChoose, onOpen }: ChoiceProps) {
-  const chosen = choices.find(({ id }) => material?.isBuiltIn && id === material.id);
   return (
     <div className="surface box">
       <div className="actions">
@@ -128,10 +127,10 @@ function Choice({ material, refusal, onChoose, onOpen }: ChoiceProps) {
           What to assign
           <select
             className="input"
-            value={chosen?.id ?? ''}
+            value={material?.isBuiltIn ? material.id : ''}
             onChange={({ target }) => onChoose(target.value)}
           >
-            {chosen === undefined && <option value="">{material?.title ?? 'Choose …'}</option>}
+            {!material?.isBuiltIn && <option value="">{material?.title ?? 'Choose …'}</option>}
             {Object.entries(GROUPS).map(([kind, label]) => (
               <optgroup key={kind} label={label}>
                 {choices
@@ -172,7 +171,8 @@ async function loadMaterial(engine: EngineApi, hash: string): Promise<Assigned |
   };
   if (file === undefined) {
     const lecture = findLecture(id, path);
-    if (lecture !== undefined) return builtInCourse(lecture, challenges);
+    // No list or command has a lecture, so it is offered like a file of the teacher's own.
+    if (lecture !== undefined) return { ...builtInCourse(lecture, challenges), isBuiltIn: false };
     return choices.find((material) => material.id === id) ?? unknown;
   }
   const text = textInLink(file);

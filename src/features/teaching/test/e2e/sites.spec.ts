@@ -150,6 +150,8 @@ test(
       await waitUntilIdle(page);
     },
     'a round of practice goes on at the next visit, and is scored only at its end': async (page) => {
+      await page.goto('./#/assign/lecture-3');
+      await expect(page.locator('option:checked')).toContainText('Lecture 3');
       await page.goto(`./#/assign/${ASSIGNED.id}`);
       await expect(page.getByRole('term').first()).toHaveText(/Number of attempts: 1/);
       await upload(page, root, 'round', await zipBy(page, 'Save the SCORM package'));
