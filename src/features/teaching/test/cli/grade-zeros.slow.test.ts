@@ -146,6 +146,11 @@ it.each([
   expect([code, JSON.parse(out).score]).toEqual([0, 1]);
 });
 
+const ENDS_EARLY = [
+  ['message', { isReady: true }],
+  ['close', 1],
+];
+
 /** Grades a file whose process only emits these events. */
 function gradeWithEvents(events: readonly (readonly [string, unknown])[], flags = '--must agreement') {
   const child = new EventEmitter();
@@ -165,7 +170,7 @@ function gradeWithEvents(events: readonly (readonly [string, unknown])[], flags 
 
 it.each([
   ['cannot be created', undefined, [['error', new Error('spawn EAGAIN')]]],
-  ['ends before it runs the file', undefined, [['close', 1]]],
+  ['ends before it runs the file', undefined, ENDS_EARLY],
   [
     'is ended by the file',
     0,
@@ -190,7 +195,7 @@ it.each([
   ['integrity --tolerates crashes --replicas 3 --liars 0', false],
   ['agreement,totality,termination --assumes lock-step --tolerates liars:2f+1', false],
 ])('accepts --must %s, with a warning: %s', async (flags, warns) => {
-  const { code, err } = await gradeWithEvents([['close', 1]], `--must ${flags}`);
+  const { code, err } = await gradeWithEvents(ENDS_EARLY, `--must ${flags}`);
   expect([code, err.startsWith('Warning: ')]).toEqual([0, warns]);
 });
 
