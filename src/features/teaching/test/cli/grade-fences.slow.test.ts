@@ -162,13 +162,15 @@ it('fences try and run only if they get the flags of grading', async () => {
 }, 300_000);
 
 it.each([
-  ['ignores', 'while [ "${1#--}" != "$1" ]; do shift; done'],
+  ['ignores', 'while case $1 in --*) shift ;; *) false ;; esac; do :; done'],
   ['refuses', 'set -- --no-such-flag "$@"'],
 ])(
   'grades nothing if Node %s the flags of the fence',
   async (name, script) => {
     const node = join(cwd, name);
-    writeFileSync(node, `#!/bin/sh\n${script}\nexec '${process.execPath}' "$@"`, { mode: 0o755 });
+    writeFileSync(node, `#!/bin/sh\nenv > environment.txt\n${script}\nexec '${process.execPath}' "$@"`, {
+      mode: 0o755,
+    });
     write({
       'other-node.cjs': `process.execPath = ${JSON.stringify(node)};`,
       'ann.ts': solution,
@@ -181,6 +183,7 @@ it.each([
       err: expect.stringMatching(/^expected a fenced process .*\n$/),
     });
     expect(existsSync(join(cwd, 'out.csv'))).toBe(false);
+    expect(readFileSync(join(cwd, 'environment.txt'), 'utf8')).not.toContain('NODE_OPTIONS');
   },
   120_000,
 );
