@@ -193,7 +193,7 @@ test(
     },
     'the teacher chooses another column of ids': async (page) => {
       await page.getByText('Change', { exact: true }).click();
-      await page.getByRole('group', { name: 'Ids' }).getByLabel('Handle').check();
+      await page.getByRole('group', { name: 'Ids' }).getByLabel('Handle').click();
       await expect(
         page.getByRole('heading', { name: /^3 submissions: 2 solved.*unreadable\.$/ }),
       ).toBeVisible();
