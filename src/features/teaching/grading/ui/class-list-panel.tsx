@@ -6,7 +6,7 @@ import { Select } from '../../../../app/widgets/fields/select.tsx';
 import { ENCODINGS, isUnicode } from '../../../../core/scenario/formats/encodings.ts';
 import type { Checked } from '../../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
-import type { ClassList, ClassListChoices } from '../model/class/class-list.ts';
+import { type ClassList, type ClassListChoices, readClassList } from '../model/class/class-list.ts';
 import { onOneLine } from '../model/reports.ts';
 import { classListWords, studentWords } from '../model/summary.ts';
 import type { ChangeInputs } from './use-grading.ts';
@@ -21,9 +21,8 @@ const SAMPLE_STUDENTS = 3;
 
 export function ClassListPanel({ name, list, change }: PanelProps) {
   const choose = (changed: ClassListChoices | null): void =>
-    change(async (before) => {
+    change((before) => {
       if (before.list === null) return before;
-      const { readClassList } = await import('../model/class/class-list.ts');
       const choices = changed === null ? {} : { ...before.list.choices, ...changed };
       const content = readClassList(before.list.file, choices);
       return { ...before, list: { ...before.list, choices, content } };

@@ -14,7 +14,6 @@ import { InstallLink, ToolCard, ToolScreen } from '../../tools/ui/tool-screen.ts
 import { replayableGame } from '../model/spread.ts';
 import { itemsWords } from '../model/summary.ts';
 import { AssignedChoice } from './assigned-choice.tsx';
-import { ClassListPanel } from './class-list-panel.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
 import { GradingUpdate } from './grading-update.tsx';
 import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
@@ -23,6 +22,8 @@ import { GRADE } from './table.tsx';
 import { type GradingProgress, useGrading } from './use-grading.ts';
 import './grade.css';
 
+// These parts need the decoders, which are large.
+const ClassListPanel = lazyPart(() => import('./class-list-panel.tsx'), 'ClassListPanel');
 const Results = lazyPart(() => import('./results.tsx'), 'Results');
 
 export function GradeScreen() {
