@@ -24,8 +24,10 @@ export function gradesAfterImport(
   const toRecords = ([header, ...rows]: string[][]) =>
     rows.map((cells) => Object.fromEntries(header.map((key, at) => [key, cells[at]])));
   const written = toRecords(parseCsv(saved));
+  // Two exports of one course differ in the time of their download.
+  const isIgnored = (key: string) => key === heading || key.startsWith('Last downloaded');
   const isSameStudent = (old, row) =>
-    Object.keys(row).every((key) => key === heading || !(key in old) || old[key] === row[key]);
+    Object.keys(row).every((key) => isIgnored(key) || !(key in old) || old[key] === row[key]);
   return toRecords(parseCsv(book))
     .map((old) => (written.find((row) => isSameStudent(old, row)) ?? old)[heading] || '_')
     .join(' ');
