@@ -62,3 +62,9 @@ export interface MovedLinks {
   readonly action: string;
   readonly save: (page: PageServices) => Promise<void>;
 }
+
+/** `share.ts`: the link that Share offers for a screen. */
+export interface ShareLinks {
+  /** Removes from an address what its readers must not get. */
+  readonly forSharing: (link: string) => string;
+}

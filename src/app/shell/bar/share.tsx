@@ -9,6 +9,7 @@ import { LINK_LIMITS } from '../../../core/scenario/links/limits.ts';
 import { inMs } from '../../format/names.ts';
 import { FigureButtons } from '../../image/figure-buttons.tsx';
 import { FrameField } from '../../parts/export/frame-field.tsx';
+import type { ShareLinks } from '../../routes/links.ts';
 import { screenForHash } from '../../routes/screens.ts';
 import { linkNow } from '../../routes/view-state.ts';
 import { useCursor, usePage, useUi } from '../../store/hooks/use-store.ts';
@@ -17,12 +18,6 @@ import { VideoButtons } from '../../video/video-buttons.tsx';
 import { Button } from '../../widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
 import { useResolved } from '../../widgets/use-resolved.ts';
-
-/** What a feature's `ui/links/share.ts` exports as `links`. */
-export interface ShareLinks {
-  /** Removes from an address what its readers must not get. */
-  readonly forSharing: (link: string) => string;
-}
 
 const features = Object.values(
   import.meta.glob<ShareLinks>('../../../features/*/ui/links/share.ts', { eager: true, import: 'links' }),
