@@ -107,7 +107,11 @@ describe('installed from its tarball', { timeout: LONGEST_MS }, () => {
     expect(grade('--challenge pay-twice', 'a.json', JSON.stringify(handIn)).score).toBe(20);
     expect(grade('--stage 1', 'a.ts', readStage(1).start)).toMatchObject({ score: 0 });
     expect(grade('--stage 1', 'a.ts', readStage(1).solution)).toMatchObject({ score: 20 });
-    const { score, tests } = grade('--must agreement', 'a.ts', 'const = 1;');
+    const { score, tests } = grade(
+      '--must agreement --solves log --assumes none --tolerates crashes',
+      'a.ts',
+      'const = 1;',
+    );
     expect([score, tests[0].score, tests[0].max_score]).toEqual([0, 0, 20]);
   });
 

@@ -9,6 +9,8 @@ import { accept, type Checked, refuse, show } from '../../core/scenario/problem.
 import type { Arguments } from '../arguments.ts';
 import type { Command } from '../command.ts';
 
+const DECLARED = '"any", which accepts what the file declares; grade has no default';
+
 export const demandFlags: Command['flags'] = {
   '--must': {
     value: 'LIST',
@@ -17,19 +19,19 @@ export const demandFlags: Command['flags'] = {
   '--solves': {
     value: 'P',
     help: `The problem that the file must solve: ${problems.join(', ')}.`,
-    default: 'what the file declares',
+    default: DECLARED,
   },
   '--assumes': {
     value: 'LIST',
     help: 'Everything that the file may assume, such as reliable-links, or "none".',
-    default: 'what the file declares',
+    default: DECLARED,
   },
   '--tolerates': {
     value: 'F',
     help:
       'The faults that the file must tolerate: crashes (f among 2f + 1 replicas), liars (f among 3f ' +
       '+ 1), or another size, such as liars:5f+1.',
-    default: 'what the file declares',
+    default: DECLARED,
   },
 };
 
@@ -47,9 +49,9 @@ export function readDemands(given: Pick<Arguments, 'value'>): Checked<Demands | 
     return names.filter((name) => words.includes(name));
   }
   const must = readId(given, '--must')?.split(/\s*,\s*/);
-  const assumes = readId(given, '--assumes')?.split(/\s*,\s*/);
-  const solves = readId(given, '--solves');
-  const tolerates = readId(given, '--tolerates');
+  const assumes = readDemand(given, '--assumes')?.split(/\s*,\s*/);
+  const solves = readDemand(given, '--solves');
+  const tolerates = readDemand(given, '--tolerates');
   const tolerated = parseTolerated(tolerates ?? '');
   if (tolerates !== null && tolerated === null)
     wrong.push(`expected crashes, liars or the like of liars:5f+1, found ${show(tolerates)}, at --tolerates`);
@@ -73,6 +75,11 @@ function readId(given: Pick<Arguments, 'value'>, flag: string): string | null {
   return typed === null ? null : normaliseId(typed);
 }
 
+function readDemand(given: Pick<Arguments, 'value'>, flag: string): string | null {
+  const id = readId(given, flag);
+  return id === 'any' ? null : id;
+}
+
 /** A small file need not state its setting, so the flags choose the one in which they can be met. */
 function chooseSmallSetting(
   { must, solves, tolerates }: Demands,
@@ -84,7 +91,7 @@ function chooseSmallSetting(
   const isPossible = tolerates !== undefined && tolerates.each >= usualReplicasPerFault(tolerates.model);
   // A cluster that is too small for the demanded size keeps the setting of the file.
   const isTooSmall = tolerates !== undefined && replicas !== null && Number(replicas) <= tolerates.each;
-  const faults = isPossible && !isTooSmall ? readId(given, '--tolerates') : null;
+  const faults = isPossible && !isTooSmall ? readDemand(given, '--tolerates') : null;
   return {
     ...((solves ? solves === 'broadcast' : must?.includes('totality')) && { solves: 'broadcast' }),
     ...(onlyCrashes && { tolerates: 'crashes' }),

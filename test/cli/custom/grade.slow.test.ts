@@ -1,4 +1,5 @@
 /** A grader states what a protocol file must achieve, and `grade` takes the files of a class. */
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
@@ -22,6 +23,7 @@ import {
 import { selectProtocols } from '../../../src/features/teaching/grading/cli/code/submissions.ts';
 import { readItems } from '../../../src/features/teaching/grading/cli/inputs.ts';
 import { startCommand } from '../../support/cli/command.ts';
+import { withOpenDemands } from '../../support/cli/demands.ts';
 import { sim } from '../../support/cli/fake-cli.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'grade-own-'));
@@ -130,7 +132,7 @@ it('a file that hides its fork fails, beside one that eats memory outside the he
     '-hides.ts': forks.replace('  steps: {', "verdicts: { notPromised: { agreement: 'no' } }, steps: {"),
     'eats.ts': 'Array.from({ length: 20 }, () => new Uint8Array(1e8).fill(1));',
   });
-  const line = 'grade --must agreement --memory 400 --json -- -hides.ts eats.ts';
+  const line = withOpenDemands('grade --must agreement --memory 400 --json -- -hides.ts eats.ts');
   const { code, out } = await startCommand(line, { cwd }).ended;
   expect([code, ...JSON.parse(out)]).toMatchObject([
     1,

@@ -133,6 +133,9 @@ it('grades a file that gets no processor for longer than --seconds', async () =>
     'grade',
     other,
     '--must=certificates',
+    '--solves=any',
+    '--assumes=any',
+    '--tolerates=any',
     '--seconds=100',
     '--cores=1',
   ]);

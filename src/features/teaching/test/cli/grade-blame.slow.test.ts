@@ -1,10 +1,12 @@
 /** Some mistakes of a teacher show only when a protocol file is loaded. They still give no 0. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { fromRoot } from '../../../../../scripts/run.mjs';
 import { startCommand } from '../../../../../test/support/cli/command.ts';
+import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
 import { oneOfEach } from '../../../../../test/support/suite.ts';
 import { readStage } from '../../../../../test/support/workshop.ts';
 
@@ -21,7 +23,8 @@ const files = {
 };
 for (const [name, content] of Object.entries(files)) writeFileSync(join(cwd, name), content);
 
-const run = (line: string) => startCommand(`grade ${line} --cores 1 --gradescope`, { cwd }).ended;
+const run = (line: string) =>
+  startCommand(`grade ${withOpenDemands(line)} --cores 1 --gradescope`, { cwd }).ended;
 
 const mistakes = [
   ['small.ts --must agreement,progress', '--must'],
@@ -46,7 +49,7 @@ it.each(oneOfEach(mistakes, ([, flag]) => flag))(
 
 it('warns about a file that the flags do not fit, and grades the others', async () => {
   const line = 'grade small.ts log.ts --must agreement,progress --budget 5 --runs 0 --cores 1 --json';
-  const { code, out, err } = await startCommand(line, { cwd }).ended;
+  const { code, out, err } = await startCommand(withOpenDemands(line), { cwd }).ended;
   const ungraded = JSON.parse(out).filter(({ status }) => status === 'not judged');
   expect([code, ungraded]).toMatchObject([1, [{ file: 'small.ts', isMismatch: true }]]);
   expect(err).toMatch(/^Warning: .*, at --must/m);

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fromRoot } from '../../../../../scripts/run.mjs';
+import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
 import { sim } from '../../../../../test/support/cli/fake-cli.ts';
 import { zipOf } from '../../../../../test/support/files.ts';
 import { grade, handIn } from '../../../../../test/support/grading.ts';
@@ -12,6 +13,7 @@ import { computeFingerprints } from '../../grading/cli/code/fingerprints.ts';
 import { collectModules, selectProtocols } from '../../grading/cli/code/submissions.ts';
 import { parseItems } from '../../grading/model/sources/files.ts';
 
+const MUST = withOpenDemands('--must agreement').split(' ');
 const CODE = 'protocol({});';
 const select = (files, layout = 'entries') =>
   selectProtocols([...parseItems('a.zip', accept(zipOf(files)))], ['a.zip'], layout);
@@ -49,7 +51,7 @@ it('gives a file in a zip its own helpers, but not those of another sender', () 
 });
 
 it('refuses a gradebook that cannot be filled before it runs any code', async () => {
-  const args = ['grade', 'a.ts', '--must', 'agreement', '--gradebook', 'list.csv'];
+  const args = ['grade', 'a.ts', ...MUST, '--gradebook', 'list.csv'];
   const result = await sim(args, { 'a.ts': CODE, 'list.csv': 'Ann Field\nBo Berg' });
   expect(result).toMatchObject({ code: 2, out: '', err: expect.stringContaining('list.csv') });
 });
@@ -60,7 +62,7 @@ it('accepts Moodle’s worksheet for an assignment in code', async () => {
     'utf8',
   );
   const essay = 'Ann Field_3_assignsubmission_file/essay.pdf';
-  const args = ['grade', essay, '--must', 'agreement', '--gradebook', 'sheet', '--json'];
+  const args = ['grade', essay, ...MUST, '--gradebook', 'sheet', '--json'];
   const { code, out } = await sim(args, { [essay]: '%PDF', sheet });
   expect([code, JSON.parse(out)[0]]).toMatchObject([
     1,

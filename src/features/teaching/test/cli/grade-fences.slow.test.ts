@@ -1,4 +1,5 @@
 /** A graded file can do nothing but be a protocol, and honest code does not notice that. */
+
 import { once } from 'node:events';
 import {
   existsSync,
@@ -16,6 +17,7 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { fromRoot } from '../../../../../scripts/run.mjs';
 import { startCommand } from '../../../../../test/support/cli/command.ts';
 import { unload } from '../../../../../test/support/cli/custom-protocols.ts';
+import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
 import { judge, readStage } from '../../../../../test/support/workshop.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'grade-fences-'));
@@ -32,7 +34,7 @@ function write(files: Readonly<Record<string, string>>): void {
 const run = (line: string, env = {}) => startCommand(line, { cwd, env }).ended;
 
 async function grade(line: string, env = {}) {
-  const { out } = await run(`grade ${line} --json`, env);
+  const { out } = await run(`grade ${withOpenDemands(line)} --json`, env);
   return Object.fromEntries(JSON.parse(out).map((row) => [row.file, row]));
 }
 

@@ -1,8 +1,10 @@
 /** A 0 needs the student's own failure. Neither a draft nor a mistake of the teacher earns one. */
+
 import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
 import { QUIET } from '../../../../../test/support/custom-challenge.ts';
 import { zipOf } from '../../../../../test/support/files.ts';
 import { grade, gradeFiles, handIn, TITLE } from '../../../../../test/support/grading.ts';
@@ -116,6 +118,9 @@ it.each([
   ['a.ts --must termination --solves log', 'termination'],
   ['a.ts --must progress,termination', '--must'],
   ['a.ts --must termination --solves broadcast --assumes reliable-links', 'termination'],
+  ['a.ts --must agreement --gradescope', '--solves'],
+  ['a.ts --must agreement --solves log --tolerates liars', '--assumes'],
+  ['a.ts --must agreement --solves log --assumes any', '--tolerates'],
   ['a.ts --must agreement --gradescope --bug x', '--bug'],
   ['a.ts --must agreement --gradescope --replicas 99', '--replicas'],
   ['a.ts --must agreement --gradescope --budget 0', '--budget'],
@@ -165,7 +170,12 @@ function gradeWithEvents(events: readonly (readonly [string, unknown])[], flags 
     fork.mockRestore();
     syncBuiltinESMExports();
   });
-  return gradeFiles({ 'a.ts': 'protocol({});' }, 'a.ts', '--gradescope', ...flags.split(' '));
+  return gradeFiles(
+    { 'a.ts': 'protocol({});' },
+    'a.ts',
+    '--gradescope',
+    ...withOpenDemands(flags).split(' '),
+  );
 }
 
 it.each([

@@ -113,6 +113,10 @@ function readSettings(cli: Cli, given: Arguments): Checked<Settings> {
   if (!demands.ok) return demands;
   const contradiction = findContradiction(demands.value ?? {});
   if (contradiction !== null) return refuse(contradiction);
+  // A file that may declare its own terms can make the task easy.
+  const open = Object.keys(demandFlags).find((flag) => !given.has(flag));
+  if (given.has('--must') && open !== undefined)
+    return refuse(`expected a demand, or "any" to let each student choose, found nothing, at ${open}`);
   const conflict = findConflict(demands.value ?? {}, given);
   if (conflict !== null) warn(cli, `Correct code may fail with these flags: ${conflict}.`);
   const loaded = given.has('--stage') ? loadStage(cli, given.value('--stage') ?? '') : accept(null);
