@@ -100,11 +100,11 @@ function find(cli: Cli, file: string): Checked<FoundScenario> {
   return accept({ ...loaded.value, rowsNotice, folder: dirname(file), name: file });
 }
 
-/** The scenario on which the page opens a protocol. Null if there is no such protocol. */
+/** The scenario that a protocol's name stands for. Null if there is no such protocol. */
 function findFirstScenario(protocol: string, known: Known): Scenario | null {
   const pack = packs.find(({ definition }) => definition.id === protocol);
   const ofFile = known.scenarios?.find(({ id }) => id === `${protocol}-first`);
-  const id = ofFile?.id ?? pack?.opensOn ?? pack?.scenarios[0]?.id;
+  const id = ofFile?.id ?? pack?.lookAlike ?? pack?.opensOn ?? pack?.scenarios[0]?.id;
   return id === undefined ? null : findScenario(id, known);
 }
 

@@ -6,6 +6,7 @@
 import { loaded } from '../assembly/loaded.ts';
 import type { Commentaries } from '../core/scenario/captions.ts';
 import type { Commentary } from '../core/scenario/types.ts';
+import { idOfTexts } from '../protocols/pack.ts';
 import { features } from '../registry/features.ts';
 
 interface CaptionsFile {
@@ -13,9 +14,11 @@ interface CaptionsFile {
 }
 
 export async function loadCommentary(id: string): Promise<Commentary> {
+  const opened = loaded.packs.find(({ opensOn }) => opensOn === id);
+  const key = opened ? idOfTexts(opened, id) : id;
   for (const load of listFiles(id)) {
     // Each file is optional, and a run must also open when the network fails.
-    const found = (await load().catch(() => null))?.captions[id];
+    const found = (await load().catch(() => null))?.captions[key];
     if (found) return found;
   }
   return {};

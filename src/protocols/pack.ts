@@ -14,6 +14,11 @@ export interface Pack<S = unknown> {
   readonly scenarios: readonly ScenarioSource[];
   /** The id of the scenario that the menu of protocols and the protocol's page open. Absent: the first. */
   readonly opensOn?: string;
+  /**
+   * The id of the same run with only two accounts, which files and links name. Menus leave it out, and
+   * `opensOn` has its captions and questions.
+   */
+  readonly lookAlike?: string;
   /** The ids of the few scenarios that the sandbox offers first. */
   readonly featured?: readonly string[];
   /** At most one scenario for each planted bug. Each is in the catalogue, and has captions. */
@@ -124,4 +129,9 @@ export interface CutSettings extends Settings {
 /** Erases the type of the state. Others pass a state only to the protocol that it came from. */
 export function definePack<S>(pack: Pack<S>): Pack {
   return pack as unknown as Pack;
+}
+
+/** The id under which a pack keeps the captions and questions of one of its scenarios. */
+export function idOfTexts({ opensOn, lookAlike }: Pack, id: string): string {
+  return id === opensOn ? (lookAlike ?? id) : id;
 }

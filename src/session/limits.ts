@@ -33,6 +33,8 @@ export const limits = {
   /** The search for a payment that can be paid: the most candidates, and open requests of each client. */
   paymentsTried: 200,
   requestsAhead: 200,
+  /** The most accounts that Pay tries before it queues its payment. */
+  payersTried: 16,
   /** The most sentences for the user's faults, and for a scenario's. The other commands are counted. */
   faultSentences: 20,
   /** The most acts that undo remembers. */

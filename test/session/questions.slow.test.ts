@@ -34,7 +34,8 @@ it('gives every run one or two short questions, which no other run of its protoc
       ![1, 2].includes(questions.length) || !questions.every(isShort) || answer.length > 300,
   );
   expect(wrong.map(({ protocol, id }) => `${protocol}/${id}`)).toEqual([]);
-  const asked = runs.flatMap(({ protocol, questions }) => questions.map((text) => `${protocol}: ${text}`));
+  const listed = runs.filter(({ isUnlisted }) => !isUnlisted);
+  const asked = listed.flatMap(({ protocol, questions }) => questions.map((text) => `${protocol}: ${text}`));
   expect(asked.filter((text, index) => asked.indexOf(text) < index)).toEqual([]);
 });
 

@@ -13,6 +13,8 @@ export interface CataloguePlacement {
   readonly featured: boolean;
   /** True for the scenario on which its protocol opens. Absent for all, if that is the protocol's first. */
   readonly isDefault?: true;
+  /** True for a look-alike of that scenario. Its id opens it, but no menu offers it. */
+  readonly isUnlisted?: true;
   /** The id of the lab that brings it; absent for a protocol's own. */
   readonly lab?: string;
 }
@@ -21,10 +23,12 @@ export function toCatalogueListing(scenario: Scenario): CataloguePlacement {
   const lab = labs.find(({ scenarios }) => scenarios?.some(({ id }) => id === scenario.id));
   const featured = [...loaded.packs, ...labs].some((owner) => owner.featured?.includes(scenario.id));
   const isDefault = loaded.packs.some(({ opensOn }) => opensOn === scenario.id);
+  const isUnlisted = loaded.packs.some(({ lookAlike }) => lookAlike === scenario.id);
   return {
     kind: classifyScenario(scenario),
     featured,
     ...(isDefault && { isDefault }),
+    ...(isUnlisted && { isUnlisted }),
     ...(lab && { lab: lab.id }),
   };
 }

@@ -1,16 +1,20 @@
 /** Bundles the definition, scenarios and metadata of Gasper. */
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { gasper as definition } from './index.ts';
 import { gasperBugs } from './scenarios/bugs.ts';
 import { payment } from './scenarios/payment.ts';
 import { gasperRuns } from './scenarios/runs.ts';
 
+const opening = withPayers(payment);
+
 export const gasper = definePack({
   order: 9.2,
   definition,
-  scenarios: [...gasperRuns, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'gasper-first'],
+  scenarios: [...gasperRuns, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'gasper-first'],
   plantedBugs: gasperBugs,
   shownBy: { finality: 'gasper-first', liars: 'gasper-double-vote', network: 'gasper-cut' },
   final: 'later',

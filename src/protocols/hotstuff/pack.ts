@@ -1,4 +1,5 @@
 /** Bundles the definition, scenarios and metadata of HotStuff. */
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { hotstuff as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
@@ -6,13 +7,16 @@ import { endlessRun } from './scenarios/endless.ts';
 import { payment } from './scenarios/payment.ts';
 import { runs } from './scenarios/runs.ts';
 
+const opening = withPayers(payment);
+
 export const hotstuff = definePack({
   order: 7,
   definition,
   hasLocks: true,
-  scenarios: [...runs, endlessRun, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'hotstuff-first'],
+  scenarios: [...runs, endlessRun, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'hotstuff-first'],
   shownBy: { finality: 'hotstuff-lock-holds', liars: 'hotstuff-fork' },
   conditions: () => import('./conditions.ts'),
   plantedBugs: bugs,

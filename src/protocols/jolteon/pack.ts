@@ -1,16 +1,20 @@
 /** Bundles the definition, scenarios and metadata of Jolteon. */
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { jolteon as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
 import { payment } from './scenarios/payment.ts';
 import { runs } from './scenarios/runs.ts';
 
+const opening = withPayers(payment);
+
 export const jolteon = definePack({
   order: 8,
   definition,
-  scenarios: [...runs, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'jolteon-first'],
+  scenarios: [...runs, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'jolteon-first'],
   shownBy: { finality: 'jolteon-proof-holds', liars: 'jolteon-fork' },
   conditions: () => import('./conditions.ts'),
   plantedBugs: bugs,

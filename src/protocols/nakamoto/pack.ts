@@ -1,4 +1,5 @@
 /** Bundles the definition, scenarios and metadata of Nakamoto’s longest chain. */
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { nakamoto as definition } from './index.ts';
 import {
@@ -11,13 +12,16 @@ import {
 } from './scenarios/nakamoto.ts';
 import { payment } from './scenarios/payment.ts';
 
+const opening = withPayers(payment);
+
 export const nakamoto = definePack({
   order: 5,
   definition,
   isLeaderless: true,
-  scenarios: [nakamotoFirst, cutLongestChain, secretChain, nakamotoMajority, selfishMiner, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'nakamoto-first', 'secret-chain'],
+  scenarios: [nakamotoFirst, cutLongestChain, secretChain, nakamotoMajority, selfishMiner, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'nakamoto-first', 'secret-chain'],
   final: 'never',
   shownBy: {
     finality: 'secret-chain',

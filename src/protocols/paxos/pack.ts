@@ -1,16 +1,20 @@
 /** Bundles the definition, scenarios and metadata of Paxos. */
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { paxos as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
 import { payment } from './scenarios/payment.ts';
 import { scenarios } from './scenarios/runs.ts';
 
+const opening = withPayers(payment);
+
 export const paxos = definePack({
   order: 6,
   definition,
-  scenarios: [...scenarios, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'paxos-first', 'paxos-nobody-knows'],
+  scenarios: [...scenarios, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'paxos-first', 'paxos-nobody-knows'],
   conditions: () => import('./conditions.ts'),
   shownBy: { finality: 'paxos-nobody-knows', liars: 'paxos-liar' },
   plantedBugs,

@@ -1,16 +1,21 @@
 /** Bundles the definition, scenarios and metadata of PBFT. */
 
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { pbft as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
 import { lies } from './scenarios/lies.ts';
-import { hiddenLiar, provingGround, runs } from './scenarios/runs.ts';
+import { firstLight, hiddenLiar, provingGround, runs } from './scenarios/runs.ts';
+
+const opening = withPayers(firstLight);
 
 export const pbft = definePack({
   order: 1,
   definition,
-  scenarios: [...runs, provingGround, hiddenLiar, ...lies],
-  featured: ['first-light', 'primary-crash', 'partition-2-2', 'fork-two-colluders'],
+  scenarios: [...runs, provingGround, hiddenLiar, ...lies, opening],
+  opensOn: opening.id,
+  lookAlike: firstLight.id,
+  featured: [opening.id, 'primary-crash', 'partition-2-2', 'fork-two-colluders'],
   conditions: () => import('./conditions.ts'),
   shownBy: { finality: 'lie-hidden-certificate', liars: 'fork-two-colluders' },
   plantedBugs,

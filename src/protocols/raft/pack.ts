@@ -1,5 +1,6 @@
 /** Bundles the definition, scenarios and metadata of Raft. */
 
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { raft as definition } from './index.ts';
 import { raftBugs, tailDropped } from './scenarios/bugs.ts';
@@ -9,6 +10,8 @@ import { raftFigureEight } from './scenarios/figure-8.ts';
 import { raftLies } from './scenarios/liar.ts';
 import { changeTooEarly, newMembersOnly, raftJoint, raftMembers } from './scenarios/members.ts';
 import { raftReadIndex, readUnconfirmed } from './scenarios/reads.ts';
+
+const opening = withPayers(raftFirst);
 
 export const raft = definePack({
   order: 3,
@@ -23,8 +26,11 @@ export const raft = definePack({
     ...raftLies,
     ...raftMembers,
     raftJoint,
+    opening,
   ],
-  featured: ['raft-first', 'raft-split-vote', 'raft-figure-8'],
+  opensOn: opening.id,
+  lookAlike: raftFirst.id,
+  featured: [opening.id, 'raft-split-vote', 'raft-figure-8'],
   conditions: () => import('./conditions.ts'),
   shownBy: { finality: 'raft-figure-8', liars: 'raft-two-values' },
   plantedBugs: [...raftBugs, changeTooEarly, tailDropped, newMembersOnly, readUnconfirmed],

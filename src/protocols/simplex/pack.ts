@@ -1,16 +1,20 @@
 /** Bundles the definition, scenarios and metadata of Simplex. */
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { simplex as definition } from './index.ts';
 import { simplexBugs } from './scenarios/bugs.ts';
 import { payment } from './scenarios/payment.ts';
 import { simplexRuns } from './scenarios/runs.ts';
 
+const opening = withPayers(payment);
+
 export const simplex = definePack({
   order: 9,
   definition,
-  scenarios: [...simplexRuns, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'simplex-first'],
+  scenarios: [...simplexRuns, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'simplex-first'],
   shownBy: { finality: 'simplex-final-stays', liars: 'simplex-fork' },
   plantedBugs: simplexBugs,
   formulas: {

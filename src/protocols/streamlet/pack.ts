@@ -1,17 +1,21 @@
 /** Bundles the definition, scenarios and metadata of Streamlet. */
 
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { streamlet as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
 import { payment } from './scenarios/payment.ts';
 import { scenarios } from './scenarios/runs.ts';
 
+const opening = withPayers(payment);
+
 export const streamlet = definePack({
   order: 2,
   definition,
-  scenarios: [...scenarios, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'streamlet-first'],
+  scenarios: [...scenarios, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'streamlet-first'],
   shownBy: { finality: 'streamlet-short-chain', liars: 'streamlet-fork' },
   plantedBugs,
   timing: ({ deltaMs, timerMs = 2 * deltaMs }) => ({

@@ -1,4 +1,5 @@
 /** Bundles the definition, scenarios and metadata of Tendermint. */
+import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { tendermint as definition } from './index.ts';
 import { tendermintBugs } from './scenarios/bugs.ts';
@@ -7,13 +8,16 @@ import { tendermintMembers } from './scenarios/members.ts';
 import { payment } from './scenarios/payment.ts';
 import { tendermintFirst, tendermintLies } from './scenarios/runs.ts';
 
+const opening = withPayers(payment);
+
 export const tendermint = definePack({
   order: 4,
   definition,
   hasLocks: true,
-  scenarios: [tendermintFirst, ...tendermintLies, ...tendermintMembers, endlessRun, payment],
-  opensOn: payment.id,
-  featured: [payment.id, 'tendermint-first', 'tendermint-hidden-lock'],
+  scenarios: [tendermintFirst, ...tendermintLies, ...tendermintMembers, endlessRun, payment, opening],
+  opensOn: opening.id,
+  lookAlike: payment.id,
+  featured: [opening.id, 'tendermint-first', 'tendermint-hidden-lock'],
   conditions: () => import('./conditions.ts'),
   shownBy: { finality: 'tendermint-hidden-lock', liars: 'tendermint-fork' },
   plantedBugs: [...tendermintBugs],

@@ -6,7 +6,8 @@ import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
-import { nextPayment, requestTo } from '../faults/payments.ts';
+import { type PlannedPayment, planPayment, queuePayment } from '../faults/independent-payment.ts';
+import { nextPayment } from '../faults/payments.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { planRivalPayments } from '../faults/rival-payments.ts';
 import { movedTo } from '../local-view/shown.ts';
@@ -27,8 +28,8 @@ import { describeIntervention } from './intervention-words.ts';
 export const actsService = (session: OpenSession) => ({
   /**
    * Acts at the playhead. A future that was already seen or planned is kept as a branch. With `joins`, the
-   * act belongs to the one before it, and undo takes back both. A `submit` without a row sends the next
-   * payment. If it names a replica in `to`, a free client sends it at once.
+   * act belongs to the one before it, and undo takes back both. `pay` sends an independent payment, and
+   * may name its only receiver in `to`. A `submit` without a row queues the next payment.
    */
   intervene: defineCall({
     full: (cursor: number, intervention: Intervention, joins: boolean = false) =>
@@ -55,16 +56,13 @@ export const actsService = (session: OpenSession) => ({
 async function intervene(
   session: OpenSession,
   cursor: number,
-  intervention: Intervention,
+  asked: Intervention,
   joins: boolean,
 ): Promise<Moved | Problem> {
   const { run, branches } = session;
   const { interventions } = run.session;
-  const needsRow = intervention.do === 'submit' && intervention.row === undefined;
-  const { to } = intervention;
-  const row =
-    needsRow && (typeof to === 'number' ? requestTo(run, cursor, to) : { row: nextPayment(run, cursor) });
-  const command = placeCommand(run.recording, cursor, { ...intervention, ...row });
+  const { command: intervention, remark } = completePayment(run, cursor, asked);
+  const command = placeCommand(run.recording, cursor, intervention);
   const kept = interventions.filter((other) => isBefore(other, command));
   const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);
   const isPart = joins && !losesFuture && kept.at(-1)?.atMs === command.atMs;
@@ -90,7 +88,17 @@ async function intervene(
   };
   if (isPart) branches.join(next, visit);
   else branches.act(next, visit, losesFuture);
-  return movedTo(session, await (early ? openingCursor(next) : cursorAfterAct(next, cursor)));
+  const moved = movedTo(session, await (early ? openingCursor(next) : cursorAfterAct(next, cursor)));
+  return remark === undefined ? moved : { ...moved, sideEffects: remark };
+}
+
+/** Chooses what a payment leaves open. Any other act stays as it is. */
+function completePayment(run: PageRun, cursor: number, asked: Intervention): PlannedPayment {
+  if (asked.do === 'pay')
+    return planPayment(run, cursor, typeof asked.to === 'number' ? asked.to : undefined);
+  if (asked.do !== 'submit') return { command: asked };
+  const row = asked.row === undefined ? nextPayment(run, cursor) : asked.row;
+  return { command: { ...queuePayment(run, cursor, row), ...asked } };
 }
 
 async function undo(session: OpenSession): Promise<Moved | Problem> {

@@ -11,7 +11,7 @@ import { limits } from '../limits.ts';
 import { listAccounts } from '../open/run-info-of.ts';
 import type { PageRun } from '../run/page-run.ts';
 
-const AMOUNTS = ['10.00', '0.10'];
+export const AMOUNTS = ['10.00', '0.10'];
 
 /**
  * One more payment, for the end of a client's queue: the preset of the form, and what a button sends. It is
@@ -141,15 +141,14 @@ export function withNonce({ row, nonce }: OperationReading): OperationRow {
 /**
  * Returns a function that tries a row after `pending` and all submitted requests. It gives null if refused.
  */
-function createTrial(
+export function createTrial(
   run: PageRun,
   cursor: number,
   pending: readonly Hex[],
 ): (row: OperationRow) => OperationReading | null {
   const { application, planner } = run.assembly;
-  const { scenario, interventions } = run.session;
   const now = placeCommand(run.recording, cursor, { do: 'heal' });
-  const commands = [...scenario.commands, ...interventions.filter((act) => isBefore(act, now))];
+  const commands = commandsBefore(run, cursor);
   const { replicas, at } = run.frame(cursor);
   // The ledger refuses a request that it has executed already, so it does no harm to repeat one.
   const submitted = (all: readonly ScenarioCommand[]): readonly Hex[] =>
@@ -166,6 +165,12 @@ function createTrial(
     const [receipt = ''] = application.execute(state, slot + 1, [signed]).receipts;
     return application.readReceipt(receipt)?.code === 0 ? application.readOperation(signed) : null;
   };
+}
+
+/** The commands that stay if the user acts at this cursor. */
+export function commandsBefore({ session, recording }: PageRun, cursor: number): readonly ScenarioCommand[] {
+  const now = placeCommand(recording, cursor, { do: 'heal' });
+  return [...session.scenario.commands, ...session.interventions.filter((act) => isBefore(act, now))];
 }
 
 function listCandidates(run: PageRun): readonly OperationRow[] {

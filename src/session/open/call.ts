@@ -89,7 +89,7 @@ export interface Moved {
   readonly corrected?: readonly string[];
   /** Probable mistakes in the names that were just opened or entered. */
   readonly nameWarnings?: readonly string[];
-  /** What an edit of one fault has done to the others, in sentences. */
+  /** What an edit of one fault has done to the others, or why a payment must wait, in sentences. */
   readonly sideEffects?: string;
   /** Up to this cursor, the move passed only resends and waiting. */
   readonly routineUntil?: number;

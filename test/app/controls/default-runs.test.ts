@@ -26,5 +26,5 @@ it.each(packs)(
 it.each(packs.filter(({ opensOn }) => opensOn))('#/$definition.id?at=3 keeps its run', async (pack) => {
   const { store } = pageOnFake({ engine });
   await openAddress({ store, engine }, `#/${pack.definition.id}?at=3`);
-  expect(store.getState().info.scenario.id).toBe(`${pack.definition.id}-first`);
+  expect(store.getState().info.scenario.id).toBe(pack.scenarios[0].id);
 });

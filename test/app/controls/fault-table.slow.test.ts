@@ -77,7 +77,7 @@ describe.each(sampleScenarios)('%s', (id) => {
       // The button beside the caption.
       if (said.kind === 'rests' && moment === 'rest' && frame.task === undefined) {
         const before = answers(page.now().frame);
-        await page.act(said.rest.kind === 'needs-split' ? splitAndPay(page.now().frame) : [{ do: 'submit' }]);
+        await page.act(said.rest.kind === 'needs-split' ? splitAndPay(page.now().frame) : [{ do: 'pay' }]);
         outcomes.push(await expectAnswer(page));
         const { frame: after } = page.now();
         if (after.broken === undefined) expect(answers(after)).toBeGreaterThan(before);

@@ -93,9 +93,12 @@ describe.each(sampleScenarios)('%s', (id) => {
 it('a request that is never answered does not block the next payment', async () => {
   const page = await sandbox('first-light');
   await page.play();
-  await page.act([{ do: 'submit', to: 1 }]);
+  await page.act([{ do: 'pay', to: 1 }]);
   await page.act([{ do: 'crash', replica: 1 }]);
-  await page.act([{ do: 'submit' }]);
+  await page.act([{ do: 'pay' }]);
   await page.play(8);
-  expect(page.now().frame.clients).toMatchObject([{ accepted: 2, rejected: 0 }, { accepted: 0 }]);
+  expect(page.now().frame.clients).toMatchObject([
+    { submitted: 2, accepted: 1 },
+    { accepted: 1, rejected: 0 },
+  ]);
 });

@@ -95,7 +95,7 @@ test(
     },
     'two clicks spend the same money twice': async (page) => {
       await openPage(page);
-      await button(page, 'Pay').click();
+      await button(page, 'More ways to pay').click();
       await button(page, 'Spend the same money twice').click();
       await pollFrame(page, 'rivals').toMatchObject({ isNews: true });
       await expect(caption(page)).toContainText('Tom');

@@ -82,7 +82,7 @@ test(
     'at a zoom of 200 % everything that opens fits, and every move is in reach': async (page) => {
       await resize(page, 640, 400);
       await openPage(page);
-      for (const name of [/^Scenario:/, /^Settings/, 'Pay', 'More moves']) {
+      for (const name of [/^Scenario:/, /^Settings/, 'More ways to pay', 'More moves']) {
         await page.getByRole('button', { name, exact: true }).click();
         await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 1 });
         await page.keyboard.press('Escape');

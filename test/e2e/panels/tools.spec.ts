@@ -78,7 +78,7 @@ test(
     'typing in a panel that is open does not act on the run': async (page) => {
       await openPage(page, '#/pbft/first-light?at=6&select=R1');
       const over = page.locator('[role=dialog], [role=menu]');
-      for (const name of [/^Protocol:/, /^Pay/, /^Settings/, 'More moves']) {
+      for (const name of [/^Protocol:/, 'More ways to pay', /^Settings/, 'More moves']) {
         await page.getByRole('main').getByRole('button', { name }).click();
         await expect(over).toBeVisible();
         // The panel itself, not a field in it.

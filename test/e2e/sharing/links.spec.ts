@@ -23,11 +23,11 @@ test(
   journey({
     'an unchanged scenario has a readable address with its place': async (page) => {
       await openPage(page);
-      await expect.poll(() => page.url()).toMatch(/#\/pbft\/first-light\?edition=\d+$/);
+      await expect.poll(() => page.url()).toMatch(/#\/pbft\/pbft-log\?edition=\d+$/);
       await round(page);
       await round(page);
       const at = await cursor(page);
-      await expect.poll(() => page.url()).toMatch(new RegExp(`#/pbft/first-light\\?edition=\\d+&at=${at}$`));
+      await expect.poll(() => page.url()).toMatch(new RegExp(`#/pbft/pbft-log\\?edition=\\d+&at=${at}$`));
     },
     'after an intervention it carries the whole session, and survives a reload': async (page) => {
       await crash(page, 3);
@@ -95,7 +95,7 @@ test(
       await expect.poll(() => page.url()).toContain(`at=${at}`);
       await page.getByRole('button', { name: /^Scenario: / }).click();
       await page.getByRole('option', { name: /^One transfer/ }).click();
-      await expect.poll(() => page.url()).toContain('first-light');
+      await expect.poll(() => page.url()).toContain('pbft-log');
       await page.goBack();
       await expectCursor(page, at);
       await page.goForward();

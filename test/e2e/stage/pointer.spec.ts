@@ -212,7 +212,7 @@ test(
     'a transfer that waits for its turn says so, until one goes on': async (page) => {
       await openPage(page);
       await round(page);
-      await button(page, 'Pay').click();
+      await button(page, 'More ways to pay').click();
       await page.getByRole('button', { name: 'Send the transfer' }).click();
       const said = page.locator('.ctl-notice').filter({ hasText: /^Alice has taken it and sends it later/ });
       await expect(said).toBeVisible();
@@ -233,7 +233,7 @@ test(
     'a restart that changes nothing leaves name and address as they are': async (page) => {
       await expect(page).toHaveURL(/at=/);
       await restartWith(page, {});
-      await expect.poll(() => page.url()).toMatch(/#\/pbft\/first-light\?edition=\d+$/);
+      await expect.poll(() => page.url()).toMatch(/#\/pbft\/pbft-log\?edition=\d+$/);
       await expect(page.getByRole('button', { name: /^Scenario:/ })).not.toContainText('changed');
     },
     'play goes on until it is paused, with motion': async (page) => {

@@ -185,7 +185,7 @@ it('a payment has the same letter in both runs', async () => {
   const page = await sandbox('first-light');
   // The first request is late, so the second one is proposed first.
   await page.use('delay', page.now().frame.inFlight[0].id);
-  await page.act([{ do: 'submit', to: 0 }]);
+  await page.act([{ do: 'pay', to: 0 }]);
   const { frame } = await without(page, 0, 200_000);
   expect(listValues(frame)).toHaveLength(2);
   expect(listValues(frame)).toEqual(listValues(page.now().frame));

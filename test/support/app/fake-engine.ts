@@ -47,7 +47,7 @@ export function createFakeEngine(): FakeEngine {
     ],
     open: async (source, _host, cursor) => {
       calls.push(`open ${source.kind === 'catalogue' ? source.id : 'json'} ${cursor ?? 0}`);
-      if (source.kind === 'catalogue' && source.id !== 'first-light') {
+      if (source.kind === 'catalogue' && !['first-light', 'pbft-log'].includes(source.id)) {
         return { problem: `expected a catalogue id, found "${source.id}"` };
       }
       down = [];

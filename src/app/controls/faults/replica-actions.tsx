@@ -72,5 +72,5 @@ export function sendRequest(
 ): Intervention | string {
   if (task !== undefined) return 'This protocol has inputs instead of requests.';
   if (accounts.length === 0) return 'This scenario has no account that could pay.';
-  return status === 'crashed' ? 'It is down.' : { do: 'submit', to: id };
+  return status === 'crashed' ? 'It is down.' : { do: 'pay', to: id };
 }

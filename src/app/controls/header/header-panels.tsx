@@ -8,6 +8,7 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { OPENING } from '../../store/state/opening.ts';
 import { DropDownPanel } from '../../widgets/drop-down-panel.tsx';
 import { OperationForm } from '../operations/operation-form.tsx';
+import { PayThrough } from '../operations/pay-through.tsx';
 import { ReadForm } from '../operations/read-form.tsx';
 import { RivalsForm } from '../operations/rivals-form.tsx';
 import { SettingsForm } from '../settings/settings-form.tsx';
@@ -52,7 +53,8 @@ export function ScenarioPanel(props: PanelProps): ReactNode {
 export function PayPanel(props: PanelProps): ReactNode {
   return (
     <DropDownPanel {...props}>
-      <h2 className="pop-title">{props['aria-label']}</h2>
+      <PayThrough />
+      <h2 className="pop-title ctl-read">Write your own payment</h2>
       <OperationForm onSent={props.onClose} />
       <RivalsForm onSent={props.onClose} />
       <ReadForm onSent={props.onClose} />

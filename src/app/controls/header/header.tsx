@@ -9,7 +9,8 @@ import { NoticeFor } from '../../parts/notice-for.tsx';
 import { availableOverlays } from '../../routes/features.ts';
 import { isUnchanged } from '../../routes/session-link.ts';
 import { useCatalogue, useRuns } from '../../store/hooks/use-catalogue.ts';
-import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { selectPlaying } from '../../store/state/state.ts';
 import { Button } from '../../widgets/button.tsx';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
@@ -57,7 +58,7 @@ export function HeaderBar({ rules, listsFaults, children }: HeaderBarProps) {
         <ScenarioPicker />
         {rules}
       </div>
-      {task ? <InputsButton task={task} /> : <TransferButton />}
+      {task ? <InputsButton task={task} /> : <PayButtons />}
       <Settings />
       <CoverButtons />
       {children}
@@ -107,22 +108,28 @@ function CoverButtons() {
   ));
 }
 
-function TransferButton() {
-  const ready = useUi((state) => state.info !== null);
-  const face = (
-    <>
-      <Send size={16} /> <span className="hdr-word">Pay</span>
-    </>
-  );
+function PayButtons() {
+  const canPay = useUi(({ info }) => (info?.accounts.length ?? 0) > 0);
+  const { store } = usePage();
+  const { intervene, play } = useActions();
+  const pay = async (): Promise<void> => {
+    const wasPlaying = selectPlaying(store.getState());
+    if ((await intervene({ do: 'pay' })) && wasPlaying) play();
+  };
   return (
-    <DropDown
-      button={{ label: 'Pay', face }}
-      look="quiet"
-      label="Send one more transfer"
-      align="start"
-      disabled={!ready}
-      Panel={PayPanel}
-    />
+    <>
+      <Button look="quiet hdr-pay" aria-label="Pay" disabled={!canPay} onClick={() => void pay()}>
+        <Send size={16} /> <span className="hdr-word">Pay</span>
+      </Button>
+      <DropDown
+        button={{ label: 'More ways to pay', face: <ChevronDown size={16} /> }}
+        look="quiet hdr-pay-more"
+        label="More ways to pay"
+        align="start"
+        disabled={!canPay}
+        Panel={PayPanel}
+      />
+    </>
   );
 }
 

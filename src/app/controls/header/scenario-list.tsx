@@ -26,7 +26,8 @@ interface ScenarioListProps {
   readonly children?: ReactNode;
 }
 
-export function ScenarioList({ catalogue, protocol, current, onChoose, children }: ScenarioListProps) {
+export function ScenarioList({ catalogue: all, protocol, current, onChoose, children }: ScenarioListProps) {
+  const catalogue = useMemo(() => all.filter(({ isUnlisted }) => !isUnlisted), [all]);
   const sections = groupCatalogue(catalogue);
   const ofProtocol = catalogue.filter((entry) => entry.protocol === protocol);
   const open = ofProtocol.find((entry) => entry.id === current);

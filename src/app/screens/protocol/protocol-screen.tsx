@@ -45,7 +45,8 @@ export function ProtocolScreen() {
 }
 
 function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonly about: About }) {
-  const runs = withDefaultFirst(useRuns(true, place.id) ?? []);
+  const all = withDefaultFirst(useRuns(true, place.id) ?? []);
+  const runs = all.filter(({ id, isUnlisted }) => !isUnlisted || id === place.run);
   const isOpen = useUi((state) => state.info?.protocol.id === place.id);
   const chosen = runs.find(({ id }) => id === place.run) ?? runs[0];
   const isUnknown = chosen !== undefined && place.run !== undefined && place.run !== chosen.id;

@@ -92,6 +92,6 @@ export function listAllPlaces(
     ...viewEntries(catalogue),
     ...searchLinks.flatMap((links) => links.listParts?.() ?? []),
     ...listProtocolSections(texts),
-    ...catalogue.map(toRunPlace),
+    ...catalogue.filter(({ isUnlisted }) => !isUnlisted).map(toRunPlace),
   ];
 }

@@ -327,10 +327,11 @@ async function act(
       'do' in part
         ? engine.intervene(selectCursor(get()), part, index > 0)
         : engine.applyFault(selectCursor(get()), part);
-    const done = await controller.jump(control, question, ({ frame: after, info: now }) => {
+    const done = await controller.jump(control, question, ({ frame: after, info: now, sideEffects }) => {
       const kept = keptWords(now.branches, known);
-      const hint = before === null ? null : actWords({ before, after }, kept);
-      return { notices: withNotice(get(), 'act', hint === null ? null : { tone: 'info', text: hint }) };
+      const hints = [sideEffects, before && actWords({ before, after }, kept)];
+      const text = hints.filter(Boolean).join(' ');
+      return { notices: withNotice(get(), 'act', text === '' ? null : { tone: 'info', text }) };
     });
     if (!done) return false;
   }

@@ -1,2 +1,2 @@
 /** The session that opens for an address without one. */
-export const OPENING = { kind: 'catalogue', id: 'first-light' } as const;
+export const OPENING = { kind: 'catalogue', id: 'pbft-log' } as const;

@@ -1,9 +1,23 @@
 /** What edition 10 changed in the catalogue and in the rules. */
 import type { Edition } from './concerns.ts';
 
+const ADDED_SCENARIOS = [
+  'pbft-log',
+  'raft-log',
+  'paxos-log',
+  'tendermint-log',
+  'hotstuff-log',
+  'jolteon-log',
+  'streamlet-log',
+  'simplex-log',
+  'mysticeti-log',
+  'gasper-log',
+  'nakamoto-log',
+];
+
 export const edition10: Edition = {
   before: {},
-  added: () => false,
+  added: ({ id }) => ADDED_SCENARIOS.includes(id),
   changed: [],
   corrected: [],
 };

@@ -16,29 +16,32 @@ import { twoTransfers } from '../../../core/scenario/planted.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import { usual } from './defaults.ts';
 
-export const runs: readonly ScenarioSource[] = withDefaults(usual, [
-  // The scenario that the page opens with: one transfer, and every message takes 20 ms.
-  {
-    id: 'first-light',
-    title: 'One transfer, step by step',
-    names: people(2),
-    story: [
-      'Account 1 asks four replicas to pay 25 USD to account 2. No replica trusts another.',
-      'R0 proposes the order. Each replica waits for the votes of enough others before it acts.',
-      'Two matching replies prove to the client that the transfer is paid, because at most ' +
-        'one replica can lie.',
-    ],
-    workload: {
-      source: 'inline',
-      opening: balances({ 1: '100', 2: '50' }),
-      commands: [transfer(1, 2, '25')],
-    },
-    expect: {
-      verdicts: { agreement: 'holds', progress: 'holds', 'state-root': 'holds' },
-      commits: 1,
-      view: 0,
-    },
+/** One transfer, and every message takes 20 ms. */
+export const firstLight: ScenarioSource = {
+  ...usual,
+  id: 'first-light',
+  title: 'One transfer, step by step',
+  names: people(2),
+  story: [
+    'Account 1 asks four replicas to pay 25 USD to account 2. No replica trusts another.',
+    'R0 proposes the order. Each replica waits for the votes of enough others before it acts.',
+    'Two matching replies prove to the client that the transfer is paid, because at most ' +
+      'one replica can lie.',
+  ],
+  workload: {
+    source: 'inline',
+    opening: balances({ 1: '100', 2: '50' }),
+    commands: [transfer(1, 2, '25')],
   },
+  expect: {
+    verdicts: { agreement: 'holds', progress: 'holds', 'state-root': 'holds' },
+    commits: 1,
+    view: 0,
+  },
+};
+
+export const runs: readonly ScenarioSource[] = withDefaults(usual, [
+  firstLight,
   // PBFT's normal case (OSDI'99 §4.2) for twenty requests.
   {
     id: 'fault-free',

@@ -12,7 +12,7 @@ export function PayAgainButton({ rest }: { readonly rest: IdleReason }) {
   if (frame === null || !canPay || frame.corruption?.next) return null;
   const splits = rest.kind === 'needs-split';
   const send = async (): Promise<void> => {
-    if (await interveneAll(splits ? splitAndPay(frame) : [{ do: 'submit' }])) play();
+    if (await interveneAll(splits ? splitAndPay(frame) : [{ do: 'pay' }])) play();
   };
   return (
     <Button look="primary caption-offer" onClick={() => void send()}>

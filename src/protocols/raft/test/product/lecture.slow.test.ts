@@ -26,7 +26,7 @@ it('a leader that is cut off is told how many votes its proposal would need', as
   const page = await sandbox('raft-first');
   await page.play();
   await page.use('partition', 2);
-  await page.act([{ do: 'submit', to: 2 }]);
+  await page.act([{ do: 'pay', to: 2 }]);
   await page.play(1);
   expect(page.now().frame.narration.facts[0]).toMatchObject({ kind: 'proposal', who: [2] });
   expect(page.caption().words).toContain('2 votes');
