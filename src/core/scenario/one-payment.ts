@@ -16,13 +16,23 @@ export function onePayment(own: Pick<ScenarioSource, 'id' | 'title' | 'story' | 
   };
 }
 
-/** The same run with eight people who have money, so that their payments do not depend on each other. */
+/** Eight people have money, so that their payments do not depend on each other. */
+export const PAYERS = balances({
+  1: '100',
+  2: '50',
+  3: '100',
+  4: '100',
+  5: '100',
+  6: '100',
+  7: '100',
+  8: '100',
+});
+
 export function withPayers(run: ScenarioSource): ScenarioSource {
-  const opening = balances({ 1: '100', 2: '50', 3: '100', 4: '100', 5: '100', 6: '100', 7: '100', 8: '100' });
   return {
     ...run,
     id: `${run.protocol.id}-log`,
-    names: people(opening.length),
-    workload: { ...run.workload, opening },
+    names: people(PAYERS.length),
+    workload: { ...run.workload, opening: PAYERS },
   };
 }

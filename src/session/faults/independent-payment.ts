@@ -4,6 +4,7 @@ import { isRecord } from '../../core/kernel/form.ts';
 import type { Hex, ReplicaId } from '../../core/kernel/ids.ts';
 import { transfer } from '../../core/scenario/builders.ts';
 import { limits as fileLimits } from '../../core/scenario/limits.ts';
+import { PAYERS } from '../../core/scenario/one-payment.ts';
 import type { Intervention } from '../branches/intervention.ts';
 import { limits } from '../limits.ts';
 import { listAccounts } from '../open/run-info-of.ts';
@@ -26,9 +27,9 @@ export function planPayment(run: PageRun, cursor: number, to?: ReplicaId): Plann
   const only = to !== undefined && { to };
   const independent = independentPayment(run, cursor, AMOUNTS);
   if (independent !== null) return { command: { ...independent, ...only } };
-  // With a longer workload or only two payers, a payment for one replica could hardly ever leave at once.
+  // With a longer workload or few payers, a payment for one replica could hardly ever leave at once.
   const { rows, scenario } = run.session;
-  const mayOvertake = rows.length > 1 || scenario.workload.opening.length <= 2;
+  const mayOvertake = rows.length > 1 || scenario.workload.opening.length < PAYERS.length;
   if (to !== undefined && mayOvertake) return { command: requestTo(run, cursor, to) };
   return { command: { ...queuePayment(run, cursor, nextPayment(run, cursor)), ...only }, remark: NO_PAYER };
 }
