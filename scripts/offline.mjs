@@ -11,7 +11,7 @@ import { writeArchives } from './page/archives.mjs';
 import { fromRoot } from './run.mjs';
 
 /** Files that are not needed to open the page. */
-const EXCLUDED = /(\.map|^sw\.js|^(schema|offline)\/.*|^licenses\.md|^files\.json|\/classic-[\w-]+\.js)$/;
+const EXCLUDED = /(\.map|^sw\.js|^(schema|offline)\/.*|^licenses\.md|^files\.json|\/classic-\w{8}\.js)$/;
 /** These are kept only after a visit to the workshop. */
 const WORKSHOP = /assets\/workshop\./;
 

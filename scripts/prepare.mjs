@@ -14,15 +14,17 @@ import { readVersion } from './version.mjs';
 const LARGE_DEPENDENCY = /node_modules[\\/](acorn|bullmq)[\\/]/;
 /** These would share a chunk with our own code, which is not minified. So each gets its own. */
 const SEPARATE_DEPENDENCIES = [
+  'bytes',
   'hashes',
   'curves',
   'fflate',
+  'jschardet',
   'jsonc-parser',
   'read-excel-file',
   'ses',
   'valibot',
   'xstate',
-].map((name) => ({ name, test: new RegExp(`node_modules.(@noble.)?${name}[\\\\/]`) }));
+].map((name) => ({ name, test: new RegExp(`node_modules.(@noble.|@exodus.)?${name}[\\\\/]`) }));
 
 readFlags(`node scripts/prepare.mjs
     Builds what the package holds.`);

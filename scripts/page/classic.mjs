@@ -96,7 +96,7 @@ async function bundlePage(modules, sheets, decoders) {
 
 /**
  * The decoders of text files are half as large as the rest of the page. So they get a script of their own,
- * which is fetched before the first part that needs it.
+ * which is fetched before the first part that needs it. The modules use it too, so a build has them once.
  * @param {string} dir
  * @param {import('rolldown').OutputBundle} bundle
  * @returns {Promise<import('rolldown').Plugin>}
@@ -107,16 +107,19 @@ async function decodersOnDemand(dir, bundle) {
   if (decoders === undefined) throw new Error('expected a file with the decoders, found none');
   const name = basename(decoders.fileName);
   const code = await classic({ input: join(dir, decoders.fileName) }, { name: 'decoders' });
-  writeFileSync(join(dir, dirname(decoders.fileName), `classic-${name}`), code);
+  const script = `script-${name}`;
+  const exported = `export const { ${decoders.exports} } = self.decoders;`;
+  writeFileSync(join(dir, dirname(decoders.fileName), script), `${code}self.decoders=decoders;`);
+  writeFileSync(join(dir, decoders.fileName), `import './${script}';${exported}`);
   const users = new Set([decoders.fileName]);
   for (const used of users)
     for (const { fileName, imports } of chunks) if (imports.includes(used)) users.add(fileName);
   const imports = [...users].map((path) => `import(\`./${basename(path)}\`)`);
   const fetched = `new Promise((onload, onerror) => self.decoders ? onload() : document.head.append(Object.assign(
-    document.createElement('script'), { src: new URL('classic-${name}', scriptAddress), onload, onerror })))`;
+    document.createElement('script'), { src: new URL('${script}', scriptAddress), onload, onerror })))`;
   return {
     name: 'decoders-on-demand',
-    load: (id) => (basename(id) === name ? `export const { ${decoders.exports} } = self.decoders;` : null),
+    load: (id) => (basename(id) === name ? exported : null),
     transform: (part) =>
       imports.reduce((all, one) => all.replaceAll(one, `${fetched}.then(() => ${one})`), part),
   };
