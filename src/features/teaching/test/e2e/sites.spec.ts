@@ -91,16 +91,12 @@ test(
       expect(await upload(page, root, 'week', await zipBy(page, 'Save the SCORM package'))).toBe(TITLE);
       unpack(await zipBy(page, 'Save the page as a zip'), root);
     },
-    'its commands download nothing from npm, and without a connection it says so': async (page) => {
+    'its commands download nothing from npm': async (page) => {
       await expect(page.locator('code.inset')).toHaveText([
         /^npx --no quorumscope s/,
         /^npx --no quorumscope z/,
       ]);
       await expect(page.locator('code.inset + a[href="#/manual/install"]')).toHaveCount(2);
-      await page.context().setOffline(true);
-      await button(page, 'Save the SCORM package').click();
-      await expect(page.getByRole('status').filter({ hasText: 'no connection' })).toBeVisible();
-      await page.context().setOffline(false);
     },
     'the lesson is half of the score, and a try is kept': async (page) => {
       const frame = await launch(page, site.address, 'week', 's17');
@@ -192,9 +188,17 @@ test.describe(() => {
   test(
     'a package on a failing network',
     journeyOnNewPage({
-      'a solution is saved when the browser is online again': async (page) => {
+      'saving it without a connection names that reason': async (page) => {
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await page.goto('./#/assign');
+        await button(page, 'Save the SCORM package').waitFor();
+        await page.context().setOffline(true);
+        await button(page, 'Save the SCORM package').click();
+        await expect(page.getByRole('status').filter({ hasText: 'no connection' }).first()).toBeVisible();
+        await page.context().setOffline(false);
+      },
+      'a solution is saved when the browser is online again': async (page) => {
+        await page.reload();
         const file = {
           name: 'depose.challenge.txt',
           mimeType: 'text/plain',
