@@ -98,7 +98,7 @@ export const IMPORT_TABLE = [
       'papaparse',
       'jsonc-parser',
       'fflate',
-      'jschardet',
+      'isutf8',
       '@exodus/bytes',
     ],
   },
@@ -193,7 +193,7 @@ export const IMPORT_TABLE = [
   {
     files: 'features',
     imports: [...ENGINE_IMPORTS, 'protocols/kit', 'protocols/pack.ts (types)'],
-    packages: ['valibot', 'birpc', 'read-excel-file', '@exodus/bytes'],
+    packages: ['valibot', 'birpc', 'read-excel-file', '@exodus/bytes', 'jschardet'],
   },
   {
     files: 'engine',

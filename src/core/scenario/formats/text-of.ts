@@ -1,12 +1,13 @@
 /**
- * Decodes text files, for the page and the command line. The libraries are large, so the page imports this
- * file only when somebody opens a file.
+ * Decodes text files, for the page and the command line. Editors save UTF-8. Spreadsheets also save UTF-16
+ * ("Unicode text") and Windows-1252 ("CSV" in Western Europe and America). These can be told apart without
+ * statistics, which fail on a short file. The page imports this file only when somebody opens a file.
  */
 
-import { legacyHookDecode } from '@exodus/bytes/encoding.js';
-import { chardet } from 'jschardet';
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import isUtf8 from 'isutf8';
 import { accept, type Checked, refuse } from '../problem.ts';
-import { COMMON_ENCODINGS, type EncodingNames, isUnicode } from './encodings.ts';
+import { isUnicode } from './encodings.ts';
 import { isJson, placeOf } from './json.ts';
 
 /**
@@ -16,16 +17,16 @@ import { isJson, placeOf } from './json.ts';
 export function decodeText(bytes: Uint8Array, encoding: string = detectEncoding(bytes)): Checked<string> {
   const text = legacyHookDecode(bytes, encoding);
   if (isUnicode(encoding) || !isJson(text)) return accept(text);
-  const { line, column } = placeOf(text, text.search(/\P{ASCII}/u));
+  const damaged = legacyHookDecode(bytes, 'utf-8');
+  const { line, column } = placeOf(damaged, damaged.indexOf('\ufffd'));
   return refuse(`expected JSON saved as UTF-8, found another encoding, at line ${line}, column ${column}`);
 }
 
-/** Anything but Unicode is a guess. A file that is no text has no encoding, and counts as UTF-8. */
-export function detectEncoding(bytes: Uint8Array, names: EncodingNames = COMMON_ENCODINGS): string {
-  const { encoding } = chardet.detect(bytes, {
-    includeEncodings: Object.keys(names),
-    maxBytes: bytes.length + 1,
-    compatNames: false,
-  });
-  return names[encoding ?? ''] ?? 'utf-8';
+/** Windows-1252 is a guess: other encodings look the same. */
+export function detectEncoding(bytes: Uint8Array): string {
+  const marked = getBOMEncoding(bytes);
+  // JSON and CSV begin with an ASCII character, so a zero byte beside it means UTF-16 without a mark.
+  if (marked === 'utf-16le' || bytes[1] === 0) return 'utf-16le';
+  if (marked === 'utf-16be' || bytes[0] === 0) return 'utf-16be';
+  return isUtf8(bytes) ? 'utf-8' : 'windows-1252';
 }

@@ -96,3 +96,44 @@ it('a name that matches nobody leads to the choice of another encoding', async (
   expect(chosen.written).toEqual(filledOf('windows-1252', names, '1'));
   expect(chosen.said).not.toContain('--encoding');
 });
+
+const WESTERN = ['Jörg Müller', 'José García', 'Ben Ito', 'Søren Holm'];
+const CHINESE = ['张伟', '李娜', '王芳', '刘洋', '陈静'];
+const chinese = createMultibyteEncoder('gb18030');
+
+function shortList(names: readonly string[]): string {
+  return `Name,ID,Email\n${names.map((name, at) => `${name},${7001 + at},s${at}@uni.edu\n`).join('')}`;
+}
+
+it.each([
+  ['macintosh', 'windows-1252', WESTERN, western(shortList(WESTERN).replaceAll('\n', '\r'))],
+  ['windows-1250', 'windows-1252', WESTERN, western(shortList(WESTERN).replaceAll(',', ', '))],
+  ['windows-1250', 'windows-1252', WESTERN, western(`\`\`\`csv\n${shortList(WESTERN)}\`\`\`\n`)],
+  [
+    'windows-1252',
+    'gb18030',
+    CHINESE,
+    chinese(shortList(CHINESE).replace('Email', 'Email,Remarks').replaceAll('edu', 'edu,checked')),
+  ],
+])(
+  'a short list that is taken for %s gives each student the right points or none yet',
+  async (guess, encoding, names, book) => {
+    const files = Object.fromEntries(names.map((name, at) => [`${at}.json`, handIn(name, at % 2 === 0)]));
+    const lines = async (taken: string, ...args: string[]) => {
+      const { written, said } = await fill(Buffer.from(book), taken, files, ...args);
+      return { said, rows: written.toString('latin1').split(/[\r\n]/) };
+    };
+    const guessed = await lines(guess);
+    const right = await lines(encoding, '--encoding', encoding);
+    expect(guessed.said).toContain('--encoding');
+    expect(guessed.rows.length).toBe(right.rows.length);
+    for (const [at, row] of guessed.rows.entries())
+      expect([right.rows[at], right.rows[at].replace(/\d$/, '')]).toContain(row);
+  },
+);
+
+it('a list of bare names is no less a class list for a wrong guess', async () => {
+  const files = { list: western(`${WESTERN.join('\r')}\r`), a: handIn('Ben Ito') };
+  const { rows } = await grade(files, 'a', '--class', 'list', '--encoding', 'macintosh', '--csv');
+  expect(rows).toHaveLength(WESTERN.length);
+});

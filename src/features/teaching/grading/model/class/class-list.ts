@@ -4,9 +4,8 @@
 
 import { legacyHookDecode } from '@exodus/bytes/encoding.js';
 import * as v from 'valibot';
-import { ALL_ENCODINGS, isUnicode } from '../../../../../core/scenario/formats/encodings.ts';
+import { isUnicode } from '../../../../../core/scenario/formats/encodings.ts';
 import { isJson, readJson } from '../../../../../core/scenario/formats/json.ts';
-import { detectEncoding } from '../../../../../core/scenario/formats/text-of.ts';
 import type { TextRow } from '../../../../../core/scenario/formats/text-table.ts';
 import { isZip } from '../../../../../core/scenario/formats/zip.ts';
 import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
@@ -14,6 +13,7 @@ import { kindOfText } from '../../../../course/path/model/custom-file.ts';
 import { limits } from '../limits.ts';
 import type { CourseSiteName } from '../sources/sender.ts';
 import { type ClassColumns, chosenNames, detectColumns, nameVariants } from './columns.ts';
+import { guessEncoding } from './guess-encoding.ts';
 import { isKnownHeading } from './headings.ts';
 import { flattenCells } from './records.ts';
 import { detectSite, withoutSiteRows } from './sites.ts';
@@ -89,7 +89,7 @@ export function readClassList(file: ClassFile, choices: ClassListChoices = {}): 
       refuse(NO_STUDENTS)
     );
   }
-  const encoding = choices.encoding ?? detectEncoding(file, ALL_ENCODINGS);
+  const encoding = choices.encoding ?? guessEncoding(file);
   const text = legacyHookDecode(file, encoding);
   const other = otherKind(file, text);
   if (other !== null) return refuse(`expected ${READABLE_EXPORT}, found ${other}`);
@@ -173,7 +173,7 @@ function ofText(text: string, encoding: string | null, choices: ClassListChoices
   const problem =
     worksheet || cells.some(isKnownHeading) || choices.names || choices.ids
       ? null
-      : implausible(students, body);
+      : implausible(students, body, encoding);
   if (problem !== null) return refuse(problem);
   if (students.length === 0) return refuse(NO_STUDENTS);
   if (students.length > limits.students) return refuse(TOO_MANY);
@@ -224,14 +224,21 @@ function readStudents(
   return [...students.values()];
 }
 
+const NAME = /^[\p{L}\p{M}\p{Cf} ,.'’·・()-]{1,80}$/u;
+const GUESSED_NAME = /^[\p{L}\P{ASCII} ,.'()-]{1,80}$/u;
+
 /** Without a known heading, only what is in the rows tells a class list from any other text or table. */
-function implausible(students: readonly Student[], body: readonly TextRow[]): string | null {
+function implausible(
+  students: readonly Student[],
+  body: readonly TextRow[],
+  encoding: string | null,
+): string | null {
+  // In a wrongly guessed encoding, a letter may look like any other sign.
+  const letters = encoding === null || isUnicode(encoding) ? NAME : GUESSED_NAME;
   const isPerson = ({ spellings: [name], ids: [id = ''] }: Student): boolean =>
     name === undefined
       ? /^[\w.@+-]{3,}$/.test(id)
-      : /^[\p{L}\p{M}\p{Cf} ,.'’·・()-]{1,80}$/u.test(name) &&
-        name.split(' ').length <= 7 &&
-        !/\p{Ll}{3}\.$/u.test(name);
+      : letters.test(name) && name.split(' ').length <= 7 && !/\p{Ll}{3}\.$/u.test(name);
   const lines = new Set(students.filter(isPerson).flatMap((student) => student.lines));
   const others = body.filter(({ line, cells }) => !lines.has(line) && plainWords(cells.join()).length > 0);
   const [first] = others;
