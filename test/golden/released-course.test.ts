@@ -24,8 +24,14 @@ import { newStorage } from '../support/app/storage.ts';
 import { challenges, courses, lessons, progresses } from '../support/released.ts';
 
 it.each([...lessons, ...challenges, ...courses])('$id opens from its link, with its id', (file) => {
-  if (file.link) expect(textInLink(file.link)).toEqual({ ok: true, value: forStudents(file.text) });
   expect(customId(file.text)).toBe(file.ownId);
+  if (!file.link) return;
+  // A released link has the speaker's notes, which the students' copy now leaves out.
+  const listNotes = (text: string) => text.match(/^notes:.*/gm);
+  const opened = textInLink(file.link).value;
+  expect(forStudents(opened)).toBe(forStudents(file.text));
+  expect(listNotes(opened)).toEqual(listNotes(file.text));
+  expect(customId(opened)).toBe(file.ownId);
 });
 
 describe.each(progresses)('progress of edition $edition', (progress) => {

@@ -12,11 +12,15 @@ import { values } from '../script/service/values.ts';
 const PAGE = 'src/features/course/docs/reference/lessons.md';
 const file = fromRoot(PAGE);
 
+/** A phrase links to a page of the base's reference by its name alone. */
+const linkToReference = (means: string) =>
+  means.replace(/\]\((?=[\w-]+\.md)/g, '](../../../../../docs/reference/');
+
 testGenerated('has a row for each phrase', () => {
   const tables = { claims: [...events, ...states], values, acts };
   const written = readFileSync(file, 'utf8').replace(/<!-- (\w+) -->.*?<!-- end -->/gs, (_, name) => {
     const rows = tables[name].map(
-      ({ example, means }) => `| \`${example.replace('|', '\\|')}\` | ${means} |`,
+      ({ example, means }) => `| \`${example.replace('|', '\\|')}\` | ${linkToReference(means)} |`,
     );
     return [`<!-- ${name} -->`, '| for example | |', '|---|---|', ...rows, '<!-- end -->'].join('\n');
   });
