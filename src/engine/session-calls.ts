@@ -8,6 +8,7 @@ import { majorityService } from '../session/board/majorities.ts';
 import { actsService } from '../session/branches/acts-service.ts';
 import { comparisonService } from '../session/branches/comparison-service.ts';
 import { branchService } from '../session/branches/service.ts';
+import { streamService } from '../session/branches/stream-service.ts';
 import { withoutFaultService } from '../session/branches/without/service.ts';
 import { lieService } from '../session/choices/editor/service.ts';
 import { choiceService } from '../session/choices/service.ts';
@@ -27,6 +28,7 @@ import { timelineService } from '../session/timeline/service.ts';
 
 export const sessionServices = [
   actsService,
+  streamService,
   faultService,
   sentenceService,
   choiceService,

@@ -35,6 +35,12 @@ export const limits = {
   requestsAhead: 200,
   /** The most accounts that Pay tries before it queues its payment. */
   payersTried: 16,
+  /** "Keep paying" pauses while this many clients wait. */
+  streamedAtOnce: 4,
+  /** It stops at this many events, which one move can still simulate again when a link is opened. */
+  eventsOfStream: 190_000,
+  /** It also stops at this many acts, which still fit into a session file. */
+  actsOfStream: 2_000,
   /** The most sentences for the user's faults, and for a scenario's. The other commands are counted. */
   faultSentences: 20,
   /** The most acts that undo remembers. */

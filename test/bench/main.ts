@@ -59,6 +59,8 @@ async function part(name: string, replicas: number): Promise<unknown> {
       return measureThresholdRuns(values.quick);
     case 'every-lie':
       return (await import('./every-lie.ts')).measureEveryLie();
+    case 'stream':
+      return (await import('./stream.ts')).measureStream(values.protocol, values.quick ? 300 : 1000);
     case 'memory':
       return measureMemory(replicas, values.quick ? 10 : 100);
     case 'history':
@@ -82,6 +84,7 @@ function whole(): void {
     ),
     ...inProcess<readonly Figure[]>('threshold-runs', 4),
     ...inProcess<readonly Figure[]>('every-lie', 4),
+    ...['pbft', 'raft', 'hotstuff'].flatMap((id) => inProcess<readonly Figure[]>('stream', 4, id)),
     ...memoryFigures(inProcess('memory', values.quick ? 16 : 128)),
     ...[4, 16].flatMap((n) => historyFigures(inProcess('history', n))),
     ...(values.quick ? [] : [4, 33]).flatMap((n) => longFigures(inProcess('long', n))),
@@ -96,6 +99,7 @@ function whole(): void {
         values.quick ? '1' : '3',
         'test/bench/long-chain.json',
       ]),
+      ...browserFigures('browser-stream', values.quick ? ['--payments', '100'] : []),
       ...browserFigures('browser-lies', []),
       ...browserFigures('browser', values.quick ? ['--quick'] : []),
     );

@@ -102,6 +102,7 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
     pointAt: (pointed) => set({ pointed }),
     announce: (spoken) => set({ spoken }),
     setSkipsRoutine: (skipsRoutine) => set({ skipsRoutine }),
+    setKeepsPaying: (keepsPaying) => set({ keepsPaying }),
     setCaptioned: (captioned) => set({ captioned }),
     setLecture: (lecture) => set({ lecture }),
     setUnseen: (isUnseen) => set({ isUnseen }),

@@ -2,7 +2,7 @@
  * The run on which a protocol with a ledger opens. All have the people, the network and the payment of
  * PBFT's first run, so that a change of protocol changes only the protocol.
  */
-import { balances, fixedDelay, people, transfer } from './builders.ts';
+import { balances, type Commands, fixedDelay, people, transfer } from './builders.ts';
 import type { ScenarioSource } from './schema.ts';
 
 export function onePayment(own: Pick<ScenarioSource, 'id' | 'title' | 'story' | 'protocol'>): ScenarioSource {
@@ -35,4 +35,10 @@ export function withPayers(run: ScenarioSource): ScenarioSource {
     names: people(PAYERS.length),
     workload: { ...run.workload, opening: PAYERS },
   };
+}
+
+/** As if Pay were pressed: this payer pays the next one, through a client of their own. */
+export function pay(atMs: number, payer: number, to?: number): Commands[number] {
+  const row = transfer(payer, (payer % PAYERS.length) + 1, '10');
+  return { atMs, do: 'submit', row, client: payer - 1, newClient: true, ...(to !== undefined && { to }) };
 }

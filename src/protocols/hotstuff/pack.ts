@@ -4,6 +4,7 @@ import { definePack } from '../pack.ts';
 import { hotstuff as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
 import { endlessRun } from './scenarios/endless.ts';
+import { fullPipeline } from './scenarios/full-pipeline.ts';
 import { payment } from './scenarios/payment.ts';
 import { runs } from './scenarios/runs.ts';
 
@@ -13,7 +14,7 @@ export const hotstuff = definePack({
   order: 7,
   definition,
   hasLocks: true,
-  scenarios: [...runs, endlessRun, payment, opening],
+  scenarios: [...runs, endlessRun, payment, opening, fullPipeline],
   opensOn: opening.id,
   lookAlike: payment.id,
   featured: [opening.id, 'hotstuff-first'],

@@ -4,6 +4,7 @@ import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { pbft as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
+import { gap } from './scenarios/gap.ts';
 import { lies } from './scenarios/lies.ts';
 import { firstLight, hiddenLiar, provingGround, runs } from './scenarios/runs.ts';
 
@@ -12,7 +13,7 @@ const opening = withPayers(firstLight);
 export const pbft = definePack({
   order: 1,
   definition,
-  scenarios: [...runs, provingGround, hiddenLiar, ...lies, opening],
+  scenarios: [...runs, provingGround, hiddenLiar, ...lies, opening, gap],
   opensOn: opening.id,
   lookAlike: firstLight.id,
   featured: [opening.id, 'primary-crash', 'partition-2-2', 'fork-two-colluders'],

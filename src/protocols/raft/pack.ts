@@ -9,6 +9,7 @@ import { raftFigureSeven } from './scenarios/figure-7.ts';
 import { raftFigureEight } from './scenarios/figure-8.ts';
 import { raftLies } from './scenarios/liar.ts';
 import { changeTooEarly, newMembersOnly, raftJoint, raftMembers } from './scenarios/members.ts';
+import { raftBothSides, raftHighTerm } from './scenarios/partitions.ts';
 import { raftReadIndex, readUnconfirmed } from './scenarios/reads.ts';
 
 const opening = withPayers(raftFirst);
@@ -27,6 +28,8 @@ export const raft = definePack({
     ...raftMembers,
     raftJoint,
     opening,
+    raftBothSides,
+    raftHighTerm,
   ],
   opensOn: opening.id,
   lookAlike: raftFirst.id,

@@ -36,10 +36,15 @@ export async function actsInSession(run: PageRun): Promise<readonly Visit[]> {
   }));
 }
 
-/** True for a further part of the previous act. A file may set `joins` wrongly, so times must match. */
+/**
+ * True for a further part of the previous act. A file may set `joins` wrongly, so times must match, except in
+ * a stream of payments.
+ */
 function joinsBefore(commands: readonly ScenarioCommand[], index: number): boolean {
   const command = commands[index];
-  return command?.joins === true && commands[index - 1]?.atMs === command.atMs;
+  const before = commands[index - 1];
+  if (command?.joins !== true || before === undefined) return false;
+  return before.atMs === command.atMs || (before.do === 'submit' && command.do === 'submit');
 }
 
 /** The commands from … to − 1 as one act. */

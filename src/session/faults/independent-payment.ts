@@ -9,7 +9,7 @@ import type { Intervention } from '../branches/intervention.ts';
 import { limits } from '../limits.ts';
 import { listAccounts } from '../open/run-info-of.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { AMOUNTS, commandsBefore, createTrial, nextPayment, requestTo, submitBy } from './payments.ts';
+import { AMOUNTS, createTrial, nextPayment, planBefore, requestTo, submitBy } from './payments.ts';
 
 export interface PlannedPayment {
   readonly command: Intervention;
@@ -75,9 +75,9 @@ export function independentPayment(
 /**
  * For each client, the accounts of its unanswered and planned requests. Other requests count as account 0.
  */
-function listWaitingPayers(run: PageRun, cursor: number): readonly (readonly number[])[] {
-  const { application, planner } = run.assembly;
-  const plan = planner(commandsBefore(run, cursor));
+export function listWaitingPayers(run: PageRun, cursor: number): readonly (readonly number[])[] {
+  const { application } = run.assembly;
+  const plan = planBefore(run, cursor);
   return run.frame(cursor).clients.map(({ id, accepted }, client) => {
     const submitted = plan.commands.flatMap((command): Hex | [] =>
       command.do === 'submit' && command.client === id ? command.operation : [],

@@ -5,6 +5,7 @@ import type { OperationReading, Snapshot } from '../../core/kernel/application.t
 import type { Hex, ReplicaId } from '../../core/kernel/ids.ts';
 import type { OperationRow } from '../../core/kernel/operation.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
+import type { RunPlan } from '../../core/sim/plan.ts';
 import { type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
 import type { Frame } from '../frames/frame.ts';
 import { limits } from '../limits.ts';
@@ -139,7 +140,7 @@ export function withNonce({ row, nonce }: OperationReading): OperationRow {
 }
 
 /**
- * Returns a function that tries a row after `pending` and all submitted requests. It gives null if refused.
+ * Returns a function that tries a row after `pending` and the submitted requests. It gives null if refused.
  */
 export function createTrial(
   run: PageRun,
@@ -151,26 +152,35 @@ export function createTrial(
   const commands = commandsBefore(run, cursor);
   const { replicas, at } = run.frame(cursor);
   // The ledger refuses a request that it has executed already, so it does no harm to repeat one.
-  const submitted = (all: readonly ScenarioCommand[]): readonly Hex[] =>
-    planner(all).commands.flatMap((command) =>
+  const submitted = (plan: RunPlan): readonly Hex[] =>
+    plan.commands.flatMap((command) =>
       command.do === 'submit' && command.at <= at ? command.operation : [],
     );
   const executedSlotAt = (id: number): number => replicas[id]?.glyph?.executedSlot ?? -1;
   const [furthest = 0] = [...replicas.keys()].sort((a, b) => executedSlotAt(b) - executedSlotAt(a));
   const slot = Math.max(0, executedSlotAt(furthest)) + 1;
   const before: Snapshot = run.recording.stateAt(furthest, cursor)?.application ?? application.genesis;
-  const { state } = application.execute(before, slot, [...pending, ...submitted(commands)]);
+  const recent = submitted(planBefore(run, cursor)).slice(-limits.requestsAhead);
+  const { state } = application.execute(before, slot, [...pending, ...recent]);
   return (row) => {
-    const signed = submitted([...commands, { atMs: now.atMs, do: 'submit', row }]).at(-1) ?? '';
+    const signed = submitted(planner([...commands, { atMs: now.atMs, do: 'submit', row }])).at(-1) ?? '';
     const [receipt = ''] = application.execute(state, slot + 1, [signed]).receipts;
     return application.readReceipt(receipt)?.code === 0 ? application.readOperation(signed) : null;
   };
 }
 
 /** The commands that stay if the user acts at this cursor. */
-export function commandsBefore({ session, recording }: PageRun, cursor: number): readonly ScenarioCommand[] {
+function commandsBefore({ session, recording }: PageRun, cursor: number): readonly ScenarioCommand[] {
   const now = placeCommand(recording, cursor, { do: 'heal' });
   return [...session.scenario.commands, ...session.interventions.filter((act) => isBefore(act, now))];
+}
+
+/** The plan of those commands. Planning signs every payment again, so the run's own plan serves if it can. */
+export function planBefore(run: PageRun, cursor: number): RunPlan {
+  const { scenario, interventions } = run.session;
+  const commands = commandsBefore(run, cursor);
+  const isWhole = commands.length === scenario.commands.length + interventions.length;
+  return isWhole ? run.assembly.plan : run.assembly.planner(commands);
 }
 
 function listCandidates(run: PageRun): readonly OperationRow[] {

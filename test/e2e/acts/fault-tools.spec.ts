@@ -100,6 +100,18 @@ test(
       await pollFrame(page, 'rivals').toMatchObject({ isNews: true });
       await expect(caption(page)).toContainText('Tom');
     },
+    'Pay sends a payment at once, through a chosen replica, and in a stream': async (page) => {
+      await openPage(page);
+      await button(page, 'Pay').press('Enter');
+      await pollFrame(page, 'clients').toHaveLength(2);
+      await button(page, 'More ways to pay').press('Enter');
+      await button(page, 'Pay through R2').press('Enter');
+      await pollFrame(page, 'inFlight').toContainEqual(expect.objectContaining({ from: 'c2', to: 2 }));
+      await page.getByRole('checkbox', { name: /^Keep paying/ }).press('Space');
+      await pollFrame(page, 'clients').toHaveLength(4);
+      await button(page, 'Stop paying').press('Enter');
+      await expect(button(page, 'Pay')).toBeFocused();
+    },
     'Lie says that it is at work, and takes no second target meanwhile': async (page) => {
       await openPage(page);
       await useTool(page, 'Lie');

@@ -7,6 +7,7 @@ import { useRuns } from '../../store/hooks/use-catalogue.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { OPENING } from '../../store/state/opening.ts';
 import { DropDownPanel } from '../../widgets/drop-down-panel.tsx';
+import { KeepPaying } from '../operations/keep-paying.tsx';
 import { OperationForm } from '../operations/operation-form.tsx';
 import { PayThrough } from '../operations/pay-through.tsx';
 import { ReadForm } from '../operations/read-form.tsx';
@@ -54,6 +55,7 @@ export function PayPanel(props: PanelProps): ReactNode {
   return (
     <DropDownPanel {...props}>
       <PayThrough />
+      <KeepPaying onStarted={props.onClose} />
       <h2 className="pop-title ctl-read">Write your own payment</h2>
       <OperationForm onSent={props.onClose} />
       <RivalsForm onSent={props.onClose} />

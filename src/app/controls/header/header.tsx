@@ -1,6 +1,6 @@
 /** The line above the stage: the protocol, the scenario and its settings, and the state of the guarantees. */
 
-import { ChevronDown, Link, ListChecks, RotateCcw, Send, SlidersHorizontal } from 'lucide-react';
+import { ChevronDown, CircleStop, Link, ListChecks, RotateCcw, Send, SlidersHorizontal } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import { shortenName } from '../../../core/text/display-names.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
@@ -110,16 +110,24 @@ function CoverButtons() {
 
 function PayButtons() {
   const canPay = useUi(({ info }) => (info?.accounts.length ?? 0) > 0);
+  const keepsPaying = useUi((state) => state.keepsPaying);
   const { store } = usePage();
-  const { intervene, play } = useActions();
+  const { intervene, play, setKeepsPaying } = useActions();
   const pay = async (): Promise<void> => {
     const wasPlaying = selectPlaying(store.getState());
     if ((await intervene({ do: 'pay' })) && wasPlaying) play();
   };
+  const label = keepsPaying ? 'Stop paying' : 'Pay';
+  const Icon = keepsPaying ? CircleStop : Send;
   return (
     <>
-      <Button look="quiet hdr-pay" aria-label="Pay" disabled={!canPay} onClick={() => void pay()}>
-        <Send size={16} /> <span className="hdr-word">Pay</span>
+      <Button
+        look="quiet hdr-pay"
+        aria-label={label}
+        disabled={!canPay}
+        onClick={() => (keepsPaying ? setKeepsPaying(false) : void pay())}
+      >
+        <Icon size={16} /> <span className="hdr-word">{label}</span>
       </Button>
       <DropDown
         button={{ label: 'More ways to pay', face: <ChevronDown size={16} /> }}

@@ -299,6 +299,7 @@ function withoutLastRun(
     faultMenu: null,
     highlight: null,
     question: null,
+    keepsPaying: false,
     // A class may want to predict the end of the new run.
     ...(info.scenario.id !== before?.scenario.id && { showsEnd: false }),
     // A tool that was picked in the sandbox while the run was loading is meant for the new run.

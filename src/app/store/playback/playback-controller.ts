@@ -298,7 +298,7 @@ export class PlaybackController {
     for (let isRead = performance.now() - this.arrivedAt > FRESH_MS; this.isPlaying; isRead = false) {
       if (!isRead && restingTime(this.store.getState()) > 0) await waitForReading(loop, this.store);
       if (!this.isPlaying) return;
-      const { speed, info, offersChoices, frame, skipsRoutine } = this.store.getState();
+      const { speed, info, offersChoices, frame, skipsRoutine, keepsPaying } = this.store.getState();
       const cursor = selectCursor(this.store.getState());
       // Only a round can send a choice.
       isSending ||= !offersChoices && frame?.choices !== undefined;
@@ -307,12 +307,15 @@ export class PlaybackController {
       isSending = false;
       // The engine computes the next still while this one is shown.
       const stillShown = !Number.isFinite(speed) || reducedMotion() ? pause(loop, roundPause(speed)) : null;
+      const from = keepsPaying && frame?.choices === undefined ? await this.streamPayment(cursor) : cursor;
+      if (from === null) return this.send('pause');
+      const known = from > cursor ? from : (info?.length ?? 0);
       const moved = await this.calls.ask('transport', () =>
-        fastest ? stride(cursor, info?.length ?? 0) : engine.move(cursor, this.withCaptions(round)),
+        fastest ? stride(from, known) : engine.move(from, this.withCaptions(round)),
       );
       if (moved === null) return this.send('pause');
       await stillShown;
-      if (!this.isPlaying) return void (await engine.pausedAt(cursor));
+      if (!this.isPlaying) return this.stopBefore(cursor, from);
       if (await this.deliverBeside(moved)) {
         if (stillShown === null) await pause(loop, roundPause(speed));
         continue;
@@ -324,6 +327,23 @@ export class PlaybackController {
         this.waitForChoice('stopped');
       else if (moved.frame.cursor === cursor || (skipsRoutine && pausesPlay(moved))) this.send('pause');
     }
+  }
+
+  /** The cursor from which playing goes on. Null if the stream has ended, with the reason in a notice. */
+  private async streamPayment(cursor: number): Promise<number | null> {
+    const streamed = await this.dependencies.engine.streamPayment(cursor);
+    if ('cursor' in streamed) return streamed.cursor;
+    this.store.setState({ keepsPaying: false });
+    this.calls.notify('transport', { tone: 'info', text: streamed.problem });
+    return null;
+  }
+
+  /** Playing was paused before its next move was shown. A payment that it has sent by then is shown. */
+  private async stopBefore(cursor: number, afterPayment: number): Promise<void> {
+    const { engine } = this.dependencies;
+    await engine.pausedAt(afterPayment);
+    if (afterPayment > cursor)
+      await this.arrive(await engine.move(cursor, { kind: 'event', target: afterPayment }));
   }
 }
 

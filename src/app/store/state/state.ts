@@ -110,6 +110,8 @@ export interface UiState extends Preferences, ToolState, TeachingState, Choosing
   readonly captioned: boolean;
   /** True in the sandbox, where Deliver passes over rounds that hold only resends and waiting. */
   readonly skipsRoutine: boolean;
+  /** True if Play sends a payment before each delivery. */
+  readonly keepsPaying: boolean;
   readonly selection: Selection | null;
   readonly reasonChoice: ReasonChoice | null;
   /** The slot that the visitor pinned; null follows the run. */
@@ -229,6 +231,7 @@ export interface ViewActions {
   /** Says a sentence in the live region. */
   announce(sentence: string): void;
   setSkipsRoutine(skipsRoutine: boolean): void;
+  setKeepsPaying(keepsPaying: boolean): void;
   setCaptioned(captioned: boolean): void;
   setLecture(lecture: UiState['lecture']): void;
   setUnseen(isUnseen: boolean): void;
@@ -304,6 +307,7 @@ export function initialState(kept: Preferences): UiState {
     busy: false,
     captioned: false,
     skipsRoutine: false,
+    keepsPaying: false,
     offersChoices: false,
     choosing: FIRST_CHOICE,
     taskChoice: null,

@@ -13,6 +13,10 @@ const ADDED_SCENARIOS = [
   'mysticeti-log',
   'gasper-log',
   'nakamoto-log',
+  'pbft-gap',
+  'raft-both-sides',
+  'raft-high-term',
+  'hotstuff-full-pipeline',
 ];
 
 export const edition10: Edition = {

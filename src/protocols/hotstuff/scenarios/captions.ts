@@ -249,4 +249,44 @@ export const captions: Commentaries = {
       'There was no fork, but a view was wasted. HotStuff avoids this, because a quorum holds a ' +
       'block’s certificate before any replica locks on it.',
   },
+  'hotstuff-full-pipeline': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'Here the leader changes in every view. Three payments will enter the pipeline, one in each ' +
+          'block.',
+      },
+      {
+        on: 'crash',
+        say:
+          'R3 crashes while three blocks are under way. It was about to collect the votes that would ' +
+          'have committed A.',
+      },
+      {
+        on: 'hotstuff/propose',
+        replica: 0,
+        say:
+          'Two views have timed out, and R0 builds on block 2. Block 3 never got its certificate, so C ' +
+          'returns in block 5.',
+      },
+      {
+        on: 'hotstuff/propose',
+        replica: 0,
+        say:
+          'The same has happened to block 7. R3’s turn comes every fourth view, so only two blocks in a ' +
+          'row are ever certified, and a commit needs three.',
+      },
+      { on: 'recover', say: 'R3 is back. A quorum was up all the time, and yet nothing has been committed.' },
+      {
+        on: 'decided',
+        say:
+          'Four working leaders in a row have completed a three-chain. It commits all three payments at ' +
+          'once.',
+      },
+    ],
+    conclusion:
+      'With one view for each leader, a single crash among four replicas stops all commits. With ' +
+      'two views each, the other three would have managed.',
+  },
 };

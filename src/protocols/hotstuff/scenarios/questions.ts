@@ -22,6 +22,14 @@ export const questions: Questions = {
     moment: { on: 'hotstuff/timed-out' },
     secondMoment: { on: 'hotstuff/propose' },
   },
+  'hotstuff-full-pipeline': {
+    questions: [
+      'What if a leader dies while the pipeline is full?',
+      'Can one crash stall the three-chain if leaders rotate in every view?',
+    ],
+    moment: { on: 'hotstuff/propose' },
+    secondMoment: { on: 'hotstuff/propose', nth: 2 },
+  },
   'hotstuff-lock-holds': {
     questions: [
       'What if a faulty leader proposes a block that conflicts with a committed one?',

@@ -63,8 +63,17 @@ const faults: Questions = {
     ],
   },
   'long-crash': {
-    questions: ['How does a replica that has fallen behind catch up?', 'How does state transfer work?'],
+    questions: [
+      'How does a replica that has fallen behind and missed a checkpoint catch up?',
+      'How does state transfer work?',
+    ],
     moment: { on: 'pbft/restored' },
+  },
+  'pbft-gap': {
+    questions: [
+      'What if one of three concurrent requests is lost, a later one commits, and the primary dies?',
+    ],
+    moment: NEW_VIEW,
   },
   'lost-disk': {
     questions: ['What if a replica restarts without its log?'],

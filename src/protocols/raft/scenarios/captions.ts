@@ -4,6 +4,14 @@ import { bugs } from './captions/bugs.ts';
 import { elections } from './captions/elections.ts';
 import { liars } from './captions/liars.ts';
 import { members } from './captions/members.ts';
+import { partitions } from './captions/partitions.ts';
 import { thesis } from './captions/thesis.ts';
 
-export const captions: Commentaries = { ...elections, ...liars, ...members, ...thesis, ...bugs };
+export const captions: Commentaries = {
+  ...elections,
+  ...liars,
+  ...members,
+  ...partitions,
+  ...thesis,
+  ...bugs,
+};

@@ -59,6 +59,18 @@ export const questions: Questions = {
     ],
     moment: { on: 'heal' },
   },
+  'raft-high-term': {
+    questions: ['What if a follower returns with a high term, and there is no pre-vote?'],
+    moment: { on: 'raft/deposed' },
+  },
+  'raft-both-sides': {
+    questions: [
+      'What if both sides of a partition take writes?',
+      'What becomes of the entries of a leader in the minority?',
+    ],
+    moment: { on: 'decided' },
+    secondMoment: { on: 'decided', nth: 2 },
+  },
   'raft-read-index': {
     questions: [
       'Can a leader in a minority partition return stale data?',

@@ -24,7 +24,10 @@ export const questions: Questions = {
     secondMoment: { on: 'tendermint/lock', nth: 2 },
   },
   'tendermint-hidden-polka': {
-    questions: ['What if a faulty validator lets only one correct validator see a polka?'],
+    questions: [
+      'What if a faulty validator lets only one correct validator see a polka?',
+      'What if one validator locks, and the next proposer offers another value?',
+    ],
     moment: { on: 'tendermint/prevote-nil' },
   },
   'tendermint-amnesia': {
