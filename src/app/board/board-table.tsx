@@ -8,14 +8,16 @@ import { withKeys } from '../widgets/keyed.ts';
 import { useNamed, useNames } from '../widgets/names.ts';
 import { TableHead } from '../widgets/table-head.tsx';
 import { graphWords, logWords } from './graph/words.ts';
-import { describeCell, describeRowEnd, describeValue, rowRole } from './parts/words.ts';
+import { describeCell, describeDifference, describeRowEnd, describeValue, rowRole } from './parts/words.ts';
 import { treeWords } from './tree/notes.ts';
 
 export function BoardTable({ board }: { readonly board: Board }) {
   const named = useNamed();
   const { columns, rows } = boardTable(board);
   const names = useNames();
+  const logs = board.kind === 'logs' ? board : board.strip;
   const said = [
+    ...(logs ? describeDifference(logs).map(wholeSentence) : []),
     ...bracketWords(board),
     ...board.key.map((value) => `${value.letter}: ${describeValue(value)}.`),
   ];

@@ -1,7 +1,7 @@
 /** The board: what each replica holds at the playhead. It fills its box. */
 
 import { type ReactNode, useContext, useMemo, useRef } from 'react';
-import type { Board as BoardData, GraphBoard, GridBoard } from '../../session/frames/board.ts';
+import type { Board as BoardData, GraphBoard, GridBoard, TreeBoard } from '../../session/frames/board.ts';
 import { KEY, STATE, speaksOf } from '../../session/frames/step-focus.ts';
 import { useShownBoard } from '../store/hooks/hide-answers.ts';
 import { useDescription } from '../store/hooks/use-description.ts';
@@ -27,6 +27,7 @@ import {
 } from './grid/fit.ts';
 import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
 import { fitBoth, withColumnsOf } from './grid/pair.ts';
+import { placeStrip, withEqualLogsJoined, withStripInRows } from './grid/strip.ts';
 import { BalancesContext, withBalances } from './parts/balances.ts';
 import { countLines, LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
@@ -93,6 +94,8 @@ function inBeatWords(board: BoardData, unused: readonly string[], isCheckpointUn
   if (unused.includes(KEY)) return { ...board, key: [] };
   if (board.kind === 'tree' && unused.includes('weights'))
     return { ...board, notes: board.notesWithoutWeights ?? board.notes };
+  if (board.kind === 'logs' && unused.includes('snapshots'))
+    return { ...board, rows: board.rows.map((row) => ({ ...row, log: undefined })) };
   if (board.kind !== 'logs' || !speaksOf('snapshots', unused)) return board;
   const rows = board.rows.map((row) => ({
     ...row,
@@ -115,7 +118,17 @@ interface DrawingProps<Kind = BoardData> {
 
 function Drawing({ board, size }: DrawingProps) {
   if (board.kind === 'graph') return <Graph board={board} size={size} />;
-  if (board.kind !== 'tree') return <Grid board={board} size={size} />;
+  if (board.kind === 'tree') return <Tree board={board} size={size} />;
+  return <Grid board={board} size={size} />;
+}
+
+/** A lesson chooses what its picture shows, so only other screens add the strip of executed slots. */
+function useShowsStrip({ isLarge }: ZoomedSize): boolean {
+  return useUi((state) => state.focus === null) && !isLarge;
+}
+
+function Tree({ board, size }: DrawingProps<TreeBoard>) {
+  const logs = useShowsStrip(size) && board.strip ? withEqualLogsJoined(board.strip) : undefined;
   // A tree says below each block what it pays, so its foot has only the note.
   const titled = innerRoom(size, size.height < (board.epochs ? 180 : 260) ? 0 : 1);
   // The heads of the columns say as much as the title, so a low board gives them its line.
@@ -124,12 +137,31 @@ function Drawing({ board, size }: DrawingProps) {
     ? { ...titled, width: titled.width - CORNER / 2, height: titled.height + TITLE * titled.font }
     : titled;
   const height = Math.max(board.epochs ? LOW_SLOTS : 0, Math.min(room.height, TREE * room.font));
+  const strip = logs && placeStrip(logs, room, height);
+  const tree = strip ? { ...board, hidesRows: true } : board;
+  const treeRoom = { ...room, height: strip?.top ?? height };
+  const leftOut = strip
+    ? strip.fit.leftOut && `Log: ${strip.fit.leftOut}.`
+    : logs && 'The logs need a larger board.';
+  const notes = leftOut ? [leftOut, ...board.notes] : board.notes;
   return (
-    <Sheet title={board.title} foot={board} size={size} room={room} height={height} isUntitled={isUntitled}>
+    <Sheet
+      title={board.title}
+      foot={{ ...board, notes }}
+      size={size}
+      room={room}
+      height={height}
+      isUntitled={isUntitled}
+    >
       {board.epochs ? (
-        <SlotsView board={board} isCentred={size.isLarge} epochs={board.epochs} room={{ ...room, height }} />
+        <SlotsView board={tree} isCentred={size.isLarge} epochs={board.epochs} room={treeRoom} />
       ) : (
-        <TreeView board={board} isCentred={size.isLarge} room={{ ...room, height }} />
+        <TreeView board={tree} isCentred={size.isLarge} room={treeRoom} />
+      )}
+      {strip && (
+        <g transform={`translate(0 ${strip.top})`}>
+          <GridView board={logs} fit={strip.fit} room={strip.room} before={undefined} />
+        </g>
       )}
     </Sheet>
   );
@@ -154,7 +186,8 @@ function selectGridBeside({ beside }: UiState): GridBoard | undefined {
 function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   const other = useUi(selectGridBeside);
   const balances = useContext(BalancesContext);
-  const whole = other ? withColumnsOf(own, other) : withBalances(own, balances);
+  const alone = useShowsStrip(size) ? withStripInRows(own) : own;
+  const whole = other ? withColumnsOf(own, other) : withBalances(alone, balances);
   const isCaptioned = useUi((state) => state.captioned);
   const hidesCounts = !(useDescription().showsCounts ?? !isCaptioned);
   const pinned = useUi((state) => state.pinnedSlot ?? selectToldSlot(state));
@@ -176,7 +209,7 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   const fit = other ? fitBoth(shown, other, room) : fitGrid(shown, room, named);
   const indent = size.isLarge ? Math.max(0, room.width - fit.width) / 2 : 0;
   // The foot takes the line of the brackets if it has more to say than they have.
-  const hasBrackets = !board.overview && (footLines > 1 || !board.outlook);
+  const hasBrackets = footLines > 1 || !board.outlook || board.difference !== undefined;
   const brackets = hasBrackets ? board.brackets.filter(({ isCount }) => !(isCount && hidesCounts)) : [];
   const height =
     (HEAD + (hasBrackets ? BRACKETS : 0)) * room.font + board.rows.length * computeRowHeight(board, room);

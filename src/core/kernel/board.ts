@@ -29,6 +29,10 @@ export interface BoardView<State> {
   readonly statuses?: readonly string[];
   /** Entries with one value and different views are different entries, so a lesson names their views. */
   readonly entriesKeepViews?: boolean;
+  /** What the protocol calls the state that it has saved at `stableSlot`. Default: "checkpoint". */
+  readonly stableWord?: string;
+  /** The last slot for which the replica accepts a proposal now. A long log marks it. */
+  windowEnd?(state: State, ctx: DescribeContext): Slot;
   /** The rules by which a replica gives up entries of its log. The board then says what a cell has lost. */
   readonly dropsBy?: readonly RuleId[];
   /**

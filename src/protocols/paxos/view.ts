@@ -33,6 +33,7 @@ export const board: BoardView<PaxosState> = {
     return [{ name: 'promised', text, longest: 'ballot 10', meaning: promiseMeans, ...counted }];
   },
   entries: boardEntries,
+  stableWord: 'snapshot',
   dropsBy: ['paxos/accept', 'paxos/learn'],
   chosenBy: 'paxos/accept',
 };

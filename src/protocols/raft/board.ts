@@ -9,6 +9,7 @@ import {
   weightOf,
 } from '../kit/index.ts';
 import { roleOf } from './charts.ts';
+import { lastLogIndex } from './log.ts';
 import { quorumFor, serversAtLeast } from './majority.ts';
 import { configurationOf } from './members.ts';
 import type { RaftState } from './state.ts';
@@ -22,6 +23,7 @@ export const board: BoardView<RaftState> = {
   variables,
   entries,
   entriesKeepViews: true,
+  stableWord: 'snapshot',
   dropsBy: ['raft/store', 'raft/install'],
 };
 
@@ -33,6 +35,7 @@ function variables(state: RaftState, ctx: DescribeContext): readonly BoardVariab
     {
       name: 'vote',
       explainsDecision: isCandidate,
+      isMinor: lastLogIndex(state) > 0,
       text: votedFor === null ? '–' : `for R${votedFor}`,
       longest: `for R${ctx.replicas - 1}`,
       meaning: 'Who has its vote in this term. It votes once in a term.',

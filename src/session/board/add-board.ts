@@ -9,6 +9,7 @@ import type { PageRun } from '../run/page-run.ts';
 import { buildGridBoard } from './grid.ts';
 import { letterOf } from './key.ts';
 import { type BoardSource, createBoardSource } from './source.ts';
+import { buildStrip } from './strip.ts';
 import { withTriggers } from './triggers.ts';
 
 export type BoardBuilder = (source: BoardSource) => Board;
@@ -20,8 +21,15 @@ export function addBoard(run: PageRun, frame: Frame, buildBoard: BoardBuilder = 
   const blocks = board.kind === 'tree' || board.kind === 'graph' ? board.blocks : [];
   const drawn = new Map(blocks.map(({ id, letter }) => [id, letter]));
   const letters = valueLetters(frame, (digest) => drawn.get(digest) ?? letterOf(source, digest));
+  const strip = buildStrip(source, board);
   const small = source.smallLetters.size > 0 && { smallLetters: Object.fromEntries(source.smallLetters) };
-  const drawnFrame = { ...frame, replicas: withTriggers(source), board, letters, ...small };
+  const drawnFrame = {
+    ...frame,
+    replicas: withTriggers(source),
+    board: strip ? { ...board, strip } : board,
+    letters,
+    ...small,
+  };
   return 'blocks' in board ? { ...drawnFrame, blockNames: nameBlocksOnRing(run, drawnFrame) } : drawnFrame;
 }
 

@@ -6,6 +6,7 @@ import { formatCount, shortDigest } from '../../core/text/names.ts';
 import type { BoardCell } from '../frames/board.ts';
 import { staysBroken } from '../frames/broken-here.ts';
 import { NO_OP } from '../frames/letters.ts';
+import { lastUpTo } from '../history/last-up-to.ts';
 import type { LostEntry } from '../history/lost-entries.ts';
 import { withInputs } from './inputs.ts';
 import { letterOf } from './key.ts';
@@ -60,7 +61,8 @@ export function buildLine(
 }
 
 export function entryAt({ entries }: Pick<ReplicaCells, 'entries'>, slot: Slot): BoardEntry | undefined {
-  return entries.find((entry) => entry.slot === slot);
+  const entry = entries[lastUpTo(entries, (candidate) => candidate.slot, slot)];
+  return entry?.slot === slot ? entry : undefined;
 }
 
 export function isHeld(lines: readonly ReplicaCells[], digest: Digest): boolean {
@@ -165,6 +167,6 @@ function isRival({ frame }: BoardSource, digest: Digest, slot: Slot): boolean {
   return frame.contested.some((value) => value.slot === slot && value.digest === digest && value.rank > 0);
 }
 
-function breaks({ frame }: BoardSource): Pick<BoardCell, 'isBroken'> {
+export function breaks({ frame }: BoardSource): Pick<BoardCell, 'isBroken'> {
   return staysBroken(frame) ? { isBroken: true } : {};
 }

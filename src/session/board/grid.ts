@@ -1,19 +1,28 @@
 /** Makes the boards that have a cell for each replica and column: logs and tables. */
 
 import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
-import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
-import { isChange } from '../../core/kernel/members.ts';
+import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { endpointNames } from '../../core/text/names.ts';
-import type { BoardColumn, BoardValue, GridBoard, GridRow } from '../frames/board.ts';
+import type { BoardCell, BoardColumn, BoardValue, GridBoard, GridRow } from '../frames/board.ts';
 import { equalRowsJoined, GROUPED_FROM } from '../frames/equal-rows.ts';
 import { focusSlot } from '../frames/focus.ts';
+import type { LoggedExecution } from '../history/work-log.ts';
 import { buildBrackets } from './brackets.ts';
 import { buildLine, entryAt, isHeld, type ReplicaCells, slotCell, valueName, variableCell } from './cells.ts';
 import type { ChosenSummary, compareChoices } from './chosen.ts';
 import { buildKey, letterOf } from './key.ts';
 import type { plainSlot, rowVariables } from './plain-table.ts';
+import { findRefusals, type RefusedSlot, withRefusal } from './refusals.ts';
 import { buildRows } from './rows.ts';
-import type { BoardSource } from './source.ts';
+import type { BoardSource, Holder } from './source.ts';
+import {
+  COMPACT_FROM,
+  compactSlots,
+  decisionsIn,
+  findDifference,
+  findStanding,
+  recallSlot,
+} from './whole-log.ts';
 
 /** The code for a protocol that declares no board, or one with `chosenBy`. Others do not load it. */
 interface GridExtras {
@@ -22,24 +31,10 @@ interface GridExtras {
   readonly compareChoices: typeof compareChoices;
 }
 
-interface RefusedSlot {
-  readonly replica: ReplicaId;
-  readonly slot: Slot;
-  readonly digest: Digest;
-  /**
-   * Why the ledger refused. Null if the replica skipped the request, because it was not its client’s newest.
-   */
-  readonly reason: string | null;
-}
-
 /** More replicas are counted, and not named. */
 const MAX_NAMED = 2;
 
-const OVERVIEW_SLOTS = 12;
-/** The board is an overview if at least this many slots hold entries of several views. */
-const DISPUTED = 5;
-
-/** The page gets this many slots, and shows those that fit. */
+/** The page gets this many slots of a short log, and shows those that fit. */
 const WINDOW = 8;
 /** The window reaches so far past the slot that matters. */
 const AHEAD = 3;
@@ -59,26 +54,28 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
   // Another protocol has another title, and puts the same payment into another slot.
   const beside = source.beside?.kind === 'logs' && source.beside.title === title ? source.beside : undefined;
   const focus = beside?.focus ?? onlySlot ?? centreSlot(source);
-  // Where values are accepted again in later views, the views of entries say little.
-  const isByView = board?.dropsBy !== undefined && board.chosenBy === undefined;
-  const disputed = isByView && !source.frame.broken ? overviewSlots(lines, focus, lastSlot) : null;
-  const overview = beside ? beside.overview !== undefined : disputed !== null;
+  const isCompact = kind === 'logs' && (beside ? beside.compact !== undefined : lastSlot >= COMPACT_FROM);
+  const difference = isCompact ? findDifference(source, lines) : undefined;
   const shared = beside?.columns.flatMap(({ slot }) => slot ?? []);
-  const slots = kind === 'logs' ? (shared ?? disputed ?? visibleSlots(focus, lastSlot)) : [];
-  const refusals = findRefusals(source, slots);
+  const own = isCompact ? compactSlots({ focus, lastSlot, difference }) : visibleSlots(focus, lastSlot);
+  const slots = kind === 'logs' ? (shared ?? own) : [];
+  const decisions = slots.map((slot) => decisionsIn(source, slot));
+  const standing = decisions.flatMap((inSlot) => lines.flatMap((line) => findStanding(inSlot, line) ?? []));
+  const refusals = findRefusals(source, standing);
   const rows = lines.map((line, index): GridRow => {
     // Slots come first, because the small letters of a local view follow them.
-    const logged = slots.map((slot) => {
-      const cell = slotCell(source, lines, line, slot);
-      if (overview) return { ...cell, short: String(entryAt(line, slot)?.view ?? '') };
-      const refusal = refusals.findLast((found) => found.replica === line.id && found.slot === slot);
-      if (refusal === undefined || slot > line.executed) return cell;
-      return { ...cell, text: refusal.reason === null ? 'skipped' : 'refused', isRefused: true as const };
+    const logged = slots.map((slot, column) => {
+      const wide = slotCell(source, lines, line, slot);
+      const cell = isCompact ? compactCell(source, lines, line, slot, wide, decisions[column] ?? []) : wide;
+      const refusal = refusals.find((found) => found.replica === line.id && found.slot === slot);
+      return withRefusal(cell, refusal);
     });
     const cells = [...variables.map(({ name }) => variableCell(source, lines, line, name)), ...logged];
-    return { ...(ends[index] as GridRow), cells };
+    const { held, ctx } = source.holders[index] as Holder;
+    const log = held && { stable: held.glyph.stableSlot, windowEnd: board?.windowEnd?.(held.protocol, ctx) };
+    return { ...(ends[index] as GridRow), cells, ...(isCompact && log && { log }) };
   });
-  const key = buildLegend(source, lines, slots);
+  const key = buildLegend(source, lines, slots, isCompact ? standing : []);
   return {
     kind,
     title,
@@ -87,14 +84,35 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
     account,
     holdings,
     focus,
-    ...(overview && { overview: viewWord }),
+    ...(isCompact && { compact: { viewWord, stableWord: board?.stableWord ?? 'checkpoint' }, difference }),
     lastSlot: kind === 'logs' ? lastSlot : 0,
-    ...(overview ? { brackets: [] } : compareRows(source, lines, focus, extras)),
+    ...compareRows(source, lines, focus, extras),
     ...(board?.chosenBy && { finalWord: 'learned' }),
     key: key.map((value) => ({ ...value, ...whyUnpaid(source, value, lines, refusals) })),
     notes: key.some(({ letter }) => [...source.smallLetters.values()].includes(letter))
       ? [`Lowercase letters are R${source.frame.viewer}’s own names for the values that it has seen.`]
       : [],
+  };
+}
+
+/** Only an executed slot is filled in a compact log, and a deleted one keeps its letter. */
+function compactCell(
+  source: BoardSource,
+  lines: readonly ReplicaCells[],
+  line: ReplicaCells,
+  slot: Slot,
+  cell: BoardCell,
+  decisions: readonly LoggedExecution[],
+): BoardCell {
+  const { past, isBroken } = recallSlot(source, lines, line, decisions, (value) =>
+    valueName(source, { slot, value }),
+  );
+  return {
+    ...cell,
+    short: String(entryAt(line, slot)?.view ?? ''),
+    ...(cell.form === 'saved' && past && { past }),
+    ...(cell.form === 'final' && slot > line.executed && { isWaiting: true }),
+    ...(isBroken && { isBroken }),
   };
 }
 
@@ -154,6 +172,7 @@ function buildLegend(
   source: BoardSource,
   lines: readonly ReplicaCells[],
   slots: readonly Slot[],
+  executions: readonly LoggedExecution[],
 ): GridBoard['key'] {
   const inWindow = ({ slot }: Pick<BoardEntry, 'slot'>): boolean => slots.includes(slot);
   const ofVariable = ({ values = [], was }: BoardVariable): readonly Digest[] =>
@@ -171,7 +190,8 @@ function buildLegend(
     .flatMap(({ lost }) => lost.filter(inWindow))
     .filter(({ value }) => !isHeld(lines, value));
   const letters = new Set(gone.map(({ value }) => letterOf(source, value)));
-  return buildKey(source, [...shown, ...rivals.map(({ digest }) => digest)]).map((value) => ({
+  const others = [...rivals, ...executions].flatMap(({ digest }) => digest ?? []);
+  return buildKey(source, [...shown, ...others]).map((value) => ({
     ...value,
     ...(letters.has(value.letter) && { isLost: true }),
   }));
@@ -198,48 +218,6 @@ function whyUnpaid(
       ({ id, entries }) => id === replica && entries.some((at) => at.slot < slot && at.value === digest),
     );
   return own.length === 0 ? {} : { skipped: own.every(isRepeat) ? 'repeated' : 'outdated' };
-}
-
-/**
- * Logs that differ in many slots do not fit into a few large cells. The board then shows more slots, and of
- * each entry only its view, like Figure 7 of the Raft paper. Returns these slots, or null if the logs
- * need no overview. A slot still counts after its repair.
- */
-function overviewSlots(lines: readonly ReplicaCells[], focus: Slot, lastSlot: Slot): readonly Slot[] | null {
-  const slots = Array.from(
-    { length: OVERVIEW_SLOTS },
-    (_, index) => Math.max(OVERVIEW_SLOTS, lastSlot) - OVERVIEW_SLOTS + 1 + index,
-  );
-  const isDisputed = (slot: Slot): boolean =>
-    lines.some(({ lost }) => lost.some((entry) => entry.slot === slot)) ||
-    new Set(lines.flatMap((line) => entryAt(line, slot)?.view ?? [])).size > 1;
-  // The last entries decide an election, so they must be seen if their views differ.
-  const lastViews = new Set(lines.flatMap(({ entries }) => entries.at(-1)?.view ?? []));
-  const hidesEnds = lastViews.size > 1 && lastSlot - focus >= AHEAD;
-  return hidesEnds || slots.filter(isDisputed).length >= DISPUTED ? slots : null;
-}
-
-/**
- * Finds the executed payments in these slots that have changed no balance: refused ones, and skipped ones. It
- * looks at the replicas on the board.
- */
-function findRefusals({ run, frame, holders }: BoardSource, slots: readonly Slot[]): readonly RefusedSlot[] {
-  const { work, values } = run.recording.log;
-  const end = work.executionsUpTo(frame.cursor);
-  const recent = work.executions.slice(Math.max(0, end - slots.length * frame.replicas.length), end);
-  return recent.flatMap(({ replica, slot, digest, commands, receipts }): RefusedSlot | [] => {
-    if (!digest || !slots.includes(slot) || !holders.some(({ id }) => id === replica)) return [];
-    // A change of members may take two entries, of which only the second is executed.
-    if (commands.length === 0)
-      return values.names.find(digest, frame.cursor)?.requests?.some(({ operation }) => !isChange(operation))
-        ? { replica, slot, digest, reason: null }
-        : [];
-    const read = (receipts ?? []).map((receipt) => run.assembly.application.readReceipt(receipt));
-    const reason = read.every((reading) => reading !== null && reading.code !== 0)
-      ? read[0]?.reason
-      : undefined;
-    return reason === undefined ? [] : { replica, slot, digest, reason };
-  });
 }
 
 /**

@@ -28,6 +28,14 @@ export function letterOf(source: BoardSource, digest: Digest, slot?: Slot): stri
     : localLetter(source, named, slot);
 }
 
+/** A block that takes up an older payment has that payment's letter, which a local view may not know. */
+export function letterOfDecision(source: BoardSource, digest: Digest): string | null {
+  const { run, frame } = source;
+  const isBlock = run.assembly.manifest.board?.kind === 'tree' && frame.viewer === undefined;
+  const worn = isBlock ? run.recording.log.wornValue(digest)?.digest : undefined;
+  return letterOf(source, worn ?? digest) ?? letterOf(source, digest);
+}
+
 /**
  * The letters of a run count values that the viewer may never have seen. So a local view has small letters,
  * which follow the slots. A value keeps its capital once the viewer knows of its rival.

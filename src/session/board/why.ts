@@ -5,21 +5,25 @@ import type { Digest } from '../../core/kernel/ids.ts';
 import { inMs } from '../../core/kernel/time-text.ts';
 import { renumberAfter } from '../../core/text/display-names.ts';
 import { fill } from '../../core/text/fill.ts';
+import { endpointNames } from '../../core/text/names.ts';
 import type { BoardColumn, BoardWhy } from '../frames/board.ts';
 import { NO_OP } from '../frames/letters.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import { blockNameIn, valueNameAt } from '../history/block-names.ts';
+import type { LoggedExecution } from '../history/work-log.ts';
 import { stateOnDisk } from '../run/on-disk.ts';
 import { buildLine, entryAt, valueName } from './cells.ts';
 import { withInputs } from './inputs.ts';
-import { buildKey, letterOf } from './key.ts';
+import { buildKey, letterOf, letterOfDecision } from './key.ts';
 import { rowVariables } from './plain-table.ts';
 import { readEntries } from './reading.ts';
 import type { BoardSource, Holder } from './source.ts';
+import { decisionsIn, findStanding } from './whole-log.ts';
 
 /** Each look goes back by this share of the distance so far, so that a long run needs few looks. */
 const STRIDE = 1 / 4;
 const MAX_SENTENCES = 2;
+const SAVED = 'The slot is part of a saved state, so the log no longer has it.';
 
 export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn): BoardWhy {
   const { id, held } = holder;
@@ -30,14 +34,16 @@ export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn
   // A local view hands out its small letters in the order of the log.
   for (const logEntry of line.entries) valueName(source, logEntry);
   const pays = buildKey(source, values).map(({ letter, words }) => `${letter}: ${words}.`);
+  const decisions = column.slot === undefined || entry ? [] : decisionsIn(source, column.slot);
+  const decision = findStanding(decisions, line);
+  if (decision !== undefined) return whyExecuted(source, decision);
   const isSaved = column.slot !== undefined && entry === undefined && column.slot <= line.executed;
   const isNext = column.slot === line.executed + 1 && entry?.stage !== 'final';
   const votes = (entry ?? variable)?.votes ?? null;
   const waits = isNext || (variable !== undefined && votes === null);
-  const saved = 'The slot is part of a saved state, so the log no longer has it.';
   return {
     title: `R${id}, ${column.name}: ${held ? stateWords(source, entry, variable, isSaved) : 'no disk'}`,
-    meaning: [variable?.meaning, isSaved && saved, ...pays].filter(Boolean).join(' '),
+    meaning: [variable?.meaning, isSaved && SAVED, ...pays].filter(Boolean).join(' '),
     ...findEventAndRule(
       source,
       lastChange(source, (cursor) => contentAt(source, holder, column, cursor)),
@@ -48,13 +54,43 @@ export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn
   };
 }
 
+/** A slot that the replica has executed, and that is not in its log. */
+function whyExecuted(
+  source: BoardSource,
+  { replica, slot, view, digest, cursor }: LoggedExecution,
+): BoardWhy {
+  const { manifest } = source.run.assembly;
+  const event = source.run.recording.event(cursor - 1);
+  const proof = (event?.kind === 'replica' ? event.effects : []).flatMap((effect) =>
+    effect.kind === 'commit' && effect.slot === slot ? effect.certificate : [],
+  );
+  const signers = new Set(proof.flatMap((message) => manifest.votes(message)).map(({ signer }) => signer));
+  const name = digest ? (letterOfDecision(source, digest) ?? 'an empty block') : 'no-op';
+  const pays = buildKey(source, digest ? [digest] : []).map(({ words }) => `${name}: ${words}.`);
+  const voters = endpointNames([...signers].sort((a, b) => a - b));
+  const isSaved = manifest.board?.kind === 'logs';
+  return {
+    title: `R${replica}, slot ${slot}: ${name} is executed (${manifest.viewWord ?? 'view'} ${view})`,
+    meaning: [isSaved && SAVED, ...pays, signers.size > 0 && `The decision rests on votes from ${voters}.`]
+      .filter(Boolean)
+      .join(' '),
+    ...findEventAndRule(source, cursor - 1, undefined),
+    votes: null,
+    waiting: null,
+  };
+}
+
 function stateWords(
   source: BoardSource,
   entry: BoardEntry | undefined,
   variable: BoardVariable | undefined,
   isSaved: boolean,
 ): string {
-  if (entry !== undefined) return `${valueName(source, entry)} is ${entry.phase}`;
+  if (entry !== undefined) {
+    const { viewWord = 'view' } = source.run.assembly.manifest;
+    const view = entry.view === undefined ? '' : ` (${viewWord} ${entry.view})`;
+    return `${valueName(source, entry)} is ${entry.phase}${view}`;
+  }
   const letters = (variable?.values ?? []).map((digest) => letterOf(source, digest));
   const text = variable && renumberAfter(variable.name, variable.text, source.run.session.scenario.names);
   return [...letters, text].filter(Boolean).join(', ') || (isSaved ? 'executed' : 'empty');

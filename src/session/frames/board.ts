@@ -37,6 +37,8 @@ export interface BoardBase {
   readonly key: readonly BoardValue[];
   /** How to read the marks, a sentence each. The page adds those of cells, as it knows which are in view. */
   readonly notes: readonly string[];
+  /** The executed slots, once there are several, if the board has no log of its own. */
+  readonly strip?: GridBoard;
 }
 
 /** One replica, or several that hold the same. */
@@ -99,8 +101,10 @@ export interface GridBoard extends BoardBase {
   readonly focus: Slot;
   /** The last slot that any replica holds. */
   readonly lastSlot: Slot;
-  /** The logs differ in many slots, so a cell shows only its view. This is the word for it: "term". */
-  readonly overview?: string;
+  /** Present if the logs are so long that a cell has room only for a letter. Slots may then be missing. */
+  readonly compact?: { readonly viewWord: string; readonly stableWord?: string | undefined } | undefined;
+  /** The first slot in which compact logs differ. */
+  readonly difference?: Slot | undefined;
   readonly brackets: readonly Bracket[];
   /** What a filled cell means. Absent: committed. */
   readonly finalWord?: string;
@@ -124,7 +128,12 @@ export interface BoardColumn {
 export interface GridRow extends BoardRow {
   /** By column. */
   readonly cells: readonly BoardCell[];
+  /** In a compact log: the slot of its checkpoint or snapshot, and the last slot of its window. */
+  readonly log?: { readonly stable: Slot; readonly windowEnd?: Slot | undefined } | undefined;
 }
+
+/** Stands in a strip for the letter of a block without payments. */
+export const EMPTY_BLOCK = 'empty block';
 
 export interface BoardCell {
   /** `plain`: text without a box. `saved`: executed, and deleted from the log. */
@@ -135,8 +144,10 @@ export interface BoardCell {
   readonly text: string;
   /** "term 2" */
   readonly view?: string;
-  /** All that it shows in an overview: "2". */
+  /** The number of its view, in a compact log: "2". */
   readonly short?: string;
+  /** The letter of the value that it executed here, before it deleted the entry. */
+  readonly past?: string;
   /** Its value is not the first one of its slot. In a log, the mark ends once it is final and undisputed. */
   readonly isRival?: true;
   /** The slot is executed, but all that it asks for was refused or skipped. */

@@ -57,6 +57,9 @@ export interface LoggedUpload extends Upload {
 
 const RECENT_SLOTS = 64;
 
+/** A board looks at this many of the first forks, and as many of the latest. */
+const FORKS_SEARCHED = 16;
+
 const noCommands: readonly Request[] = [];
 
 export class WorkLog {
@@ -73,6 +76,10 @@ export class WorkLog {
   private refusedCursors = new NumberColumn(Uint32Array);
   private refusedCodes = new NumberColumn(Uint16Array);
   private names = new Names();
+  /** By slot: its rows in `executions`. All branches share it, so a row may belong to another one. */
+  private rowsBySlot = new Map<Slot, Set<number>>();
+  /** The executions that brought another value into a slot that was already decided. */
+  private forks = new SharedList<LoggedExecution>();
 
   add(event: TraceEvent): void {
     if (event.kind === 'replica') this.addStep(event);
@@ -157,6 +164,21 @@ export class WorkLog {
     return this.executions.slice(Math.max(0, end - RECENT_SLOTS * replicas), end);
   }
 
+  /** The executions of one slot before `cursor`, in order, without those that only took over a state. */
+  decisionsIn(slot: Slot, cursor: number): readonly LoggedExecution[] {
+    return [...(this.rowsBySlot.get(slot) ?? [])]
+      .sort((a, b) => a - b)
+      .flatMap((row) => this.executions.at(row) ?? [])
+      .filter((found) => found.slot === slot && found.cursor <= cursor && found.digest !== undefined);
+  }
+
+  /** The first and the latest slots that were decided in two ways before `cursor`. */
+  forksAt(cursor: number): readonly Slot[] {
+    const end = this.forks.countUpTo((fork) => fork.cursor, cursor);
+    const first = this.forks.slice(0, Math.min(end, FORKS_SEARCHED));
+    return [...first, ...this.forks.slice(end - FORKS_SEARCHED, end)].map(({ slot }) => slot);
+  }
+
   /**
    * True if this replica executed a command at this event, or took over a state. Empty slots do not count.
    */
@@ -190,6 +212,8 @@ export class WorkLog {
     copy.refusedCursors = this.refusedCursors.upTo(refused);
     copy.refusedCodes = this.refusedCodes.upTo(refused);
     copy.names = this.names;
+    copy.rowsBySlot = this.rowsBySlot;
+    copy.forks = this.forks.upTo(this.forks.countUpTo((fork) => fork.cursor, cursor));
     return copy;
   }
 
@@ -207,12 +231,20 @@ export class WorkLog {
       const { slot, view, digest, execute: commands } = effect;
       decided.add(slot);
       const receipts = final.get(slot)?.[0]?.receipts ?? null;
-      this.executions.push({ cursor, replica, slot, view, digest, commands, receipts });
+      this.addDecision({ cursor, replica, slot, view, digest, commands, receipts });
     }
     for (const { slot, cause, receipts } of applied) {
       if (cause === 'execute' || decided.has(slot)) continue;
       this.executions.push({ cursor, replica, slot, digest: undefined, commands: noCommands, receipts });
     }
+  }
+
+  private addDecision(execution: LoggedExecution): void {
+    const { slot, cursor, digest } = execution;
+    const earlier = this.decisionsIn(slot, cursor);
+    if (earlier.length > 0 && earlier.every((other) => other.digest !== digest)) this.forks.push(execution);
+    this.rowsBySlot.set(slot, (this.rowsBySlot.get(slot) ?? new Set<number>()).add(this.executions.length));
+    this.executions.push(execution);
   }
 
   /** The copies of a broadcast follow each other, and share one upload. */

@@ -28,11 +28,13 @@ it.each(gridPacks.flatMap(({ scenarios }) => scenarios.slice(0, 5)))(
         expect(fit.endX + ends).toBeLessThanOrEqual(room.width + 0.01);
         for (const row of board.rows.filter(({ end }) => end !== null).slice(-1)) {
           const drawn = await markup(createElement(RowEndView, { ...fit, row, x: 0, y: 0 }));
-          for (const part of [row.end.root.slice(0, 4), row.end.balance ?? '']) expect(drawn).toContain(part);
+          for (const part of [row.end.root.slice(0, 4), fit.hidesBalance ? '' : (row.end.balance ?? '')])
+            expect(drawn).toContain(part);
         }
         const names = fit.columns.map(({ name }) => name);
         if (board.kind === 'logs')
-          expect(names).toContain(`slot ${board.overview ? board.lastSlot : board.focus}`);
+          for (const slot of [board.focus, board.difference ?? board.focus])
+            expect(names).toContain(`slot ${slot}`);
         const held = board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot);
         if (held.some(({ name }) => !names.includes(name))) expect(fit.leftOut).not.toBe('');
         for (const { x, text } of layOutLegend(footerText(board, fit), room.width, room.font, 2))

@@ -45,17 +45,12 @@ export function cellFit({ cell, box, font, isTall }: CellTextProps) {
 export function CellText(props: CellTextProps) {
   const named = useNamed();
   const { cell, box, font } = props;
-  const { form, letter, isLock, short } = cell;
+  const { form, letter, isLock } = cell;
   const y = box.y + box.height / 2;
-  if (form === 'plain' || short !== undefined)
+  if (form === 'plain')
     return (
-      <text
-        x={box.x + (short ? box.width / 2 : 2)}
-        y={y}
-        fontSize={font}
-        textAnchor={short ? 'middle' : 'start'}
-      >
-        {named(short ?? cell.text)}
+      <text x={box.x + 2} y={y} fontSize={font}>
+        {named(cell.text)}
       </text>
     );
   const { words, size, head } = cellFit(props);

@@ -3,7 +3,7 @@
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
 
-import { useContext, useId, useState } from 'react';
+import { Fragment, useContext, useId, useState } from 'react';
 import type { BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
@@ -16,9 +16,18 @@ import { type Room, smallFont, textWidth } from '../parts/measure.ts';
 import { RowOverlayContext } from '../parts/row-overlay.ts';
 import { endHeads, RowEndView, RowName } from '../parts/row-parts.tsx';
 import { Why } from '../parts/why.tsx';
-import { columnHeading, describeCell, describeRow } from '../parts/words.ts';
+import {
+  columnHeading,
+  describeCell,
+  describeDifference,
+  describeLogMarks,
+  describeRow,
+} from '../parts/words.ts';
 import { CellText, cellFit } from './cell-text.tsx';
-import { BRACKETS, computeRowHeight, type Fit, HEAD } from './fit.ts';
+import type { Fit } from './columns.ts';
+import { CellAside, CompactCell } from './compact-cell.tsx';
+import { BRACKETS, computeRowHeight, HEAD } from './fit.ts';
+import { LogMarks } from './log-marks.tsx';
 import { useCellFocus } from './use-cell-focus.ts';
 
 interface GridViewProps {
@@ -61,11 +70,13 @@ export function GridView({ board, fit, room, indent = 0, before }: GridViewProps
             y={top + index * height}
             width={room.width}
             hasEnd={board.account !== ''}
+            compact={board.compact}
             active={index === focus.row ? focus.column : null}
             onClick={(cell) => focus.toggle(index, cell)}
           />
         ))}
       </g>
+      {board.compact && <LogMarks board={board} fit={fit} top={top} rowHeight={height} />}
       <Brackets
         board={board}
         fit={fit}
@@ -87,7 +98,7 @@ function Heads({ board, fit, y }: Pick<GridViewProps, 'board' | 'fit'> & { reado
   return (
     <g>
       {fit.columns.map(({ name, slot, x, width }) =>
-        board.overview && slot ? (
+        board.compact && slot ? (
           <text key={name} {...head} x={x + width / 2} textAnchor="middle">
             {asCellText('slot', slot)}
           </text>
@@ -106,6 +117,9 @@ function Heads({ board, fit, y }: Pick<GridViewProps, 'board' | 'fit'> & { reado
   );
 }
 
+/** The most height of a compact cell, in font sizes. */
+const COMPACT_HEIGHT = 2.6;
+
 interface RowProps {
   readonly id: string;
   readonly row: GridRow;
@@ -114,22 +128,23 @@ interface RowProps {
   readonly width: number;
   readonly height: number;
   readonly hasEnd: boolean;
+  readonly compact: GridBoard['compact'];
   readonly before: GridBoard | undefined;
   /** The column of the cell that has the focus; null if it is in another row. */
   readonly active: number | null;
   readonly onClick: (column: number) => void;
 }
 
-function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }: RowProps) {
+function Row({ id, row, fit, y, width, height, hasEnd, compact, before, active, onClick }: RowProps) {
   const named = useNamed();
-  const { font, isTall, isTight } = fit;
-  const ends = { row, font, isTall, isTight, y: y + height / 2 };
+  const { font, isTall, isTight, hidesBalance = false } = fit;
+  const ends = { row, font, isTall, isTight, hidesBalance, y: y + height / 2 };
   const mark = useMarks();
   const colourOf = useValueColours();
   const gap = Math.max(1.5, Math.min(height / 12, isTall ? (height - 2.75 * font) / 2 : font));
   return (
     <g role="row" className={`board-row is-${row.status}`}>
-      <g role="rowheader" aria-label={named(describeRow(row, hasEnd))}>
+      <g role="rowheader" aria-label={named(describeRow(row, hasEnd) + describeLogMarks(row, { compact }))}>
         {row.status === 'down' && (
           <rect className="board-band" x={-3} y={y + 1} width={width + 6} height={height - 2} rx={4} />
         )}
@@ -138,31 +153,52 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
         </g>
         {hasEnd && <RowEndView {...ends} x={fit.endX} />}
       </g>
-      {fit.columns.map(({ name, index, x, width }, place) => {
+      {fit.columns.map(({ name, slot, index, x, width }, place) => {
         const held = row.cells[index];
         if (held === undefined) return null;
-        const cell = { ...held, text: asCellText(name, held.text) };
+        const isCompact = compact !== undefined && slot !== undefined;
+        const short = compact && held.short && asCellText(compact.viewWord, held.short);
+        const cell = { ...held, text: asCellText(name, held.text), ...(short && { short }) };
         const form = cell.isWaiting ? 'backed' : cell.form;
-        const box = { x, y: y + gap, width, height: height - 2 * gap };
-        const description = describeCell(cell, cellFit({ cell, box, font, isTall }).words);
+        const margin = isCompact ? Math.max(1.5, (height - COMPACT_HEIGHT * font) / 2) : gap;
+        const box = { x, y: y + margin, width, height: height - 2 * margin };
+        const description = describeCell(cell, isCompact ? [] : cellFit({ cell, box, font, isTall }).words);
+        const colour = colourOf(cell.isUnbacked ? undefined : cell.letter);
+        const isChanged = before && hasChanged(before, row.replicas[0] ?? 0, name, held);
         return (
-          <g
-            key={name}
-            id={`${id}-${place}`}
-            role="gridcell"
-            aria-label={named(`${name}: ${description || 'empty'}`)}
-            className={`board-cell is-${form}${place === active ? ' is-active' : ''}`}
-            data-colour={colourOf(cell.isUnbacked ? undefined : cell.letter)}
-            onClick={() => onClick(place)}
-            {...mark(...row.replicas.map((replica) => markKey.cell(replica, name)))}
-          >
-            <CellTarget {...box} />
-            <CellBox {...box} form={form} {...(cell.isBroken && { isBroken: true })} />
-            <CellText {...{ cell, box, font, isTall }} />
-            {before && hasChanged(before, row.replicas[0] ?? 0, name, held) && (
-              <rect key={cellKey(cell)} {...changeMark(box, cell, font)} className="board-changed" />
+          <Fragment key={name}>
+            <g
+              id={`${id}-${place}`}
+              role="gridcell"
+              aria-label={named(`${name}: ${description || 'empty'}`)}
+              className={`board-cell is-${form}${place === active ? ' is-active' : ''}`}
+              data-colour={colour}
+              onClick={() => onClick(place)}
+              {...mark(...row.replicas.map((replica) => markKey.cell(replica, name)))}
+            >
+              <CellTarget {...box} />
+              {isCompact ? (
+                <CompactCell cell={cell} box={box} font={font} />
+              ) : (
+                <>
+                  <CellBox {...box} form={form} {...(cell.isBroken && { isBroken: true })} />
+                  <CellText {...{ cell, box, font, isTall }} />
+                </>
+              )}
+              {isChanged && (
+                <rect
+                  key={cellKey(cell)}
+                  {...changeMark(box, cell, font, isCompact)}
+                  className="board-changed"
+                />
+              )}
+            </g>
+            {isCompact && (cell.short || cell.lost) && (
+              <g aria-hidden className={`board-aside is-${form}`} data-colour={colour}>
+                <CellAside cell={cell} box={box} font={font} />
+              </g>
             )}
-          </g>
+          </Fragment>
         );
       })}
     </g>
@@ -170,10 +206,13 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
 }
 
 /** A dot in the corner of a box, or after a plain text. */
-function changeMark(box: CellRect, { form, text }: BoardCell, font: number) {
-  const size = 0.36 * font;
+function changeMark(box: CellRect, { form, text }: BoardCell, font: number, isCompact: boolean) {
+  const size = (isCompact ? 0.28 : 0.36) * font;
+  const inset = isCompact ? 1.5 : 3;
   const [x, y] =
-    form === 'plain' ? [textWidth(text, font) + 4, box.height / 2 - 0.6 * font] : [box.width - size - 3, 3];
+    form === 'plain'
+      ? [textWidth(text, font) + 4, box.height / 2 - 0.6 * font]
+      : [box.width - size - inset, inset];
   return { x: box.x + x, y: box.y + y, width: size, height: size, rx: size / 2 };
 }
 
@@ -216,17 +255,24 @@ interface BracketsProps {
   readonly width: number;
 }
 
-/** A bar beside the cells that hold the same, and a sentence below the rows that counts them. */
-function Brackets({ board: { brackets, rows }, fit, top, rowHeight, left, width }: BracketsProps) {
+/**
+ * A bar beside the cells that hold the same, and a sentence below the rows that counts them. In a compact
+ * log, it first says where the logs part.
+ */
+function Brackets({ board, fit, top, rowHeight, left, width }: BracketsProps) {
+  const { brackets, rows, difference } = board;
   const named = useNamed();
   const mark = useMarks();
-  const column = fit.columns.find(({ name }) => name === brackets[0]?.column);
+  const counted = fit.columns.find(({ name }) => name === brackets[0]?.column);
+  const parting = fit.columns.find(({ slot }) => slot && slot === difference);
+  const column = parting ?? counted;
   if (column === undefined) return null;
   const font = smallFont(fit.font);
   // The text of an election names its quorum already.
-  const needed = column.slot && brackets[0]?.needed;
+  const needed = counted?.slot && brackets[0]?.needed;
   const texts = [
-    ...brackets.map(({ text, outlook }) => outlook ?? text),
+    ...(parting ? describeDifference(board) : []),
+    ...(counted ? brackets : []).map(({ text, outlook }) => outlook ?? text),
     ...(needed ? [`a quorum is ${needed}`] : []),
   ];
   const joinTexts = (): string => [...new Set(texts)].join(' · ');
@@ -234,7 +280,9 @@ function Brackets({ board: { brackets, rows }, fit, top, rowHeight, left, width 
   const label = joinTexts();
   const wide = textWidth(label, font, true);
   const bottom = top + rows.length * rowHeight;
-  const runs = brackets.slice(0, texts.length).flatMap(({ replicas }) => {
+  // Compact cells have no room for a bar between them.
+  const barred = board.compact && column.slot ? [] : brackets.slice(0, texts.length);
+  const runs = barred.flatMap(({ replicas }) => {
     // A cell of a fork has its red frame already.
     const inside = rows.map(
       (row) => !row.cells[column.index]?.isBroken && row.replicas.every((id) => replicas.includes(id)),
@@ -242,7 +290,9 @@ function Brackets({ board: { brackets, rows }, fit, top, rowHeight, left, width 
     const starts = inside.flatMap((is, row) => (is && !inside[row - 1] ? [row] : []));
     return starts.map((row) => ({ row, end: [...inside, false].indexOf(false, row) }));
   });
-  const cells = brackets.flatMap(({ replicas }) => replicas.map((id) => markKey.cell(id, column.name)));
+  const cells = (parting ? rows : brackets).flatMap(({ replicas }) =>
+    replicas.map((id) => markKey.cell(id, column.name)),
+  );
   return (
     <g className="board-brackets" {...mark(...cells)}>
       {runs.map(({ row, end }) => (

@@ -1,7 +1,8 @@
 /** Gives the two boards of a comparison the same columns in the same places. Pure. */
 import type { BoardColumn, GridBoard } from '../../../session/frames/board.ts';
 import type { Room } from '../parts/measure.ts';
-import { computeRowHeight, type Fit, fitGrid, withRowsFor } from './fit.ts';
+import type { Fit } from './columns.ts';
+import { computeRowHeight, fitGrid, withRowsFor } from './fit.ts';
 
 /** Adds the variables that only the other board has. The engine has given both the same slots. */
 export function withColumnsOf(board: GridBoard, other: GridBoard): GridBoard {
@@ -16,7 +17,12 @@ export function withColumnsOf(board: GridBoard, other: GridBoard): GridBoard {
 export function fitBoth(board: GridBoard, other: GridBoard, room: Room): Fit {
   const theirs = withRowsFor(withColumns(other, board.columns), room);
   const rowHeight = Math.min(computeRowHeight(board, room), computeRowHeight(theirs, room));
-  return fitGrid({ ...board, rows: [...board.rows, ...theirs.rows] }, room, [], rowHeight);
+  const differences = [board.difference, other.difference];
+  const named = board.columns
+    .filter(({ slot }) => slot && differences.includes(slot))
+    .map(({ name }) => name);
+  const both = { ...board, rows: [...board.rows, ...theirs.rows], difference: undefined };
+  return fitGrid(both, room, named, rowHeight);
 }
 
 function withColumns(board: GridBoard, columns: readonly BoardColumn[]): GridBoard {

@@ -1,18 +1,26 @@
 /** The legend below a board. It shows what may happen next, each letter's payment, and notes on the marks. */
 
+import type { ReactNode } from 'react';
 import { splitWords } from '../../../core/text/display-names.ts';
 import type { GridBoard } from '../../../session/frames/board.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
 import { useNamed } from '../../widgets/names.ts';
-import { chipWidth, LetterChip } from './cell-box.tsx';
+import { type CellRect, chipWidth, LetterChip } from './cell-box.tsx';
 import { textWidth } from './measure.ts';
 import { describeValue } from './words.ts';
 
-export type LegendContent = Pick<GridBoard, 'key' | 'notes' | 'outlook'>;
+export interface LegendContent extends Pick<GridBoard, 'key' | 'notes' | 'outlook'> {
+  readonly marks?: readonly LegendMark[];
+}
 
-interface Piece {
-  readonly letter?: string;
+/** What a mark on the board means, with a sample of it. */
+export interface LegendMark {
   readonly text: string;
+  readonly draw?: (box: CellRect) => ReactNode;
+}
+
+interface Piece extends LegendMark {
+  readonly letter?: string;
   readonly isNote?: true;
   readonly isOutlook?: true;
 }
@@ -25,16 +33,22 @@ export interface PlacedPiece extends Piece {
 /** The height of a line, in font sizes. */
 export const LEGEND_LINE_HEIGHT = 1.4;
 
-/** Lays the legend out in at most `lines` lines. If it does not fit, omits notes, then the first values. */
+/** The width of a mark's sample with the gap after it, in font sizes. */
+const SAMPLE = 1.5;
+
+/**
+ * Lays the legend out in at most `lines` lines. It omits notes, then the first values, then the last marks.
+ */
 export function layOutLegend(
-  { key, notes: sentences, outlook }: LegendContent,
+  { key, notes: sentences, outlook, marks = [] }: LegendContent,
   width: number,
   font: number,
   lines: number,
 ): readonly PlacedPiece[] {
   const values = key.map((value) => ({ letter: value.letter, text: describeValue(value) }));
   const notes = sentences.map((text): Piece => ({ text, isNote: true }));
-  const first: readonly Piece[] = outlook ? [{ text: outlook, isOutlook: true }] : [];
+  const samples = marks.map((mark): Piece => ({ ...mark, isNote: true }));
+  const first: readonly Piece[] = outlook ? [{ text: outlook, isOutlook: true }, ...samples] : samples;
   for (let omitted = 0; omitted < notes.length + values.length; omitted++) {
     const omittedValues = Math.max(0, omitted - notes.length);
     const more: readonly Piece[] = omittedValues > 0 ? [{ text: `and ${omittedValues} more` }] : [];
@@ -44,6 +58,10 @@ export function layOutLegend(
       ...notes.slice(0, Math.max(0, notes.length - omitted)),
     ];
     const placed = flow([...first, ...pieces], width, font);
+    if (countLines(placed) <= lines) return placed;
+  }
+  for (let count = first.length; count > 0 && marks.length > 0; count--) {
+    const placed = flow(first.slice(0, count), width, font);
     if (countLines(placed) <= lines) return placed;
   }
   return outlook ? layOutLegend({ key, notes: sentences }, width, font, lines) : [];
@@ -62,7 +80,7 @@ function flow(pieces: readonly Piece[], width: number, font: number): readonly P
     const startsLine = last?.isOutlook;
     if (x > 0 && (x + ownWidth > width || startsLine)) [x, line] = [0, line + 1];
     placed.push({ ...piece, x, line });
-    x += ownWidth + (piece.isNote ? 0.6 : 1.2) * font;
+    x += ownWidth + (piece.isNote && !piece.draw ? 0.6 : 1.2) * font;
   }
   return placed;
 }
@@ -78,24 +96,30 @@ function wrapPiece(piece: Piece, width: number, font: number): readonly Piece[] 
   return [head(), ...wrapPiece({ ...rest, text: words.slice(count).join(' ') }, width, font)];
 }
 
-function pieceWidth({ letter, text, isOutlook }: Piece, font: number): number {
-  return chipWidth(letter, font) + textWidth(text, font, isOutlook);
+function pieceWidth(piece: Piece, font: number): number {
+  return signWidth(piece, font) + textWidth(piece.text, font, piece.isOutlook);
+}
+
+function signWidth({ letter, draw }: Piece, font: number): number {
+  return draw ? SAMPLE * font : chipWidth(letter, font);
 }
 
 export function Legend({ placed, y, font }: { placed: readonly PlacedPiece[]; y: number; font: number }) {
   const named = useNamed();
   const colourOf = useValueColours();
-  return placed.map(({ letter, text, isNote, isOutlook, x, line }) => {
+  return placed.map((piece) => {
+    const { letter, text, draw, isNote, isOutlook, x, line } = piece;
     const middle = y + (line + 0.5) * LEGEND_LINE_HEIGHT * font;
     return (
       <g
         key={`${line} ${x}`}
         className={isNote || isOutlook ? undefined : 'legend-payment'}
-        data-colour={letter && colourOf(letter)}
+        data-colour={draw ? 'neutral' : letter && colourOf(letter)}
       >
+        {draw?.({ x, y: middle - font / 2, width: font, height: font })}
         {letter && <LetterChip letter={letter} x={x} y={middle} font={font} />}{' '}
         <text
-          x={x + chipWidth(letter, font)}
+          x={x + signWidth(piece, font)}
           y={middle}
           fontSize={font}
           className={isOutlook ? 'board-strong' : 'board-muted'}

@@ -13,6 +13,8 @@ export interface RowShape {
   readonly isTall?: boolean;
   /** The cells need the room, so a row's end says less. */
   readonly isTight?: boolean;
+  /** A row's end has only the hash. */
+  readonly hidesBalance?: boolean;
 }
 
 interface RowProps extends RowShape {
@@ -90,7 +92,7 @@ export function endWidth(rows: readonly BoardRow[], font: number, shape: RowShap
   if (heads.length > 0) return heads.length * pitch;
   const balances = rows.flatMap(({ end }) => end?.balance ?? []);
   if (!hasHashes(rows)) return widestText(['100 USD', ...balances], font);
-  if (balances.length === 0) return stateWidth(font);
+  if (balances.length === 0 || shape.hidesBalance) return stateWidth(font);
   return Math.max(stateWidth(font), balanceOffset(font, shape) + widestText(['100 USD', ...balances], font));
 }
 
@@ -103,6 +105,7 @@ export function endHeads(
   if (account === '') return [];
   const { heads, pitch } = balanceColumns(rows, font);
   if (heads.length > 0) return heads.map((head, index) => [head, index * pitch]);
+  if (shape.hidesBalance) return [['State hash', 0]];
   const x = hasHashes(rows) ? balanceOffset(font, shape) : 0;
   const balance = [sentenceCase(account), x] as const;
   return x === 0 ? [balance] : [[shape.isTight ? 'Hash' : 'State hash', 0], balance];
@@ -154,7 +157,7 @@ export function RowEndView({ row, x, y, font, ...shape }: RowProps) {
           {now.split(/\s/)[0]}
         </text>
       ))}
-      {end.balance !== null && !end.balances && (
+      {end.balance !== null && !end.balances && !shape.hidesBalance && (
         <text x={x + offset} y={y - shift} fontSize={font}>
           {named(end.balance)}
         </text>

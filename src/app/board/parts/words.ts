@@ -1,6 +1,13 @@
 /** The board in words, for its drawing, its text twin and screen readers. */
 import { endpointNames, formatCount, sentenceCase, shortDigest } from '../../../core/text/names.ts';
-import type { BoardCell, BoardRow, BoardValue, RowEnd } from '../../../session/frames/board.ts';
+import type {
+  BoardCell,
+  BoardRow,
+  BoardValue,
+  GridBoard,
+  GridRow,
+  RowEnd,
+} from '../../../session/frames/board.ts';
 import { withShortNames } from '../../widgets/measured-names.ts';
 
 /** A word gets a capital, but a symbol such as "x" or "lockedValue" stays as it is written. */
@@ -43,13 +50,29 @@ export function describeRow(row: BoardRow, hasEnd = true): string {
  * @param drawn the words in its box. They come first, because voice control goes by them.
  */
 export function describeCell(cell: BoardCell, drawn: readonly string[] = []): string {
-  const { form, letter, view, text, isLock, isRival, lost } = cell;
+  const { form, past, letter = past, view, text, isLock, isRival, lost } = cell;
   if (form === 'empty' && lost) return `${lost} is lost`;
-  const marks = [isLock && 'locked', isRival && 'a rival value', lost && `was ${lost}`];
+  const marks = [
+    cell.isWaiting && 'not yet executed',
+    isLock && 'locked',
+    isRival && 'a rival value',
+    lost && `was ${lost}`,
+  ];
   return joinParts([
     letter,
     ...new Set([...drawn.flatMap((words) => words.split(', ')), view, text, ...marks]),
   ]);
+}
+
+/** ", checkpoint after slot 4, window up to slot 12"; empty if its log has no such marks. */
+export function describeLogMarks({ log }: GridRow, { compact }: Pick<GridBoard, 'compact'>): string {
+  const stable = log?.stable ? `, ${compact?.stableWord} after slot ${log.stable}` : '';
+  return log?.windowEnd ? `${stable}, window up to slot ${log.windowEnd}` : stable;
+}
+
+/** Empty if the logs agree. */
+export function describeDifference({ difference }: GridBoard): readonly string[] {
+  return difference === undefined ? [] : [`The logs part in slot ${difference}`];
 }
 
 /** "25 USD to account 2, now lost" */

@@ -88,9 +88,10 @@ export function layoutSlots(board: SlotsBoard, epochs: BoardEpochs, room: Room):
     // A lesson gives up the balances before the names that its caption points at.
     if (!way.hasRows && board.hidesStates === false)
       return layoutSlots({ ...board, hidesStates: true }, epochs, room);
-    const rows = way.hasRows
-      ? layoutRows(board, { ...room, font: Math.min(room.font, way.font), height: 0.22 * room.height })
-      : null;
+    const rows =
+      way.hasRows && !board.hidesRows
+        ? layoutRows(board, { ...room, font: Math.min(room.font, way.font), height: 0.22 * room.height })
+        : null;
     const left = room.height - (rows?.height ?? 0);
     const layout = laidOut(board, epochs, { width: room.width, height: left, font: way.font }, way);
     if (layout.height <= left) return { ...layout, rows: rows && { ...rows, top: left } };

@@ -45,6 +45,7 @@ function fitWithoutRows(board: RowsBoard & ColumnRequest, room: Room): TreeFit |
 }
 
 function fitWithRows(board: RowsBoard & ColumnRequest, room: Room): TreeFit | null {
+  if (board.hidesRows) return fitWithoutRows(board, room);
   const beside = board.turns ? null : sideBySide(board, room);
   if (beside !== null) return beside;
   for (const share of board.turns ? CHAIN_SHARES : SHARES) {

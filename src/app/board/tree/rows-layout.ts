@@ -39,6 +39,8 @@ interface RowPhrase {
 /** A lesson's step may not use the balances and hashes. */
 export type RowsBoard = TreeBoard & {
   readonly hidesStates?: boolean;
+  /** The strip of executed slots stands in the place of the rows. */
+  readonly hidesRows?: boolean;
   readonly unused?: readonly string[];
   /** True until a lesson has introduced checkpoints, and with them the difference between final and not. */
   readonly hidesCheckpoints?: boolean;

@@ -18,6 +18,7 @@ export const board: BoardView<PbftState> = {
   kind: 'logs',
   variables,
   entries: (state, ctx) => entriesOf(state).flatMap((entry) => boardEntry(state, entry, ctx) ?? []),
+  windowEnd: ({ stable }, { options }) => stable.slot + options.windowSlots,
   dropsBy: ['pbft/new-view'],
 };
 

@@ -21,7 +21,7 @@ test(
       const board = page.getByRole('region', { name: 'Board' });
       await expect(board.getByRole('gridcell', { name: /: block 6′?, / })).toHaveCount(2);
       await expect(board.getByText('three in a row: the middle one is final')).toBeVisible();
-      await board.getByRole('grid').focus();
+      await board.getByRole('grid').first().focus();
       await page.keyboard.press('Enter');
       await expect(page.getByRole('dialog')).toContainText('Final at R0, R1, R2 and R3.');
       await board.getByRole('gridcell', { name: /: block 3, .*final/ }).click();

@@ -117,7 +117,7 @@ it('Figure 7: the board shows all twelve slots with their terms', async () => {
   ]);
   const { columns } = fitGrid(board, { width: 560, height: 300, font: 14 });
   expect(columns.filter(({ slot }) => slot !== undefined)).toHaveLength(12);
-  expect(gridAt(run, 60).overview).toBeUndefined();
+  expect(board.difference).toBe(4);
 });
 
 it.each([
@@ -133,7 +133,7 @@ it.each([300, 500, 2400])('logs that end in different terms show their ends in %
   const source = JSON.parse(readFileSync(new URL('five-logs.json', import.meta.url), 'utf8'));
   const board = gridAt(await runTo(pageSession({ scenario: scenarioFrom(source), commands: [] }), 168), 168);
   const slots = fitGrid(board, { width, height: 180, font: 14 }).columns.map(({ slot }) => slot);
-  expect([board.overview, board.lastSlot]).toEqual(['term', 7]);
+  expect([board.compact.viewWord, board.lastSlot]).toEqual(['term', 7]);
   expect(slots).toEqual(expect.arrayContaining(width < 500 ? [7] : [1, 2, 3, 4, 5, 6, 7]));
 });
 

@@ -1,0 +1,88 @@
+/** What a board needs to show a long log: its slots, what was executed in them, and where the logs part. */
+
+import type { Digest, Slot } from '../../core/kernel/ids.ts';
+import type { BoardCell, GridBoard } from '../frames/board.ts';
+import type { LoggedExecution } from '../history/work-log.ts';
+import { breaks, entryAt, type ReplicaCells } from './cells.ts';
+import type { BoardSource } from './source.ts';
+
+/** The cells are compact once a log has reached this slot. */
+export const COMPACT_FROM = 3;
+/** The page gets this many slots from the end of the logs, and shows those that fit. */
+const TAIL = 24;
+/** So many of them may be empty, so that the end of a window is among them. */
+const EMPTY_SLOTS = 8;
+
+export type LogLine = Pick<ReplicaCells, 'id' | 'isHonest' | 'executed' | 'entries'>;
+
+export function decisionsIn({ run, frame }: BoardSource, slot: Slot): readonly LoggedExecution[] {
+  return run.recording.log.work.decisionsIn(slot, frame.cursor);
+}
+
+/**
+ * The decision that a replica's state rests on. After a reorganisation, it is the last of several. A slot
+ * that the replica has taken over with a state has none.
+ */
+export function findStanding(
+  decisions: readonly LoggedExecution[],
+  { id, executed }: Pick<LogLine, 'id' | 'executed'>,
+): LoggedExecution | undefined {
+  return decisions.findLast(({ replica, slot }) => replica === id && slot <= executed);
+}
+
+/**
+ * The first slot in which two replicas hold or have executed different entries. A shorter log is only behind.
+ */
+export function findDifference(source: BoardSource, lines: readonly LogLine[]): Slot | undefined {
+  const { run, frame } = source;
+  const keepsViews = run.assembly.manifest.board?.entriesKeepViews === true;
+  const open = lines.flatMap(({ entries, executed }) => entries.filter(({ slot }) => slot > executed));
+  const forks = run.recording.log.work.forksAt(frame.cursor);
+  const differs = (slot: Slot): boolean => {
+    const decisions = decisionsIn(source, slot);
+    const values = lines.map((line) => {
+      const entry = entryAt(line, slot);
+      return entry ? entry.value : findStanding(decisions, line)?.digest;
+    });
+    const views = keepsViews ? lines.map((line) => entryAt(line, slot)?.view) : [];
+    return hasSeveral(values) || hasSeveral(views);
+  };
+  return ascending([...forks, ...open.map(({ slot }) => slot)]).find(differs);
+}
+
+function hasSeveral(items: readonly unknown[]): boolean {
+  return new Set(items.filter((item) => item !== undefined)).size > 1;
+}
+
+function ascending(slots: readonly Slot[]): readonly Slot[] {
+  return [...new Set(slots)].sort((a, b) => a - b);
+}
+
+/** The end of the logs, the slot that matters and the first difference. Their number has a limit. */
+export function compactSlots({
+  focus,
+  lastSlot,
+  difference = focus,
+}: Pick<GridBoard, 'focus' | 'lastSlot' | 'difference'>): readonly Slot[] {
+  const last = Math.max(TAIL, lastSlot + EMPTY_SLOTS);
+  const tail = Array.from({ length: TAIL }, (_, index) => last - index);
+  const near = [focus, difference].flatMap((slot) => [slot - 1, slot, slot + 1]);
+  return ascending([...tail, ...near]).filter((slot) => slot > 0);
+}
+
+/** What the run's history says about a slot that a replica has executed. */
+export function recallSlot(
+  source: BoardSource,
+  lines: readonly LogLine[],
+  line: LogLine,
+  decisions: readonly LoggedExecution[],
+  nameOf: (digest: Digest | null) => string,
+): Pick<BoardCell, 'past' | 'isBroken'> {
+  const digest = findStanding(decisions, line)?.digest;
+  if (digest === undefined) return {};
+  const isContradicted = decisions.some((other) => {
+    const theirs = other.digest !== digest && lines.find(({ id }) => id === other.replica);
+    return theirs && theirs.isHonest && findStanding(decisions, theirs) === other;
+  });
+  return { past: nameOf(digest), ...(line.isHonest && isContradicted && breaks(source)) };
+}
