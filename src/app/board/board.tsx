@@ -209,7 +209,10 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   const fit = other ? fitBoth(shown, other, room) : fitGrid(shown, room, named);
   const indent = size.isLarge ? Math.max(0, room.width - fit.width) / 2 : 0;
   // The foot takes the line of the brackets if it has more to say than they have.
-  const hasBrackets = footLines > 1 || !board.outlook || board.difference !== undefined;
+  const hasBrackets = footLines > 1 || !board.outlook || board.compact !== undefined;
+  // A compact log needs its key, so in a low board the outlook moves up to the brackets.
+  const raised = board.compact && footLines === 1 ? board.outlook : undefined;
+  const foot = footerText(board, fit, before && showsChange(before, board, fit));
   const brackets = hasBrackets ? board.brackets.filter(({ isCount }) => !(isCount && hidesCounts)) : [];
   const height =
     (HEAD + (hasBrackets ? BRACKETS : 0)) * room.font + board.rows.length * computeRowHeight(board, room);
@@ -218,7 +221,7 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
     <Sheet
       title={board.title}
       aside={fit.leftOut}
-      foot={footerText(board, fit, before && showsChange(before, board, fit))}
+      foot={raised ? { ...foot, outlook: '' } : foot}
       size={size}
       room={room}
       height={height + 2 * above}
@@ -228,6 +231,7 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
         <GridView
           board={{ ...shown, brackets }}
           room={{ ...room, width: room.width - 2 * indent }}
+          outlook={raised}
           {...{ fit, before, indent }}
         />
       </g>

@@ -14,7 +14,7 @@ import { buildKey, letterOf } from './key.ts';
 import type { plainSlot, rowVariables } from './plain-table.ts';
 import { findRefusals, type RefusedSlot, withRefusal } from './refusals.ts';
 import { buildRows } from './rows.ts';
-import type { BoardSource, Holder } from './source.ts';
+import type { BoardSource } from './source.ts';
 import {
   COMPACT_FROM,
   compactSlots,
@@ -57,7 +57,14 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
   const isCompact = kind === 'logs' && (beside ? beside.compact !== undefined : lastSlot >= COMPACT_FROM);
   const difference = isCompact ? findDifference(source, lines) : undefined;
   const shared = beside?.columns.flatMap(({ slot }) => slot ?? []);
-  const own = isCompact ? compactSlots({ focus, lastSlot, difference }) : visibleSlots(focus, lastSlot);
+  const logs = source.holders.map(
+    ({ held, ctx }) =>
+      held && { stable: held.glyph.stableSlot, windowEnd: board?.windowEnd?.(held.protocol, ctx) },
+  );
+  const windowEnd = Math.max(0, ...logs.map((log) => log?.windowEnd ?? 0));
+  const own = isCompact
+    ? compactSlots(lastSlot, [focus, difference, windowEnd])
+    : visibleSlots(focus, lastSlot);
   const slots = kind === 'logs' ? (shared ?? own) : [];
   const decisions = slots.map((slot) => decisionsIn(source, slot));
   const standing = decisions.flatMap((inSlot) => lines.flatMap((line) => findStanding(inSlot, line) ?? []));
@@ -71,8 +78,7 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
       return withRefusal(cell, refusal);
     });
     const cells = [...variables.map(({ name }) => variableCell(source, lines, line, name)), ...logged];
-    const { held, ctx } = source.holders[index] as Holder;
-    const log = held && { stable: held.glyph.stableSlot, windowEnd: board?.windowEnd?.(held.protocol, ctx) };
+    const log = logs[index];
     return { ...(ends[index] as GridRow), cells, ...(isCompact && log && { log }) };
   });
   const key = buildLegend(source, lines, slots, isCompact ? standing : []);

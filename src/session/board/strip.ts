@@ -31,8 +31,8 @@ export function buildStrip(source: BoardSource, board: Board): GridBoard | undef
   );
   const lastSlot = Math.max(0, ...lines.map(({ executed }) => executed));
   if (!isLogless || frame.task !== undefined || lastSlot < COMPACT_FROM) return undefined;
-  const extent = { focus: lastSlot, lastSlot, difference: findDifference(source, lines) };
-  const slots = compactSlots(extent);
+  const difference = findDifference(source, lines);
+  const slots = compactSlots(lastSlot, [difference]);
   const decisions = slots.map((slot) => decisionsIn(source, slot));
   const nameOf = (digest: Digest | null): string =>
     (digest && letterOfDecision(source, digest)) ?? EMPTY_BLOCK;
@@ -63,7 +63,9 @@ export function buildStrip(source: BoardSource, board: Board): GridBoard | undef
     })),
     account,
     holdings,
-    ...extent,
+    focus: lastSlot,
+    lastSlot,
+    difference,
     compact: { viewWord: manifest.viewWord ?? 'view' },
     brackets: [],
     key: [],

@@ -1,7 +1,7 @@
 /** What a board needs to show a long log: its slots, what was executed in them, and where the logs part. */
 
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
-import type { BoardCell, GridBoard } from '../frames/board.ts';
+import type { BoardCell } from '../frames/board.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
 import { breaks, entryAt, type ReplicaCells } from './cells.ts';
 import type { BoardSource } from './source.ts';
@@ -9,9 +9,7 @@ import type { BoardSource } from './source.ts';
 /** The cells are compact once a log has reached this slot. */
 export const COMPACT_FROM = 3;
 /** The page gets this many slots from the end of the logs, and shows those that fit. */
-const TAIL = 24;
-/** So many of them may be empty, so that the end of a window is among them. */
-const EMPTY_SLOTS = 8;
+const TAIL = 20;
 
 export type LogLine = Pick<ReplicaCells, 'id' | 'isHonest' | 'executed' | 'entries'>;
 
@@ -58,15 +56,11 @@ function ascending(slots: readonly Slot[]): readonly Slot[] {
   return [...new Set(slots)].sort((a, b) => a - b);
 }
 
-/** The end of the logs, the slot that matters and the first difference. Their number has a limit. */
-export function compactSlots({
-  focus,
-  lastSlot,
-  difference = focus,
-}: Pick<GridBoard, 'focus' | 'lastSlot' | 'difference'>): readonly Slot[] {
-  const last = Math.max(TAIL, lastSlot + EMPTY_SLOTS);
+/** The end of the logs, and the slots that must be in sight with their neighbours. */
+export function compactSlots(lastSlot: Slot, needed: readonly (Slot | undefined)[]): readonly Slot[] {
+  const last = Math.max(TAIL, lastSlot + 1);
   const tail = Array.from({ length: TAIL }, (_, index) => last - index);
-  const near = [focus, difference].flatMap((slot) => [slot - 1, slot, slot + 1]);
+  const near = needed.flatMap((slot) => (slot ? [slot - 1, slot, slot + 1] : []));
   return ascending([...tail, ...near]).filter((slot) => slot > 0);
 }
 

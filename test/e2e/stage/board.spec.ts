@@ -38,6 +38,17 @@ test(
       await round(page);
       expect(await twin(page)).toContain('A, pre-prepared');
     },
+    'long logs stand beside their hashes, and a cell gives its term on request': async (page) => {
+      await openPage(page, '#/raft/raft-figure-7?at=298');
+      const board = page.getByRole('region', { name: 'Board' });
+      const row = board.getByRole('row').last();
+      await expect(row.getByRole('gridcell', { name: /^slot / }).nth(9)).toBeVisible();
+      await expect(row.locator('.board-end .mono')).toHaveText(/^[\da-f]{4}$/);
+      await expect(board.locator('.board-parting')).toBeVisible();
+      await row.getByRole('gridcell', { name: /^slot 4:/ }).click();
+      await expect(page.getByRole('dialog', { name: /^R6, slot 4: .*term 2/ })).toBeVisible();
+      await expectNoAxeViolations(board);
+    },
     'a saved figure has the board, and a local view has one row': async (page) => {
       await openPage(page, '#/pbft/fork-two-colluders?at=53');
       const svg = await textOf(await save(page, 'Ring and board', 'SVG'));

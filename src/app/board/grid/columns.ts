@@ -100,8 +100,8 @@ export function describeOmitted(
   const ranges = gaps.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
   const hidden = gaps.reduce((sum, { from, to }) => sum + to - from + 1, 0);
   const parts = [
-    hidden > 0 && `${hidden === 1 ? 'slot' : 'slots'} ${ranges.join(', ')}`,
     gone.length > 1 ? `${gone.length} columns` : gone[0] && `column “${columnHeading(gone[0].name)}”`,
+    hidden > 0 && `${hidden === 1 ? 'slot' : 'slots'} ${ranges.join(', ')}`,
   ].filter(Boolean);
   return parts.length === 0 ? '' : `${parts.join(' and ')} not shown`;
 }

@@ -80,9 +80,9 @@ export function WaitingBox(box: CellRect) {
 }
 
 export function Strike({ x, y, size }: { readonly x: number; readonly y: number; readonly size: number }) {
-  const length = 1.3 * size;
+  const length = 1.6 * size;
   return (
-    <rect x={x - length / 2} y={y - 0.75} width={length} height={1.5} transform={`rotate(-35 ${x} ${y})`} />
+    <rect x={x - length / 2} y={y - 0.5} width={length} height={1} transform={`rotate(-35 ${x} ${y})`} />
   );
 }
 

@@ -1,6 +1,5 @@
 /** Chooses the slots of a compact log that fit into a width, and places them. Pure. */
 
-import type { Slot } from '../../../core/kernel/ids.ts';
 import type { GridBoard } from '../../../session/frames/board.ts';
 import { asCellText } from '../../widgets/measured-names.ts';
 import { MIN_FONT, type Room, smallFont, textWidth, widestText } from '../parts/measure.ts';
@@ -24,6 +23,8 @@ import { cellLetter } from './compact-cell.tsx';
 const SLOTS_WISHED = 10;
 /** The first variable, and those that a lesson names, give way only for this many. */
 const SLOTS_NEEDED = 4;
+/** With room for so many slots, one of them goes to the end of the window, although it is empty. */
+const WINDOW_FROM = 8;
 /** In font sizes: the least and the most width of a slot, and the gap within it. */
 const SLOT = { least: 2.05, most: 3, gap: 0.28 } as const;
 /** The gap that stands for slots that are left out, in font sizes. */
@@ -128,7 +129,8 @@ function chooseSlots(
   count: number,
 ): readonly Column[] {
   const { focus, lastSlot, difference } = board;
-  const end = lastShown(board, count);
+  const end = Math.max(lastSlot, count);
+  const windowEnd = Math.max(0, ...board.rows.map(({ log }) => log?.windowEnd ?? 0));
   const wanted = [
     difference,
     focus,
@@ -136,17 +138,11 @@ function chooseSlots(
     lastSlot,
     // The slot before the difference shows that the logs agree up to there.
     difference && difference - 1,
+    count >= WINDOW_FROM && windowEnd,
   ];
   const ranked = new Set([
     ...wanted.flatMap((slot) => slots.filter((column) => column.slot === slot)),
     ...slots.filter(({ slot = 0 }) => slot <= end).reverse(),
   ]);
   return [...ranked].slice(0, count).sort((a, b) => a.index - b.index);
-}
-
-/** Once the logs fill the room, a third of it may go to empty slots, if that shows where a window ends. */
-function lastShown({ rows, lastSlot }: GridBoard, count: number): Slot {
-  if (lastSlot <= count) return count;
-  const ends = rows.map(({ log }) => log?.windowEnd ?? 0);
-  return Math.max(lastSlot, ...ends.filter((end) => end <= lastSlot + count / 3));
 }

@@ -37,9 +37,11 @@ interface GridViewProps {
   /** The free width on each side, which the sentence below the rows may use. */
   readonly indent?: number;
   readonly before: GridBoard | undefined;
+  /** A sentence that stands with the brackets, and before them. */
+  readonly outlook?: string | undefined;
 }
 
-export function GridView({ board, fit, room, indent = 0, before }: GridViewProps) {
+export function GridView({ board, fit, room, indent = 0, before, outlook }: GridViewProps) {
   const named = useNamed();
   const id = useId();
   const drawOnRows = useContext(RowOverlayContext);
@@ -78,6 +80,7 @@ export function GridView({ board, fit, room, indent = 0, before }: GridViewProps
       </g>
       {board.compact && <LogMarks board={board} fit={fit} top={top} rowHeight={height} />}
       <Brackets
+        outlook={outlook}
         board={board}
         fit={fit}
         top={top}
@@ -246,7 +249,7 @@ function cellKey({ form, letter, text, view }: BoardCell): string {
   return `${form} ${letter} ${text} ${view}`;
 }
 
-interface BracketsProps {
+interface BracketsProps extends Pick<GridViewProps, 'outlook'> {
   readonly board: GridBoard;
   readonly fit: Fit;
   readonly top: number;
@@ -259,20 +262,21 @@ interface BracketsProps {
  * A bar beside the cells that hold the same, and a sentence below the rows that counts them. In a compact
  * log, it first says where the logs part.
  */
-function Brackets({ board, fit, top, rowHeight, left, width }: BracketsProps) {
+function Brackets({ board, outlook, fit, top, rowHeight, left, width }: BracketsProps) {
   const { brackets, rows, difference } = board;
   const named = useNamed();
   const mark = useMarks();
   const counted = fit.columns.find(({ name }) => name === brackets[0]?.column);
   const parting = fit.columns.find(({ slot }) => slot && slot === difference);
-  const column = parting ?? counted;
+  const column = parting ?? counted ?? (outlook ? fit.columns[0] : undefined);
   if (column === undefined) return null;
   const font = smallFont(fit.font);
   // The text of an election names its quorum already.
   const needed = counted?.slot && brackets[0]?.needed;
   const texts = [
     ...(parting ? describeDifference(board) : []),
-    ...(counted ? brackets : []).map(({ text, outlook }) => outlook ?? text),
+    ...(outlook ? [outlook.replace(/\.$/, '')] : []),
+    ...(counted ? brackets : []).map((bracket) => bracket.outlook ?? bracket.text),
     ...(needed ? [`a quorum is ${needed}`] : []),
   ];
   const joinTexts = (): string => [...new Set(texts)].join(' · ');

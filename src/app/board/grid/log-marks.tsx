@@ -73,15 +73,18 @@ export function listLogMarks({ rows, compact }: GridBoard, { columns }: Fit): re
   const isShown = (mark: 'stable' | 'windowEnd'): boolean =>
     rows.some(({ log }) => slots.some(({ slot }) => slot === log?.[mark]));
   const boxOf = (form: BoardCell['form']) => (box: CellRect) => <CellBox {...box} form={form} />;
-  const strike = ({ x, y, width }: CellRect) => <Strike x={x + width / 2} y={y + width / 2} size={width} />;
+  const strike = ({ x, y, width }: CellRect) => (
+    <Strike x={x + width / 2} y={y + width / 2} size={0.8 * width} />
+  );
   const marks = [
     has('final') && { text: 'executed', draw: boxOf('final') },
     cells.some(({ isWaiting }) => isWaiting) && { text: 'committed, but waits', draw: WaitingBox },
+    cells.some(({ short }) => short) && { text: `small number: ${compact.viewWord}` },
     isShown('stable') && { text: `${compact.stableWord}`, draw: StableMark },
     isShown('windowEnd') && { text: 'end of window', draw: WindowMark },
     has('saved') && { text: compact.stableWord ? 'deleted' : 'came with a state', draw: boxOf('saved') },
     cells.some(({ isRefused }) => isRefused) && { text: 'had no effect', draw: strike },
-    cells.some(({ short }) => short) && { text: `small number: ${compact.viewWord}` },
+    cells.some(({ lost }) => lost) && { text: 'small letter: what it held before' },
   ];
   return marks.filter((mark) => mark !== false);
 }

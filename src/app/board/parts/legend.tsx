@@ -22,6 +22,7 @@ export interface LegendMark {
 interface Piece extends LegendMark {
   readonly letter?: string;
   readonly isNote?: true;
+  readonly isMark?: true;
   readonly isOutlook?: true;
 }
 
@@ -47,7 +48,7 @@ export function layOutLegend(
 ): readonly PlacedPiece[] {
   const values = key.map((value) => ({ letter: value.letter, text: describeValue(value) }));
   const notes = sentences.map((text): Piece => ({ text, isNote: true }));
-  const samples = marks.map((mark): Piece => ({ ...mark, isNote: true }));
+  const samples = marks.map((mark): Piece => ({ ...mark, isNote: true, isMark: true }));
   const first: readonly Piece[] = outlook ? [{ text: outlook, isOutlook: true }, ...samples] : samples;
   for (let omitted = 0; omitted < notes.length + values.length; omitted++) {
     const omittedValues = Math.max(0, omitted - notes.length);
@@ -80,7 +81,7 @@ function flow(pieces: readonly Piece[], width: number, font: number): readonly P
     const startsLine = last?.isOutlook;
     if (x > 0 && (x + ownWidth > width || startsLine)) [x, line] = [0, line + 1];
     placed.push({ ...piece, x, line });
-    x += ownWidth + (piece.isNote && !piece.draw ? 0.6 : 1.2) * font;
+    x += ownWidth + (piece.isNote && !piece.isMark ? 0.6 : 1.2) * font;
   }
   return placed;
 }

@@ -1,0 +1,165 @@
+/** From the third slot on, the board shows whole logs, their marks, and where they part. */
+import { createElement } from 'react';
+import { expect, it } from 'vitest';
+import { fitGrid } from '../../../src/app/board/grid/fit.ts';
+import { GridView } from '../../../src/app/board/grid/grid-view.tsx';
+import { listLogMarks } from '../../../src/app/board/grid/log-marks.tsx';
+import { placeStrip, withEqualLogsJoined, withStripInRows } from '../../../src/app/board/grid/strip.ts';
+import { packs } from '../../../src/assembly/protocols.ts';
+import { withBoard } from '../../../src/session/board/board-of.ts';
+import { createBoardSource } from '../../../src/session/board/source.ts';
+import { whyCell } from '../../../src/session/board/why.ts';
+import { markup } from '../../support/app/render.ts';
+import { pageSession, runTo, scenarioFrom } from '../../support/pages.ts';
+import { scenarioOf } from '../../support/runs/catalogue.ts';
+import { catalogueRun, column, gridAt, whyAt } from '../../support/runs/grids.ts';
+
+/** Between title and key, in a window of 1366 × 650 and on a phone. */
+const LAPTOP = { width: 499, height: 176, font: 14 };
+const PHONE = { width: 358, height: 143, font: 12 };
+
+const slotsOf = ({ columns }) => columns.flatMap(({ slot }) => slot ?? []);
+const boardAt = (run, cursor) => withBoard(run, run.frame(cursor)).board;
+const executionsAt = (run, cursor) =>
+  [...run.recording.log.work.executions].filter((e) => e.cursor <= cursor);
+
+function payments(count: number) {
+  const pay = { kind: 'transfer', account: 1, to: 2, asset: 'USD', amount: '1' };
+  const opening = [{ account: 1, asset: 'USD', amount: '5000' }];
+  return { source: 'inline', opening, commands: Array(count).fill(pay), clients: 1 };
+}
+
+async function runUpTo(slot: number, scenario: object) {
+  const run = await runTo(pageSession({ scenario: scenarioFrom(scenario), commands: [] }), 0);
+  await run.extend(() => (run.recording.log.work.executions.last?.slot ?? 0) >= slot);
+  return run;
+}
+
+const paying = (id: string, replicas: number, count: number) =>
+  runUpTo(count, { protocol: { id, replicas }, workload: payments(count) });
+
+it.each(['pbft', 'raft', 'paxos'])('five replicas of %s show ten slots beside their hashes', async (id) => {
+  const run = await paying(id, 5, 30);
+  const board = gridAt(run, run.length);
+  const fit = fitGrid(board, LAPTOP);
+  expect(slotsOf(fit).filter((slot) => slot <= board.lastSlot).length).toBeGreaterThanOrEqual(9);
+  expect(slotsOf(fit).length).toBeGreaterThanOrEqual(10);
+  expect(slotsOf(fit)).toContain(board.lastSlot);
+  expect(fit.leftOut).toContain(`1–${slotsOf(fit)[0] - 1}`);
+  expect(board.difference).toBeUndefined();
+  const svg = await markup(createElement(GridView, { board, fit, room: LAPTOP }));
+  for (const { end } of board.rows) expect(svg).toContain(`>${end.root.slice(0, 4)}<`);
+  const sizes = [...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size));
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(12);
+  const stable = run.frame(run.length).replicas.map(({ glyph }) => glyph.stableSlot);
+  expect(board.rows.map(({ log }) => [log.stable, log.windowEnd])).toEqual(
+    stable.map((slot) => [slot, id === 'pbft' ? slot + 8 : undefined]),
+  );
+  expect(svg.match(/board-stable/g)).toHaveLength(5);
+  expect(svg.includes('board-window')).toBe(id === 'pbft');
+  expect(listLogMarks(board, fit).map(({ text }) => text)).toContain(
+    id === 'pbft' ? 'checkpoint' : 'snapshot',
+  );
+  // A deleted entry keeps its letter, and still says how it was decided.
+  const { digest, cursor } = executionsAt(run, run.length).find((e) => e.slot === 20 && e.replica === 1);
+  const past = run.recording.log.values.letterAt(digest, run.length);
+  expect(column(board, 'slot 20')[1]).toMatchObject({ form: 'saved', past });
+  expect(whyAt(run, run.length, 1, 'slot 20').event.index).toBe(cursor - 1);
+});
+
+it('the cells are compact from the third slot on', async () => {
+  const run = await paying('pbft', 4, 4);
+  const boards = Array.from({ length: run.length }, (_, cursor) => gridAt(run, cursor));
+  const seen = new Map(boards.map(({ lastSlot, compact }) => [lastSlot, compact !== undefined]));
+  expect([...seen.values()]).toEqual([false, false, false, true, true]);
+});
+
+it('an old difference stays in sight, and a frame reads no more of a log that is ten times as long', async () => {
+  // R0 takes a payment that nobody else hears of, and crashes.
+  const commands = [
+    { atMs: 600, do: 'partition', groups: [[0], [1, 2]] },
+    { atMs: 700, do: 'crash', replica: 0 },
+  ];
+  const run = await runUpTo(1000, {
+    protocol: { id: 'raft', replicas: 3 },
+    workload: payments(1000),
+    commands,
+  });
+  const { work } = run.recording.log;
+  const reads = [100, 1000].map((slot) => {
+    const { cursor } = work.executions.findLast((execution) => execution.slot === slot);
+    const frame = run.frame(cursor);
+    let count = 0;
+    const { at } = work.executions;
+    work.executions.at = (row) => {
+      count++;
+      return at.call(work.executions, row);
+    };
+    const { board } = withBoard(run, frame);
+    work.executions.at = at;
+    expect(board.difference).toBeLessThan(30);
+    expect(column(board, `slot ${board.difference}`).map(({ form }) => form)).toEqual([
+      'held',
+      'saved',
+      'saved',
+    ]);
+    for (const room of [LAPTOP, PHONE])
+      expect(slotsOf(fitGrid(board, room))).toEqual(
+        expect.arrayContaining([board.difference, board.lastSlot]),
+      );
+    return { count, columns: board.columns.length };
+  });
+  expect(reads[1].count).toBeLessThan(1.1 * reads[0].count);
+  expect(reads[1].columns).toBe(reads[0].columns);
+});
+
+it('an executed fork stays in sight after its entries are deleted', async () => {
+  const run = await runUpTo(40, { ...scenarioOf('raft-two-values'), workload: payments(60) });
+  const board = gridAt(run, run.length);
+  const first = executionsAt(run, run.length).find((one, _, all) =>
+    all.some((other) => other.slot === one.slot && other.digest !== one.digest && other.digest !== undefined),
+  );
+  expect(board.difference).toBe(first.slot);
+  expect(column(board, `slot ${first.slot}`).some(({ form, isBroken }) => form === 'saved' && isBroken)).toBe(
+    true,
+  );
+  expect(slotsOf(fitGrid(board, PHONE))).toContain(first.slot);
+});
+
+const withStrips = packs.filter(
+  ({ definition: { board, spec } }) => !spec?.values && ['tree', 'table'].includes(board?.kind),
+);
+
+it.each(withStrips)('$definition.id has a strip of the slots that the trace has executed', async (pack) => {
+  const run = await runUpTo(5, { ...pack.scenarios[0], workload: payments(6), commands: [] });
+  const board = boardAt(run, run.length);
+  const { strip } = board;
+  const executions = executionsAt(run, run.length).filter(({ digest }) => digest !== undefined);
+  for (const { replica, slot, commands } of executions) {
+    const cell = column(strip, `slot ${slot}`)[replica];
+    expect(cell.form).toBe('final');
+    if (commands.length > 0) expect(cell.letter).toMatch(/^[A-Z]$/);
+  }
+  expect(strip.rows.flatMap(({ cells }) => cells).filter(({ form }) => form !== 'empty')).toHaveLength(
+    executions.length,
+  );
+  const fit =
+    board.kind === 'tree'
+      ? placeStrip(withEqualLogsJoined(strip), LAPTOP, 300).fit
+      : fitGrid(withStripInRows(board), LAPTOP);
+  expect(slotsOf(fit)).toContain(strip.lastSlot);
+  const { replica, slot, cursor } = executions.at(-1);
+  const source = createBoardSource(run, run.frame(run.length));
+  expect(whyCell(source, source.holders[replica], { name: `slot ${slot}`, slot }).event.index).toBe(
+    cursor - 1,
+  );
+});
+
+it('a reorganisation replaces slots of the strip, and ends the difference', async () => {
+  const run = await catalogueRun('secret-chain', 200);
+  const strips = Array.from({ length: 200 }, (_, cursor) => boardAt(run, cursor).strip ?? []).flat();
+  const last = strips.at(-1);
+  const replaced = last.rows[0].cells.filter(({ lost }) => lost !== undefined);
+  expect(replaced.map(({ letter, lost }) => [letter, lost])).toEqual([['B', 'A']]);
+  expect(last.difference).toBeUndefined();
+});
