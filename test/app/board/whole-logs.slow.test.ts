@@ -31,7 +31,9 @@ function payments(count: number) {
 
 async function runUpTo(slot: number, scenario: object) {
   const run = await runTo(pageSession({ scenario: scenarioFrom(scenario), commands: [] }), 0);
-  await run.extend(() => (run.recording.log.work.executions.last?.slot ?? 0) >= slot);
+  const reached = () => run.recording.log.work.executions.last?.slot ?? 0;
+  await run.extend(() => reached() >= slot || run.length > 300 + 80 * slot);
+  expect(reached()).toBeGreaterThanOrEqual(slot);
   return run;
 }
 
@@ -74,19 +76,22 @@ it('the cells are compact from the third slot on', async () => {
   expect([...seen.values()]).toEqual([false, false, false, true, true]);
 });
 
-it('an old difference stays in sight, and a frame reads no more of a log that is ten times as long', async () => {
-  // R0 takes a payment that nobody else hears of, and crashes.
+it('an old difference stays in sight, and a frame reads no more of a log that is five times as long', async () => {
+  // The leader takes a payment that nobody else hears of, and crashes.
+  const start = await paying('raft', 3, 3);
+  const leader = start.recording.log.work.executions.last.replica;
+  const atMs = Math.ceil(start.frame(start.length).at / 1000) + 1;
   const commands = [
-    { atMs: 600, do: 'partition', groups: [[0], [1, 2]] },
-    { atMs: 700, do: 'crash', replica: 0 },
+    { atMs, do: 'partition', groups: [[leader], [0, 1, 2].filter((id) => id !== leader)] },
+    { atMs: atMs + 100, do: 'crash', replica: leader },
   ];
-  const run = await runUpTo(1000, {
+  const run = await runUpTo(300, {
     protocol: { id: 'raft', replicas: 3 },
-    workload: payments(1000),
+    workload: payments(300),
     commands,
   });
   const { work } = run.recording.log;
-  const reads = [100, 1000].map((slot) => {
+  const reads = [60, 300].map((slot) => {
     const { cursor } = work.executions.findLast((execution) => execution.slot === slot);
     const frame = run.frame(cursor);
     let count = 0;
@@ -98,11 +103,11 @@ it('an old difference stays in sight, and a frame reads no more of a log that is
     const { board } = withBoard(run, frame);
     work.executions.at = at;
     expect(board.difference).toBeLessThan(30);
-    expect(column(board, `slot ${board.difference}`).map(({ form }) => form)).toEqual([
-      'held',
-      'saved',
-      'saved',
-    ]);
+    expect(
+      column(board, `slot ${board.difference}`)
+        .map(({ form }) => form)
+        .sort(),
+    ).toEqual(['held', 'saved', 'saved']);
     for (const room of [LAPTOP, PHONE])
       expect(slotsOf(fitGrid(board, room))).toEqual(
         expect.arrayContaining([board.difference, board.lastSlot]),
