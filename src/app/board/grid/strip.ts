@@ -7,7 +7,7 @@ import { BRACKETS, fitGrid, HEAD } from './fit.ts';
 /** Below a tree: the largest text and the height of a row, in px. */
 const STRIP = { font: 14, row: 24 } as const;
 /** The least height that a tree keeps, in px. */
-const LOW_TREE = 140;
+const LOW_TREE = 160;
 
 /** The strip takes the place of the column with the last decision. */
 export function withStripInRows(table: GridBoard): GridBoard {
