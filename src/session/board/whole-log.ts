@@ -75,8 +75,9 @@ export function recallSlot(
   const digest = findStanding(decisions, line)?.digest;
   if (digest === undefined) return {};
   const isContradicted = decisions.some((other) => {
-    const theirs = other.digest !== digest && lines.find(({ id }) => id === other.replica);
-    return theirs && theirs.isHonest && findStanding(decisions, theirs) === other;
+    if (other.digest === digest) return false;
+    const theirs = lines.find(({ id }) => id === other.replica);
+    return theirs?.isHonest && findStanding(decisions, theirs) === other;
   });
   return { past: nameOf(digest), ...(line.isHonest && isContradicted && breaks(source)) };
 }
