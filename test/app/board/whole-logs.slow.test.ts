@@ -69,6 +69,12 @@ it.each(['pbft', 'raft', 'paxos'])('five replicas of %s show ten slots beside th
   expect(whyAt(run, run.length, 1, 'slot 20').event.index).toBe(cursor - 1);
 });
 
+it('no empty slot takes the room of a filled one', async () => {
+  const run = await paying('pbft', 4, 7);
+  const slots = slotsOf(fitGrid(gridAt(run, run.length), LAPTOP));
+  expect([slots.slice(0, 7), slots.at(-1)]).toEqual([[1, 2, 3, 4, 5, 6, 7], 12]);
+});
+
 it('the cells are compact from the third slot on', async () => {
   const run = await paying('pbft', 4, 4);
   const boards = Array.from({ length: run.length }, (_, cursor) => gridAt(run, cursor));

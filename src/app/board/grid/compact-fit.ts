@@ -121,7 +121,7 @@ function chooseFitting(
   return chooseSlots(board, slots, named, 1);
 }
 
-/** The first difference, the slots that matter, and then the end of the logs. */
+/** The first difference, the slots that matter, the end of the logs, and then empty slots. */
 function chooseSlots(
   board: GridBoard,
   slots: readonly Column[],
@@ -129,7 +129,6 @@ function chooseSlots(
   count: number,
 ): readonly Column[] {
   const { focus, lastSlot, difference } = board;
-  const end = Math.max(lastSlot, count);
   const windowEnd = Math.max(0, ...board.rows.map(({ log }) => log?.windowEnd ?? 0));
   const wanted = [
     difference,
@@ -142,7 +141,8 @@ function chooseSlots(
   ];
   const ranked = new Set([
     ...wanted.flatMap((slot) => slots.filter((column) => column.slot === slot)),
-    ...slots.filter(({ slot = 0 }) => slot <= end).reverse(),
+    ...slots.filter(({ slot = 0 }) => slot <= lastSlot).reverse(),
+    ...slots,
   ]);
   return [...ranked].slice(0, count).sort((a, b) => a.index - b.index);
 }
