@@ -42,3 +42,8 @@ export function findPack(protocol: string): Pack | undefined {
   if (loaded.customIds.includes(protocol)) return undefined;
   return loaded.packs.find(({ definition }) => definition.id === protocol);
 }
+
+/** The id under which a scenario's captions and questions are kept. */
+export function idOfTexts(id: string): string {
+  return loaded.packs.find(({ opensOn }) => opensOn === id)?.lookAlike ?? id;
+}

@@ -3,10 +3,9 @@
  * its `scenarios/captions.ts`, which nothing else imports. So other bundles and shared links leave them out.
  * A large pack keeps the rarely used ones in `scenarios/more-captions.ts`.
  */
-import { loaded } from '../assembly/loaded.ts';
+import { idOfTexts, loaded } from '../assembly/loaded.ts';
 import type { Commentaries } from '../core/scenario/captions.ts';
 import type { Commentary } from '../core/scenario/types.ts';
-import { idOfTexts } from '../protocols/pack.ts';
 import { features } from '../registry/features.ts';
 
 interface CaptionsFile {
@@ -14,11 +13,9 @@ interface CaptionsFile {
 }
 
 export async function loadCommentary(id: string): Promise<Commentary> {
-  const opened = loaded.packs.find(({ opensOn }) => opensOn === id);
-  const key = opened ? idOfTexts(opened, id) : id;
   for (const load of listFiles(id)) {
     // Each file is optional, and a run must also open when the network fails.
-    const found = (await load().catch(() => null))?.captions[key];
+    const found = (await load().catch(() => null))?.captions[idOfTexts(id)];
     if (found) return found;
   }
   return {};

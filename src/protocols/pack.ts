@@ -130,8 +130,3 @@ export interface CutSettings extends Settings {
 export function definePack<S>(pack: Pack<S>): Pack {
   return pack as unknown as Pack;
 }
-
-/** The id under which a pack keeps the captions and questions of one of its scenarios. */
-export function idOfTexts({ opensOn, lookAlike }: Pack, id: string): string {
-  return id === opensOn ? (lookAlike ?? id) : id;
-}

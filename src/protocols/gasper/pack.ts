@@ -1,12 +1,9 @@
 /** Bundles the definition, scenarios and metadata of Gasper. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { gasper as definition } from './index.ts';
 import { gasperBugs } from './scenarios/bugs.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { gasperRuns } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const gasper = definePack({
   order: 9.2,

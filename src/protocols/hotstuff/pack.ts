@@ -1,14 +1,11 @@
 /** Bundles the definition, scenarios and metadata of HotStuff. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { hotstuff as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
 import { endlessRun } from './scenarios/endless.ts';
 import { fullPipeline } from './scenarios/full-pipeline.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { runs } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const hotstuff = definePack({
   order: 7,

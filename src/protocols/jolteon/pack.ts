@@ -1,12 +1,9 @@
 /** Bundles the definition, scenarios and metadata of Jolteon. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { jolteon as definition } from './index.ts';
 import { bugs } from './scenarios/bugs.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { runs } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const jolteon = definePack({
   order: 8,

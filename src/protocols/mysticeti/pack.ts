@@ -1,12 +1,9 @@
 /** Bundles the definition, scenarios and metadata of Mysticeti. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { mysticeti as definition } from './index.ts';
 import { mysticetiBugs } from './scenarios/bugs.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { mysticetiRuns } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const mysticeti = definePack({
   order: 9.1,

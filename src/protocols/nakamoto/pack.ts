@@ -1,5 +1,4 @@
 /** Bundles the definition, scenarios and metadata of Nakamoto’s longest chain. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { nakamoto as definition } from './index.ts';
 import {
@@ -10,9 +9,7 @@ import {
   secretChain,
   selfishMiner,
 } from './scenarios/nakamoto.ts';
-import { payment } from './scenarios/payment.ts';
-
-const opening = withPayers(payment);
+import { opening, payment } from './scenarios/payment.ts';
 
 export const nakamoto = definePack({
   order: 5,

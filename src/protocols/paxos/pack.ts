@@ -1,12 +1,9 @@
 /** Bundles the definition, scenarios and metadata of Paxos. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { paxos as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { scenarios } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const paxos = definePack({
   order: 6,

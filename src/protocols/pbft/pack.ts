@@ -1,14 +1,11 @@
 /** Bundles the definition, scenarios and metadata of PBFT. */
 
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { pbft as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
 import { gap } from './scenarios/gap.ts';
 import { lies } from './scenarios/lies.ts';
-import { firstLight, hiddenLiar, provingGround, runs } from './scenarios/runs.ts';
-
-const opening = withPayers(firstLight);
+import { firstLight, hiddenLiar, opening, provingGround, runs } from './scenarios/runs.ts';
 
 export const pbft = definePack({
   order: 1,

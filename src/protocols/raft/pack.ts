@@ -1,18 +1,15 @@
 /** Bundles the definition, scenarios and metadata of Raft. */
 
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { raft as definition } from './index.ts';
 import { raftBugs, tailDropped } from './scenarios/bugs.ts';
-import { raftFirst, raftPartialCuts, raftSplitVote } from './scenarios/elections.ts';
+import { opening, raftFirst, raftPartialCuts, raftSplitVote } from './scenarios/elections.ts';
 import { raftFigureSeven } from './scenarios/figure-7.ts';
 import { raftFigureEight } from './scenarios/figure-8.ts';
 import { raftLies } from './scenarios/liar.ts';
 import { changeTooEarly, newMembersOnly, raftJoint, raftMembers } from './scenarios/members.ts';
 import { raftBothSides, raftHighTerm } from './scenarios/partitions.ts';
 import { raftReadIndex, readUnconfirmed } from './scenarios/reads.ts';
-
-const opening = withPayers(raftFirst);
 
 export const raft = definePack({
   order: 3,

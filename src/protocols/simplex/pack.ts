@@ -1,12 +1,9 @@
 /** Bundles the definition, scenarios and metadata of Simplex. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { simplex as definition } from './index.ts';
 import { simplexBugs } from './scenarios/bugs.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { simplexRuns } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const simplex = definePack({
   order: 9,

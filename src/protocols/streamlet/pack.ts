@@ -1,13 +1,10 @@
 /** Bundles the definition, scenarios and metadata of Streamlet. */
 
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { streamlet as definition } from './index.ts';
 import { plantedBugs } from './scenarios/bugs.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { scenarios } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const streamlet = definePack({
   order: 2,

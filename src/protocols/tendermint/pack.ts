@@ -1,14 +1,11 @@
 /** Bundles the definition, scenarios and metadata of Tendermint. */
-import { withPayers } from '../../core/scenario/one-payment.ts';
 import { definePack } from '../pack.ts';
 import { tendermint as definition } from './index.ts';
 import { tendermintBugs } from './scenarios/bugs.ts';
 import { endlessRun } from './scenarios/endless.ts';
 import { tendermintMembers } from './scenarios/members.ts';
-import { payment } from './scenarios/payment.ts';
+import { opening, payment } from './scenarios/payment.ts';
 import { tendermintFirst, tendermintLies } from './scenarios/runs.ts';
-
-const opening = withPayers(payment);
 
 export const tendermint = definePack({
   order: 4,

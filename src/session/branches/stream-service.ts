@@ -70,6 +70,6 @@ function findLimit({ length, session }: PageRun): string | null {
   const format = (count: number): string => count.toLocaleString('en');
   if (length >= limits.eventsOfStream) return `the run has reached ${format(limits.eventsOfStream)} events`;
   if (session.interventions.length >= limits.actsOfStream)
-    return `the run has ${format(limits.actsOfStream)} payments and faults, and a file could not hold many more`;
+    return `the run has ${format(limits.actsOfStream)} payments and faults`;
   return null;
 }

@@ -1,9 +1,8 @@
 /** Lists the scenarios of the catalogue and the stored runs of changed rules, each with its questions. */
-import { findPack, getManifest, loaded } from '../../assembly/loaded.ts';
+import { findPack, getManifest, idOfTexts, loaded } from '../../assembly/loaded.ts';
 import { findLab } from '../../assembly/on-demand/catalogue.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { RunQuestions } from '../../core/scenario/questions.ts';
-import { idOfTexts } from '../../protocols/pack.ts';
 import { loadPreparedRun } from '../inspection/droppable-rules.ts';
 import { loadEntries } from '../loading/load-session.ts';
 import type { CatalogueEntry, SessionSource } from '../run/sources.ts';
@@ -31,7 +30,7 @@ export async function describeEntry({ scenario: _scenario, ...entry }: Catalogue
   const { id, protocol, lab } = entry;
   const pack = findPack(protocol);
   const owner = lab === undefined ? pack : findLab(lab);
-  const asked = (await owner?.questions?.())?.questions[pack ? idOfTexts(pack, id) : id];
+  const asked = (await owner?.questions?.())?.questions[idOfTexts(id)];
   const source = [...(pack?.scenarios ?? []), ...(pack?.plantedBugs ?? [])].find((run) => run.id === id);
   const [bug] = source?.protocol.bugs ?? [];
   return {

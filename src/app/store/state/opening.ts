@@ -1,2 +1,4 @@
 /** The session that opens for an address without one. */
-export const OPENING = { kind: 'catalogue', id: 'pbft-log' } as const;
+import { OPENING_ID } from '../../../registry/opening.ts';
+
+export const OPENING = { kind: 'catalogue', id: OPENING_ID } as const;

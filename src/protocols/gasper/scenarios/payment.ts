@@ -1,5 +1,5 @@
 /** The run on which Gasper opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'gasper-payment',
@@ -15,3 +15,5 @@ export const payment = onePayment({
     options: { clientRetryMs: 4000, own: { slotMs: 120, leaders: 'rotation' } },
   },
 });
+
+export const opening = withPayers(payment);

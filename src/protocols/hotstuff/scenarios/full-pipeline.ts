@@ -1,12 +1,12 @@
 /** With a new leader in every view, one crash among four replicas breaks every three-chain. */
 import { downUntil } from '../../../core/scenario/builders.ts';
 import { safeAndLive } from '../../../core/scenario/expectations.ts';
-import { pay, withPayers } from '../../../core/scenario/one-payment.ts';
+import { pay } from '../../../core/scenario/one-payment.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
-import { payment } from './payment.ts';
+import { opening } from './payment.ts';
 
 export const fullPipeline: ScenarioSource = {
-  ...withPayers(payment),
+  ...opening,
   id: 'hotstuff-full-pipeline',
   title: 'HotStuff: a leader dies while the pipeline is full',
   story: [

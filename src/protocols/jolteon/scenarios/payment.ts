@@ -1,5 +1,5 @@
 /** The run on which Jolteon opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'jolteon-payment',
@@ -11,3 +11,5 @@ export const payment = onePayment({
   ],
   protocol: { id: 'jolteon', replicas: 4, options: { requestTimeoutMs: 200 } },
 });
+
+export const opening = withPayers(payment);

@@ -1,5 +1,5 @@
 /** The run on which Mysticeti opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'mysticeti-payment',
@@ -11,3 +11,5 @@ export const payment = onePayment({
   ],
   protocol: { id: 'mysticeti', replicas: 4, options: { own: { timeoutMs: 120 } } },
 });
+
+export const opening = withPayers(payment);

@@ -1,5 +1,5 @@
 /** The run on which Nakamoto opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'nakamoto-payment',
@@ -11,3 +11,5 @@ export const payment = onePayment({
   ],
   protocol: { id: 'nakamoto', replicas: 4, options: { clientRetryMs: 60_000, own: { confirmations: 3 } } },
 });
+
+export const opening = withPayers(payment);

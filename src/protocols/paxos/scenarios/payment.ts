@@ -1,5 +1,5 @@
 /** The run on which Paxos opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'paxos-payment',
@@ -15,3 +15,5 @@ export const payment = onePayment({
     options: { clientRetryMs: 1000, own: { electionMs: 300, backoffMs: 300, random: false } },
   },
 });
+
+export const opening = withPayers(payment);

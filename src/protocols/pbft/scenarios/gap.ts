@@ -1,12 +1,12 @@
 /** A gap in PBFT's log, which the next view fills with a null request (OSDI'99 §4.4). */
 import { crash, drop } from '../../../core/scenario/builders.ts';
 import { safeAndLive } from '../../../core/scenario/expectations.ts';
-import { pay, withPayers } from '../../../core/scenario/one-payment.ts';
+import { pay } from '../../../core/scenario/one-payment.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
-import { firstLight } from './runs.ts';
+import { opening } from './runs.ts';
 
 export const gap: ScenarioSource = {
-  ...withPayers(firstLight),
+  ...opening,
   id: 'pbft-gap',
   title: 'A gap in the log',
   story: [

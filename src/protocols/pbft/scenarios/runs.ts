@@ -12,6 +12,7 @@ import {
   withDefaults,
 } from '../../../core/scenario/builders.ts';
 import { endsInFork, safeAndLive } from '../../../core/scenario/expectations.ts';
+import { withPayers } from '../../../core/scenario/one-payment.ts';
 import { twoTransfers } from '../../../core/scenario/planted.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import { usual } from './defaults.ts';
@@ -39,6 +40,8 @@ export const firstLight: ScenarioSource = {
     view: 0,
   },
 };
+
+export const opening = withPayers(firstLight);
 
 export const runs: readonly ScenarioSource[] = withDefaults(usual, [
   firstLight,

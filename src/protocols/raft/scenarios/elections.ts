@@ -10,6 +10,7 @@ import {
   transfer,
   withDefaults,
 } from '../../../core/scenario/builders.ts';
+import { withPayers } from '../../../core/scenario/one-payment.ts';
 import { laterTransfer, oneTransfer } from '../../../core/scenario/planted.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import { raftSafeAndLive } from './defaults.ts';
@@ -35,6 +36,8 @@ export const raftFirst: ScenarioSource = {
   },
   expect: { verdicts: raftSafeAndLive, commits: 1, view: 1 },
 };
+
+export const opening = withPayers(raftFirst);
 
 /** A split vote, and how random timeouts resolve it (Ongaro and Ousterhout 2014, §5.2). */
 export const raftSplitVote: ScenarioSource = {

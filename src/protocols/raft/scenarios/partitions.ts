@@ -1,12 +1,12 @@
 /** What a partition does to the logs of Raft, and what the return of a follower does to its leader. */
 import { partition } from '../../../core/scenario/builders.ts';
-import { pay, withPayers } from '../../../core/scenario/one-payment.ts';
+import { pay } from '../../../core/scenario/one-payment.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import { fixedTimers, raftSafeAndLive } from './defaults.ts';
-import { raftFirst } from './elections.ts';
+import { opening } from './elections.ts';
 
 export const raftBothSides: ScenarioSource = {
-  ...withPayers(raftFirst),
+  ...opening,
   id: 'raft-both-sides',
   title: 'Raft: both sides of a partition take payments',
   story: [
@@ -27,7 +27,7 @@ export const raftBothSides: ScenarioSource = {
 };
 
 export const raftHighTerm: ScenarioSource = {
-  ...withPayers(raftFirst),
+  ...opening,
   id: 'raft-high-term',
   title: 'Raft: a follower returns with a high term',
   story: [

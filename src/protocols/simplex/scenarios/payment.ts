@@ -1,5 +1,5 @@
 /** The run on which Simplex opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'simplex-payment',
@@ -11,3 +11,5 @@ export const payment = onePayment({
   ],
   protocol: { id: 'simplex', replicas: 4, options: { own: { deltaMs: 40, batch: 1 } } },
 });
+
+export const opening = withPayers(payment);

@@ -1,5 +1,5 @@
 /** The run on which Streamlet opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'streamlet-payment',
@@ -11,3 +11,5 @@ export const payment = onePayment({
   ],
   protocol: { id: 'streamlet', replicas: 4, options: { own: { epochMs: 40 } } },
 });
+
+export const opening = withPayers(payment);

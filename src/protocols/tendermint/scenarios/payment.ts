@@ -1,5 +1,5 @@
 /** The run on which Tendermint opens. */
-import { onePayment } from '../../../core/scenario/one-payment.ts';
+import { onePayment, withPayers } from '../../../core/scenario/one-payment.ts';
 
 export const payment = onePayment({
   id: 'tendermint-payment',
@@ -11,3 +11,5 @@ export const payment = onePayment({
   ],
   protocol: { id: 'tendermint', replicas: 4 },
 });
+
+export const opening = withPayers(payment);
