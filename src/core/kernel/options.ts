@@ -142,6 +142,20 @@ interface TextOption {
   readonly expected: string;
 }
 
+/** The options of all protocols that the page's Settings can offer. */
+export const SHARED_SETTINGS = {
+  checkpointInterval: {
+    kind: 'count',
+    default: 4,
+    least: 1,
+    most: 128,
+    says: 'K: slots from checkpoint to checkpoint.',
+  },
+  tentative: { kind: 'flag', default: false, says: 'Execute when prepared, before commit.' },
+} as const satisfies OwnOptions;
+
+export type SharedSetting = keyof typeof SHARED_SETTINGS;
+
 /** The settings that only one protocol has, by their name in a scenario file. */
 export type OwnOptions = Readonly<Record<string, OwnOption>>;
 

@@ -13,7 +13,7 @@ import type { Input, Stable } from './input.ts';
 import type { Behaviour, LieKit } from './lie.ts';
 import type { Members } from './members.ts';
 import type { Message, Reply, Request, Vote } from './message.ts';
-import type { OwnOptions, ProtocolOptions } from './options.ts';
+import type { OwnOptions, ProtocolOptions, SharedSetting } from './options.ts';
 import type {
   ChartGraph,
   ChartNumbers,
@@ -68,6 +68,10 @@ export interface Manifest<S = unknown> {
   readonly simplified: readonly string[];
   /** The options that only this protocol has, by their name in a scenario file; absent: none. */
   readonly options?: OwnOptions;
+  /**
+   * The shared options that it reads, each with its label in the page's Settings; absent: none is offered.
+   */
+  readonly sharedLabels?: Readonly<Partial<Record<SharedSetting, string>>>;
   readonly cluster: ClusterRules;
   /** What it solves and assumes. Absent: a log, whatever the network does. */
   readonly spec?: Spec;

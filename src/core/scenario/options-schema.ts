@@ -1,5 +1,6 @@
 /** The schema of a protocol's options: those that all protocols share, and the shape of its own. */
 import * as v from 'valibot';
+import { SHARED_SETTINGS } from '../kernel/options.ts';
 import {
   choice,
   flag,
@@ -41,11 +42,13 @@ const ownOptions = record(
   ),
 );
 
+const { checkpointInterval, tentative } = SHARED_SETTINGS;
+
 export const optionsSchema = object(
   {
     checkpointInterval: v.optional(
-      integer(1, limits.checkpointInterval, 'K: slots from checkpoint to checkpoint.'),
-      4,
+      integer(1, limits.checkpointInterval, checkpointInterval.says),
+      checkpointInterval.default,
     ),
     windowSlots: v.exactOptional(
       integer(
@@ -69,7 +72,7 @@ export const optionsSchema = object(
       withDescription(choice(['simulated', 'ed25519']), 'How messages are signed.'),
       'simulated',
     ),
-    tentative: v.optional(flag('Execute when prepared, before commit.'), false),
+    tentative: v.optional(flag(tentative.says), tentative.default),
     quota: v.exactOptional(
       integer(2, limits.quota, 'Lowers quotas, such as the blocks in one answer, so that a test fills them.'),
     ),

@@ -71,6 +71,8 @@ export interface ProtocolDefinition<M extends Message, State, Recheck> {
   readonly viewWord?: string;
   /** The settings that only this protocol has, by their name in a scenario file. */
   readonly options?: OwnOptions;
+  /** The shared options that it reads, each with its label in the page's Settings. Default: none. */
+  readonly sharedLabels?: NonNullable<Manifest['sharedLabels']>;
   /** How many faults the replicas tolerate, and their quorum. Default: `byzantineCluster`. */
   readonly cluster?: ClusterRules;
   /**

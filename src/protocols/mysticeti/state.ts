@@ -26,7 +26,14 @@ export const ownOptions = {
     ...waitingTime(300, 'How long a replica waits for the leader of a round, and for its votes.'),
     label: 'Leader timeout',
   },
-  batch: { kind: 'count', default: 16, least: 1, most: maxPayload, says: 'Most requests in one block.' },
+  batch: {
+    kind: 'count',
+    label: 'Most requests in a block',
+    default: 16,
+    least: 1,
+    most: maxPayload,
+    says: 'Most requests in one block.',
+  },
 } satisfies OwnOptions;
 
 export interface MysticetiState extends ClientRecords {

@@ -27,6 +27,7 @@ export const ownOptions = {
   },
   confirmations: {
     kind: 'count',
+    label: 'Confirmations to wait for',
     default: 6,
     least: 1,
     most: 100,

@@ -58,6 +58,7 @@ export const paxos = defineProtocol({
     'The members never change. Reads go through the log.',
   ],
   options: ownOptions,
+  sharedLabels: { checkpointInterval: 'Slots between snapshots' },
   cluster,
   messages,
   idle: { types: ['HEARTBEAT', 'FETCH'], timers: ['election', 'retry', 'backoff', 'heartbeat'] },

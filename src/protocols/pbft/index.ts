@@ -48,6 +48,7 @@ export const pbft = defineProtocol({
     'Lost messages are resent after a STATUS, which is sent on a slow timer without jitter.',
   ],
   options: ownOptions,
+  sharedLabels: { checkpointInterval: 'Slots between checkpoints', tentative: 'Execute tentatively' },
   cluster,
   messages,
   idle: { types: ['STATUS'], timers: [statusTimer] },

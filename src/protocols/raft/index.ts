@@ -138,6 +138,7 @@ export const raft = defineProtocol({
     'Before a read, the leader asks with CONFIRM whether it still leads. The thesis uses heartbeats.',
   ],
   options: ownOptions,
+  sharedLabels: { checkpointInterval: 'Slots between snapshots' },
   cluster: {
     ...crashCluster,
     campaignRule: 'raft/campaign',

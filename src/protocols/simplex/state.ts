@@ -46,7 +46,14 @@ export const ownOptions = {
     label: 'Assumed delay bound',
     multiple: 3,
   },
-  batch: { kind: 'count', default: 16, least: 1, most: maxPayload, says: 'Most requests in one block.' },
+  batch: {
+    kind: 'count',
+    label: 'Most requests in a block',
+    default: 16,
+    least: 1,
+    most: maxPayload,
+    says: 'Most requests in one block.',
+  },
 } satisfies OwnOptions;
 
 /** A replica stores messages of this many heights above its own. */

@@ -39,7 +39,14 @@ export const ownOptions = {
     choices: ['rotation', 'hash'],
     says: 'Who leads an epoch: the replicas in turn, or the one that a public hash of the epoch chooses.',
   },
-  batch: { kind: 'count', default: 16, least: 1, most: maxPayload, says: 'Most requests in one block.' },
+  batch: {
+    kind: 'count',
+    label: 'Most requests in a block',
+    default: 16,
+    least: 1,
+    most: maxPayload,
+    says: 'Most requests in one block.',
+  },
 } satisfies OwnOptions;
 
 type WithOptions = Pick<StepContext, 'options'>;

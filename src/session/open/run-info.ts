@@ -88,14 +88,14 @@ export interface RunInfo {
   readonly tooSmall?: Shortfall | string;
   /** Absent if the protocol takes requests. `inputs` has a value for each replica. */
   readonly task?: InputTask & { readonly inputs: readonly number[]; readonly sayable: readonly Sayable[] };
-  /** The protocol's own options that are on or off. */
+  /** The protocol's options that are on or off. */
   readonly switches?: readonly OwnSwitch[];
   readonly timing?: TimingModel;
   /** The times that replicas and clients wait, with the most important one first. */
   readonly timeouts?: readonly TimeoutSetting[];
   /** The run has a GST, but no link of the scenario is slower than Δ before it. */
   readonly stableBeforeGst?: true;
-  /** Its own numbers that the page can set. */
+  /** The protocol's numbers that the page can set. */
   readonly counts?: readonly OwnCount[];
   /** Present if an option sets any of the numbers in its listing. */
   readonly setsThresholds?: true;
@@ -225,10 +225,13 @@ export interface Rounds {
 export interface OwnCount extends Readonly<Record<'value' | 'default' | 'least' | 'most', number>> {
   readonly name: string;
   readonly label: string;
+  /** False for an option that all protocols share. */
+  readonly isOwn: boolean;
 }
 
 export interface OwnSwitch extends Readonly<Record<'name' | 'label' | 'says', string>> {
   readonly isOn: boolean;
+  readonly isOwn: boolean;
 }
 
 /** How a protocol relies on time. With `timeouts` or a `shared-clock`, it assumes partial synchrony. */

@@ -1,5 +1,12 @@
 /** Describes what the page's Settings can change in the protocol of a run: timeouts, numbers and switches. */
-import { timeRanges, type WrittenTime } from '../../core/kernel/options.ts';
+import {
+  type OwnOption,
+  type OwnValue,
+  SHARED_SETTINGS,
+  type SharedSetting,
+  timeRanges,
+  type WrittenTime,
+} from '../../core/kernel/options.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { isLockStep, plainSpec } from '../../core/kernel/spec.ts';
 import { limits } from '../../core/scenario/limits.ts';
@@ -60,18 +67,40 @@ function listTimeouts({ assembly: { manifest }, session }: PageRun): readonly Ti
   return timeouts;
 }
 
-function listCountOptions({ assembly: { manifest, plan } }: PageRun): NonNullable<RunInfo['counts']> {
-  return Object.entries(manifest.options ?? {}).flatMap(([name, option]) => {
+interface DeclaredOption {
+  readonly name: string;
+  readonly option: OwnOption;
+  readonly value: OwnValue | undefined;
+  readonly isOwn: boolean;
+}
+
+/** The shared options that the protocol gives a label, and then its own. */
+function listOptions({ assembly: { manifest, plan } }: PageRun): readonly DeclaredOption[] {
+  const shared = (Object.keys(SHARED_SETTINGS) as SharedSetting[]).flatMap((name) => {
+    const label = manifest.sharedLabels?.[name];
+    if (label === undefined) return [];
+    return { name, option: { ...SHARED_SETTINGS[name], label }, value: plan.options[name], isOwn: false };
+  });
+  const own = Object.entries(manifest.options ?? {}).map(([name, option]) => ({
+    name,
+    option,
+    value: plan.options.own?.[name],
+    isOwn: true,
+  }));
+  return [...shared, ...own];
+}
+
+function listCountOptions(run: PageRun): NonNullable<RunInfo['counts']> {
+  return listOptions(run).flatMap(({ name, option, value, isOwn }) => {
     if (option.kind !== 'count' || option.label === undefined) return [];
     const { label, least, most } = option;
-    return { name, label, least, most, default: option.default, value: Number(plan.options.own?.[name]) };
+    return { name, label, least, most, default: option.default, value: Number(value), isOwn };
   });
 }
 
-function listSwitchOptions({ assembly: { manifest, plan } }: PageRun): NonNullable<RunInfo['switches']> {
-  return Object.entries(manifest.options ?? {}).flatMap(([name, option]) =>
-    option.kind === 'flag'
-      ? { name, label: option.label ?? name, says: option.says, isOn: plan.options.own?.[name] === true }
-      : [],
-  );
+function listSwitchOptions(run: PageRun): NonNullable<RunInfo['switches']> {
+  return listOptions(run).flatMap(({ name, option, value, isOwn }) => {
+    if (option.kind !== 'flag') return [];
+    return { name, label: option.label ?? name, says: option.says, isOn: value === true, isOwn };
+  });
 }

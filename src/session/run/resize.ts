@@ -66,9 +66,12 @@ export function withFewerReplicas({ commands, network }: Scenario, replicas: num
   };
 }
 
-/** The options after a restart. A list of timeouts loses the entries of replicas that are gone. */
+/**
+ * The options after a restart. A list of timeouts loses the entries of replicas that are gone. With another
+ * checkpoint interval, the window returns to its default, which follows the interval.
+ */
 export function changeOptions(
-  { own: before, ...shared }: ScenarioOptions,
+  { own: before, windowSlots, ...shared }: ScenarioOptions,
   { own, options, inputs, replicas }: RestartWith,
 ): object {
   const resized = (values: object): object =>
@@ -82,8 +85,10 @@ export function changeOptions(
   const kept = Object.entries(allOwn).filter(([, value]) => value !== null);
   // A scenario that was written with an empty `own` would differ without it.
   const hasOwn = kept.length > 0 || (before !== undefined && own === undefined);
+  const { checkpointInterval = shared.checkpointInterval } = options ?? {};
+  const keepsWindow = checkpointInterval === shared.checkpointInterval;
   return {
-    ...resized({ ...shared, ...options }),
+    ...resized({ ...shared, ...(keepsWindow && { windowSlots }), ...options }),
     ...(hasOwn && { own: resized(Object.fromEntries(kept)) }),
   };
 }

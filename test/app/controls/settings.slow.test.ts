@@ -10,6 +10,10 @@ import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';
 
+const setOption = (name: string, value: number | boolean, isOwn: boolean): RestartWith => ({
+  [isOwn ? 'own' : 'options']: { [name]: value },
+});
+
 /** The ends of each field of Settings, and a value between them. */
 function settingsOf({ cluster, task, counts = [], switches = [] }: RunInfo): readonly RestartWith[] {
   const load = [{ count: 1 }, { count: 1_100 }, { everyMs: 0 }, { everyMs: bounds.maxDelayMs }];
@@ -23,8 +27,10 @@ function settingsOf({ cluster, task, counts = [], switches = [] }: RunInfo): rea
     })),
     ...[bounds.minMbps, bounds.maxMbps].map((uplinkMbps) => ({ uplinkMbps })),
     ...(task ? [] : [...load, { uplinkMbps: bounds.minMbps, requestBytes: 1000 * bounds.maxRequestKb }]),
-    ...counts.flatMap(({ name, least, most }) => [least, most].map((value) => ({ own: { [name]: value } }))),
-    ...switches.map(({ name, isOn }) => ({ own: { [name]: !isOn } })),
+    ...counts.flatMap(({ name, least, most, isOwn }) =>
+      [least, most].map((value) => setOption(name, value, isOwn)),
+    ),
+    ...switches.map(({ name, isOn, isOwn }) => setOption(name, !isOn, isOwn)),
   ];
 }
 

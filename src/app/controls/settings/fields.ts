@@ -4,6 +4,7 @@
  */
 
 import { clearText } from '../../../core/kernel/amount.ts';
+import type { OwnValue } from '../../../core/kernel/options.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { RestartWith } from '../../../session/run/sources.ts';
 import { bounds } from '../../widgets/fields/bounds.ts';
@@ -100,15 +101,34 @@ export function readFields(
   return { changes };
 }
 
-/** Reads the fields of the protocol's own numbers that were typed into. An empty one means the default. */
-export function readCounts(typed: Readonly<Record<string, string>>, counts: RunInfo['counts'] = []) {
-  const [own, problems]: [Record<string, number>, Record<string, string>] = [{}, {}];
-  for (const { name, least: min, most: max, default: usual } of counts) {
-    const text = typed[name]?.trim();
+/** What the user has changed in the protocol's numbers and switches. */
+export interface OptionFields {
+  readonly counts: Readonly<Record<string, string>>;
+  readonly switches: Readonly<Record<string, boolean>>;
+}
+
+interface ReadOptions {
+  readonly own: Record<string, OwnValue>;
+  readonly shared: Record<string, OwnValue>;
+  readonly problems: Record<string, string>;
+}
+
+/** Reads the options that the user has changed. An empty field means the default. */
+export function readOptions(
+  fields: OptionFields,
+  { counts = [], switches = [] }: Pick<RunInfo, 'counts' | 'switches'>,
+): ReadOptions {
+  const read: ReadOptions = { own: {}, shared: {}, problems: {} };
+  for (const { name, least: min, most: max, default: usual, isOwn } of counts) {
+    const text = fields.counts[name]?.trim();
     if (text === undefined) continue;
-    const read = text === '' ? usual : readTyped(text, { min, max, decimals: 0 });
-    if (typeof read === 'number') own[name] = read;
-    else problems[name] = read;
+    const value = text === '' ? usual : readTyped(text, { min, max, decimals: 0 });
+    if (typeof value === 'number') read[isOwn ? 'own' : 'shared'][name] = value;
+    else read.problems[name] = value;
   }
-  return { own, problems };
+  for (const { name, isOwn } of switches) {
+    const isOn = fields.switches[name];
+    if (isOn !== undefined) read[isOwn ? 'own' : 'shared'][name] = isOn;
+  }
+  return read;
 }

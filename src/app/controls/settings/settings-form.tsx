@@ -14,7 +14,14 @@ import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { readTyped } from '../../widgets/fields/typed.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
-import { type FieldName, type FieldTexts, fieldTexts, readCounts, readFields } from './fields.ts';
+import {
+  type FieldName,
+  type FieldTexts,
+  fieldTexts,
+  type OptionFields,
+  readFields,
+  readOptions,
+} from './fields.ts';
 import { whyNoEffect, whyNoGst, withGst, withoutGst } from './gst.ts';
 import { GuaranteeSummary } from './guarantee-summary.tsx';
 import { NamesForm } from './names-form.tsx';
@@ -36,32 +43,27 @@ interface GroupProps<Values> {
   readonly onChange: (values: Values) => void;
 }
 
-/** What the user has changed in the options that only this protocol has. */
-interface OwnFields {
-  readonly counts: Readonly<Record<string, string>>;
-  readonly switches: Readonly<Record<string, boolean>>;
-}
-
 export function SettingsForm({ info, onRestarted }: SettingsFormProps): ReactElement {
   const { restart } = useActions();
   const { timeouts = [] } = info;
   const [texts, setTexts] = useState(fieldTexts(info));
   const [timeoutForm, setTimeoutForm] = useState(openTimeouts(timeouts));
-  const [ownFields, setOwnFields] = useState<OwnFields>({ counts: {}, switches: {} });
+  const [optionFields, setOptionFields] = useState<OptionFields>({ counts: {}, switches: {} });
   const [problems, setProblems] = useState<Readonly<Record<string, string>>>({});
   const [isNaming, setIsNaming] = useState(false);
   const typedReplicas = readTyped(texts.replicas, { min: 1, max: bounds.maxReplicas, decimals: 0 });
   const replicas = typeof typedReplicas === 'number' ? typedReplicas : info.replicas;
   const read = readFields(texts, fieldTexts(info), info.cluster);
-  const counts = readCounts(ownFields.counts, info.counts);
-  const isReadable = 'changes' in read && Object.keys(counts.problems).length === 0;
+  const options = readOptions(optionFields, info);
+  const isReadable = 'changes' in read && Object.keys(options.problems).length === 0;
   const onSubmit = useSubmit(async () => {
     const times = readTimeouts(timeouts, timeoutForm, replicas);
-    const found = { ...('problems' in read && read.problems), ...counts.problems, ...times.problems };
+    const found = { ...('problems' in read && read.problems), ...options.problems, ...times.problems };
     setProblems(found);
     if ('problems' in read || Object.keys(found).length > 0) return;
-    const own = { ...ownFields.switches, ...counts.own, ...times.own };
-    const changes = { ...read.changes, options: times.options, ...(Object.keys(own).length > 0 && { own }) };
+    const own = { ...options.own, ...times.own };
+    const shared = { ...options.shared, ...times.options };
+    const changes = { ...read.changes, options: shared, ...(Object.keys(own).length > 0 && { own }) };
     if (await restart(changes)) onRestarted();
   });
   if (isNaming) return <NamesForm info={info} onRenamed={onRestarted} />;
@@ -79,12 +81,12 @@ export function SettingsForm({ info, onRestarted }: SettingsFormProps): ReactEle
         <div>
           <SendingFields info={info} values={texts} problems={problems} onChange={setTexts} />
           <TimeoutFields {...{ timeouts, replicas, problems }} form={timeoutForm} onChange={setTimeoutForm} />
-          <ProtocolFields info={info} values={ownFields} problems={problems} onChange={setOwnFields} />
+          <ProtocolFields info={info} values={optionFields} problems={problems} onChange={setOptionFields} />
         </div>
       </div>
       <NoticeFor control="parameters" />
       <div className="settings-foot flex-line">
-        <GuaranteeSummary changes={isReadable ? { ...read.changes, own: counts.own } : null} />
+        <GuaranteeSummary changes={isReadable ? { ...read.changes, own: options.own } : null} />
         <button type="submit" className="button primary">
           <RotateCcw size={16} /> Start again
         </button>
@@ -189,7 +191,7 @@ function RunFields(group: GroupProps<FieldTexts>): ReactElement {
   );
 }
 
-function ProtocolFields({ info, values, problems, onChange }: GroupProps<OwnFields>): ReactElement | null {
+function ProtocolFields({ info, values, problems, onChange }: GroupProps<OptionFields>): ReactElement | null {
   const named = useNamed();
   const { counts = [], switches = [] } = info;
   if (counts.length + switches.length === 0) return null;

@@ -128,6 +128,7 @@ function createOptions(parts: CertifiedParts): NonNullable<Definition['options']
   return {
     viewsPerLeader: {
       kind: 'count',
+      label: 'Views for each leader',
       default: parts.viewsPerLeader,
       least: 1,
       most: 16,
