@@ -45,3 +45,32 @@ it('leaves no label under a client on a crowded phone', () => {
   const { clients, labels } = placeClientsOnSides(usual, sides);
   expect(labels.filter((label) => clients.some((at) => gapTo(label, at) === 0))).toEqual([]);
 });
+
+const SIX = ['c0', 'c1', 'c2', 'c3', 'c4', 'c5'];
+
+it.each([
+  ['a laptop', stageLayout(5, 6, 690, 340, 0, false, true)],
+  ['a phone', stageLayout(5, 6, 374, 300, 0, false, true)],
+])('gives six clients a figure each, and puts each on its side, on %s', (_, usual) => {
+  const { cuts } = split([0, 3, 4, ...SIX.slice(0, 3)], [1, 2, ...SIX.slice(3)]);
+  const sides = findClientSides({ cuts, clients: SIX.map((id) => ({ id })) }, usual);
+  const moved = placeClientsOnSides(usual, sides);
+  for (const { clients, clientRadius } of [usual, moved]) {
+    const gaps = clients.flatMap((a, index) =>
+      clients.slice(index + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
+    );
+    expect(clients).toHaveLength(6);
+    expect(Math.min(...gaps)).toBeGreaterThan(2 * clientRadius);
+  }
+  for (const [client, { x, y }] of moved.clients.entries()) {
+    const distances = moved.replicas.map((at) => Math.hypot(at.x - x, at.y - y));
+    expect(sides[client]).toContain(distances.indexOf(Math.min(...distances)));
+  }
+});
+
+it('moves all but the figure that stands for the rest of eight clients', () => {
+  const ids = [...SIX, 'c6', 'c7'];
+  const frame = { ...split([0, 1, ...ids], [2, 3]), clients: ids.map((id) => ({ id })) };
+  const sides = findClientSides(frame, stageLayout(4, 8, 690, 340, 0, false, true));
+  expect(sides).toEqual([...Array(5).fill([0, 1]), null]);
+});

@@ -85,12 +85,19 @@ function Column({
   layout,
   isSelected,
 }: PartProps & { readonly isSelected: boolean }): ReactNode {
-  const column = layout.clientLabel;
+  const lastRow = layout.clientRows?.at(-1);
+  // A list has names and states of its own, so only one client's replies or request stand below it.
+  const column = { ...layout.clientLabel, ...(lastRow && { top: lastRow.bottom + LEADING / 2 }) };
   const middle = { x: (column.left + column.right) / 2, y: 0 };
-  const body = { ...column, top: endpointPosition(layout, client.id).y + layout.clientRadius + 6 };
+  const top = lastRow
+    ? column.top + LEADING + 2
+    : endpointPosition(layout, client.id).y + layout.clientRadius + 6;
+  const body = { ...column, top };
   const listed = tally || isSelected ? [client] : listStaying(frame, layout);
   const name: LabelLine = { forms: nameClients(listed, frame), tone: 'strong' };
   const seats = tally ? seatReplies(client, tally) : [];
+  const fitsSeats = body.top + seats.length * SEAT.pitch <= layout.foot.bottom;
+  if (lastRow && !(fitsSeats && (tally || isSelected))) return null;
   const notes = cutLines(client, frame.cuts);
   if (tally && isFooled(tally)) notes.unshift({ forms: ['wrong answer'], tone: 'broken', sign: 'broken' });
   if (tally) notes.unshift({ forms: countReplies(client, tally), tone: 'plain' });

@@ -14,6 +14,7 @@ import {
 } from '../../../session/frames/text/clients.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
+import { LEADING } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { CLIENTS_SHOWN, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
 import { useNamed } from '../../widgets/names.ts';
@@ -40,7 +41,7 @@ export function Clients(props: ClientsProps) {
   const { frame, layout, selected, isQuiet, isLabelCovered, namesReplies, letters, mark } = props;
   const { clientRadius: half, clientLabel, hasClientColumn } = layout;
   const hasSeats = hasClientColumn || layout.replyRow !== undefined;
-  const hidden = frame.clients.length - CLIENTS_SHOWN;
+  const hidden = frame.clients.length - layout.clients.length;
   const hasPeople = frame.names?.clients !== undefined;
   const staying = listStaying(frame, layout);
   return (
@@ -49,14 +50,16 @@ export function Clients(props: ClientsProps) {
         const client = frame.clients[index];
         if (client === undefined) return null;
         const isAlone = frame.clients.length === 1;
-        const hasIcon = isAlone || (isPerson(client, frame) && hidden <= 0);
+        const isGroup = hidden > 0 && index === layout.clients.length - 1;
+        const isInCrowd = layout.showsReplies ? isGroup : hidden > 0;
+        const hasIcon = isAlone || (isPerson(client, frame) && !isInCrowd);
         // Equal icons are told apart by the letters of their requests.
         const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
         const letter = letters?.[client.id] ?? ownLetter;
-        const isInRow = layout.clients.some((other) => other.y === y && other.x !== x);
+        const isInRow = !layout.clientRows && layout.clients.some((other) => other.y === y && other.x !== x);
         const isTagOnly = hasIcon && letter !== undefined && isInRow && hasClientColumn;
         const tag = placeTag(layout, isInRow);
-        const more = index === CLIENTS_SHOWN - 1 && hidden > 0 ? ` and ${hidden} more` : '';
+        const more = isGroup ? ` and ${hidden} more` : '';
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
           <g
@@ -98,6 +101,17 @@ export function Clients(props: ClientsProps) {
           const near = { x: (box.left + box.right) / 2, y: 0 };
           return <Label key={client.id} lines={ownLines(client, frame)} box={below} near={near} />;
         })}
+        {layout.clientRows?.map((row, index, rows) => {
+          const [client, ...others] = frame.clients.slice(
+            index,
+            index < rows.length - 1 ? index + 1 : undefined,
+          );
+          if (client === undefined || layout.movedClients?.has(index)) return null;
+          const lines = others.length === 0 ? ownLines(client, frame) : groupLines([client, ...others]);
+          return (
+            <Label key={client.id} lines={lines} box={row} near={{ x: layout.width, y: row.top + LEADING }} />
+          );
+        })}
         {!isLabelCovered && !hasClientColumn && staying.length > 0 && (
           <Label
             lines={
@@ -124,9 +138,18 @@ export function tagLetter({ request }: ClientFrame): string | undefined {
   return request?.letter?.length === 1 ? request.letter : undefined;
 }
 
-/** The words below a client that stands by itself. */
+/** The words of a client that stands by itself. */
 function ownLines(client: ClientFrame, frame: Frame): LabelLine[] {
   return [{ forms: listNameForms(client, frame), tone: 'strong' }, stateLine(client, [])];
+}
+
+/** The words of the figure that stands for the rest of a long list. */
+function groupLines(clients: readonly ClientFrame[]): LabelLine[] {
+  const waiting = clients.filter(({ request }) => request?.state === 'waiting').length;
+  return [
+    { forms: [formatCount(clients.length, 'client')], tone: 'strong' },
+    { forms: waiting === 0 ? [] : [`${waiting} waiting`], tone: 'muted' },
+  ];
 }
 
 export function ValueTag({

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { type Box, boxAround, boxWithin, gapTo, intersects, LEADING } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
-import { CLIENTS_SHOWN, endpointPosition, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { endpointPosition, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { linkKey } from '../../widgets/geometry/link-words.ts';
 import { computeSides } from './sides.ts';
 
@@ -28,10 +28,13 @@ const LABEL_WIDTH = 88;
 
 export function findClientSides(frame: Pick<Frame, 'cuts' | 'clients'>, layout: Layout): ClientSides {
   const sides = computeSides(frame, layout);
-  // In a crowd of clients, one figure stands for several.
-  if (new Set(sides).size === 1 || frame.clients.length > CLIENTS_SHOWN) return [];
+  const figures = layout.clients.length;
+  const isCrowd = frame.clients.length > figures;
+  if (new Set(sides).size === 1 || (isCrowd && !layout.showsReplies)) return [];
   const cut = new Set(frame.cuts.map(linkKey));
-  return frame.clients.slice(0, layout.clients.length).map(({ id }) => {
+  return frame.clients.slice(0, figures).map(({ id }, index) => {
+    // In a crowd of clients, the last figure stands for several.
+    if (isCrowd && index === figures - 1) return null;
     const reached = new Set(sides.filter((_, to) => !cut.has(linkKey([id, to]))));
     return reached.size === 1 ? sides.flatMap((side, replica) => (reached.has(side) ? replica : [])) : null;
   });

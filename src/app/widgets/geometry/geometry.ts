@@ -25,6 +25,8 @@ export interface Layout {
   readonly clientRadius: number;
   /** The room for the clients' words, above them, or their whole column. */
   readonly clientLabel: Box;
+  /** By client: the room for its words, if the column lists the clients one below the other. */
+  readonly clientRows?: readonly Box[] | undefined;
   /** By client: the room for its figure and its words, if it has moved to its side of a cut. */
   readonly movedClients?: ReadonlyMap<number, Box>;
   /** True if the clients have a column beside the ring, with seats for replies. */
@@ -50,6 +52,10 @@ const LINK_SAMPLES = 32;
 
 /** If there are more clients than this, the last glyph stands for the rest. */
 export const CLIENTS_SHOWN = 3;
+/** A stage that shows replies has a figure for up to this many, if it is high enough. */
+const CLIENTS_LISTED = 6;
+/** A client in a list: its height, and the room on its right for the letter of its request. */
+const CLIENT_ROW = { height: 2 * LEADING + 2, tag: 14 } as const;
 /** The room around a replica for its timer, and above that for its crown. */
 export const HALO = 8;
 const CROWN_ROOM = 11;
@@ -119,9 +125,9 @@ export function stageLayout(
   const room = { ...foot, top: EDGE, bottom: (replyRow ?? dock ?? foot).top };
   const level = detailLevel(replicas, Math.min(w, room.bottom) / 2);
   const left = w < wide - 1 ? EDGE : CLIENT_MARGIN;
-  const { asked, seats } = hasClientColumn
+  const { asked, seats, rows } = hasClientColumn
     ? placeClientColumn(clients, room)
-    : placeClientCorner(clients, { ...room, left }, Math.min(w, h));
+    : placeClientCorner(clients, { ...room, left }, Math.min(w, h), showsReplies);
   const taken = clients === 0 ? [] : [asked, ...seats.map((at) => boxAround(at, CLIENT_RADIUS + 2))];
   const stage = { room, reach: level.glyph / 2 + HALO, taken };
   const centred = hasClientColumn ? [] : candidateRings(stage, replicas);
@@ -145,6 +151,7 @@ export function stageLayout(
     clients: seats,
     clientRadius: CLIENT_RADIUS,
     clientLabel: hasClientColumn ? asked : widenBox(asked, seating, labels),
+    clientRows: rows,
     hasClientColumn,
     showsReplies,
     replyRow,
@@ -156,32 +163,54 @@ export function stageLayout(
 interface ClientPlaces {
   readonly asked: Box;
   readonly seats: readonly Point[];
+  readonly rows?: readonly Box[];
+}
+
+/** The number of figures in a list of this height. */
+function countListed(clients: number, height: number, pitch: number): number {
+  return Math.min(clients, CLIENTS_LISTED, Math.max(CLIENTS_SHOWN, Math.floor(height / pitch)));
 }
 
 /** The clients stand one below the other, under a few lines of words. */
-function placeClientCorner(clients: number, room: Box, shortSide: number): ClientPlaces {
+function placeClientCorner(clients: number, room: Box, shortSide: number, isList: boolean): ClientPlaces {
   const rows = Math.min(
     Math.max(2, clients),
     1 + CLIENT_ROWS_FROM.filter((side) => shortSide >= side).length,
   );
   const asked = { ...room, right: room.left + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING };
-  const seats = Array.from({ length: Math.min(clients, CLIENTS_SHOWN) }, (_, index) => ({
+  const pitch = 2 * CLIENT_RADIUS + 6;
+  const count = isList
+    ? countListed(clients, room.bottom - asked.bottom, pitch)
+    : Math.min(clients, CLIENTS_SHOWN);
+  const seats = Array.from({ length: count }, (_, index) => ({
     x: room.left + CLIENT_RADIUS + 4,
-    y: asked.bottom + 4 + CLIENT_RADIUS + index * (2 * CLIENT_RADIUS + 6),
+    y: asked.bottom + 4 + CLIENT_RADIUS + index * pitch,
   }));
   return { asked, seats };
 }
 
-/** The clients stand side by side, between a name and the seats for replies. */
+/** A few clients stand side by side, between a name and the seats for replies. */
 function placeClientColumn(clients: number, room: Box): ClientPlaces {
   const width = Math.min(COLUMN.width, room.right / 4);
   const asked = { ...room, right: room.left + width, bottom: Math.min(room.bottom, COLUMN.height) };
-  const count = Math.min(clients, CLIENTS_SHOWN);
-  const seats = Array.from({ length: count }, (_, index) => ({
-    x: room.left + width / 2 + (index - (count - 1) / 2) * (2 * CLIENT_RADIUS + 10),
+  if (clients > CLIENTS_SHOWN) return placeClientList(clients, { ...room, right: asked.right });
+  const seats = Array.from({ length: clients }, (_, index) => ({
+    x: room.left + width / 2 + (index - (clients - 1) / 2) * (2 * CLIENT_RADIUS + 10),
     y: room.top + LEADING + 3 + CLIENT_RADIUS,
   }));
   return { asked, seats };
+}
+
+/** Each client has a row, with its words on the left, so that no message crosses them. The seats follow. */
+function placeClientList(clients: number, column: Box): ClientPlaces {
+  const count = countListed(clients, column.bottom - column.top, CLIENT_ROW.height);
+  const x = column.right - CLIENT_ROW.tag - CLIENT_RADIUS;
+  const rows = Array.from({ length: count }, (_, index) => {
+    const top = column.top + index * CLIENT_ROW.height;
+    return { left: column.left, top, right: x - CLIENT_RADIUS - 7, bottom: top + 2 * LEADING };
+  });
+  const bottom = Math.min(column.bottom, count * CLIENT_ROW.height + COLUMN.height - 2 * CLIENT_RADIUS);
+  return { asked: { ...column, bottom }, seats: rows.map(({ top }) => ({ x, y: top + LEADING })), rows };
 }
 
 type Ring = Seating & Pick<Layout, 'radii'>;

@@ -72,10 +72,11 @@ function computeLane(layout: Layout, from: Endpoint, to: Endpoint): Curve {
 
 /** Messages begin and stop at the edge of the clients' column, so that they cross none of its words. */
 export function pathEnd(layout: Layout, end: Endpoint): Point {
-  const { hasClientColumn, movedClients, clientLabel, clientRadius } = layout;
+  const { hasClientColumn, movedClients, clientLabel, clientRadius, clientRows } = layout;
   const place = endpointPosition(layout, end);
   const isInColumn = typeof end !== 'number' && hasClientColumn && !movedClients?.has(clientNumber(end));
-  return isInColumn ? { x: clientLabel.right, y: place.y + 2 * clientRadius } : place;
+  if (!isInColumn) return place;
+  return { x: clientLabel.right, y: clientRows ? place.y : place.y + 2 * clientRadius };
 }
 
 /** The straightest curve of those that hide the mark least. */
