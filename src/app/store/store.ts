@@ -17,6 +17,7 @@ import type { Selection } from './state/selection.ts';
 import {
   initialState,
   lastingNotices,
+  selectPanelView,
   selectPlaying,
   type UiState,
   type UiStore,
@@ -41,7 +42,8 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         const notices = selection === null ? get().notices : lastingNotices(get());
         const replica = selection?.kind === 'replica' ? selection.replica : null;
         const reasonChoice = selection === null ? get().reasonChoice : { frame: get().frame, replica };
-        set({ selection, reasonChoice, side: sideFor(selection, get().side), notices });
+        const restingTab = replica === null ? get().restingTab : 'inside';
+        set({ selection, reasonChoice, side: sideFor(selection, get().side), restingTab, notices });
       },
       showWait: () => {
         const replica = selectWaitingReplica(get());
@@ -51,6 +53,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       pinSlot: (pinnedSlot) => set({ pinnedSlot }),
       showSide: (side) => {
         const { enlarged } = get();
+        if (side === 'inside' || side === 'faults') set({ restingTab: side });
         if (side === 'inside' && enlarged === 'panel')
           set({ side: 'machine', faultMenu: null, enlarged: null });
         else
@@ -60,7 +63,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       enlarge: (enlarged) => {
         set({ enlarged });
         const { side, actions } = get();
-        if (enlarged === 'panel') actions.showSide(side ?? 'inside');
+        if (enlarged === 'panel') actions.showSide(selectPanelView(get()));
         else if (enlarged !== null) set({ side: null });
         else if (side === 'machine') set({ side: 'inside' });
       },
@@ -95,7 +98,8 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
     showFrame: (frame) => set({ frame }),
     extendReach: (reach) => set({ reach: Math.max(get().reach, reach) }),
     setInfo: (info) => set({ info }),
-    restoreView: (view) => set(view),
+    restoreView: (view) =>
+      set({ ...view, ...(view.selection?.kind === 'replica' && { restingTab: 'inside' }) }),
     showLessonStep: (step) => set({ ...step, pointed: [], reasonChoice: null }),
     closeReason: () => set({ reasonChoice: { frame: get().frame, replica: null } }),
     showCard: (card) => set({ card }),
@@ -110,9 +114,10 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
   };
 }
 
-/** A replica has a menu of its own, so it opens no panel. It only replaces the evidence of something else. */
+/** A replica has a menu of its own, so it opens no panel. It only replaces the faults, or some evidence. */
 function sideFor(selection: Selection | null, side: UiState['side']): UiState['side'] {
   if (selection === null) return side;
-  if (selection.kind === 'replica') return side === 'evidence' ? null : side;
-  return selection.kind === 'client' ? 'replica' : 'evidence';
+  if (selection.kind !== 'replica') return selection.kind === 'client' ? 'replica' : 'evidence';
+  if (side === 'faults') return 'inside';
+  return side === 'evidence' ? null : side;
 }

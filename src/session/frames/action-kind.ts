@@ -35,6 +35,27 @@ const KINDS = {
 
 export type ActionKind = (typeof KINDS)[CommandName] | 'honesty' | 'repair' | 'jump' | 'edit';
 
+const FAULT_KINDS: readonly (ActionKind | undefined)[] = [
+  'crash',
+  'disk loss',
+  'lie',
+  'takeover',
+  'corruption',
+  'partition',
+  'cut',
+  'delay',
+  'drop',
+  'pause',
+  'timeout',
+  'copy',
+  'change',
+];
+
+/** False for a request, a delivery, a liar's choice, and the end of a fault. */
+export function beginsFault(command: { readonly do: string }): boolean {
+  return FAULT_KINDS.includes(actionKind(command));
+}
+
 export function actionKind(command: { readonly do: string; readonly as?: unknown }): ActionKind | undefined {
   const kinds: Readonly<Record<string, ActionKind>> = KINDS;
   return command.as === 'honest' ? 'honesty' : kinds[command.do];

@@ -68,12 +68,12 @@ test(
       await page.getByRole('button', { name: /^Undo the edit/ }).click();
       await expect(sentences(page)).toHaveCount(2);
     },
-    'all links are set at once, and the oldest of three faults folds': async (page) => {
+    'all links are set at once, and Network stays open meanwhile': async (page) => {
       await side(page, 'Network');
       await button(page, 'Set all links').click();
       await expect(caption(page)).toContainText(/\d\d links/);
-      await expect(sentences(page)).toHaveCount(2);
-      await button(page, '1 earlier').click();
+      await expect(page.getByRole('tabpanel', { name: 'Network' })).toBeVisible();
+      await side(page, 'Faults');
       await expect(sentences(page)).toHaveCount(3);
     },
     'a liar keeps its lie beside a new one': async (page) => {

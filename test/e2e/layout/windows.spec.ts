@@ -40,7 +40,7 @@ test(
     'every view is two clicks away, whole and accessible in the dark': async (page) => {
       await page.emulateMedia({ colorScheme: 'dark' });
       await openPage(page, '#/pbft/equivocating-primary?at=240&select=R1');
-      await expect(areas(page, 'side').getByRole('tab')).toHaveCount(4);
+      await expect(areas(page, 'side').getByRole('tab')).toHaveCount(5);
       for (const title of VIEW_TITLES) {
         const panel = await side(page, title);
         await expect(page.locator('.panel-wait')).toHaveCount(0);

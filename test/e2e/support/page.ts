@@ -19,6 +19,7 @@ export function spoken(page: Page): Locator {
 const TAB_OF_VIEW: Readonly<Record<string, string>> = {
   Inside: 'Inside',
   'Log and ledger': 'Inside',
+  Faults: 'Faults',
   Events: 'Events',
   'Search events': 'Events',
   Network: 'Network',

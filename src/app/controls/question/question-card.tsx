@@ -22,7 +22,7 @@ export function QuestionCard({ look = '' }: { readonly look?: string }): ReactNo
   const question = run.questions[shown.index] ?? run.questions[0];
   if (question === undefined) return null;
   return (
-    <section className={`question-card surface ${look}`} aria-label="Question" data-not-in-figure>
+    <section className={`question-card ${look}`} aria-label="Question" data-not-in-figure>
       <h2>{named(question)}</h2>
       {shown.hasAnswer && <p>{named(run.answer ?? run.story.join(' '))}</p>}
       {!isLocal && <MomentButton moment={getMoment(run, shown.index)} />}

@@ -1,6 +1,6 @@
-/** The faults of the open run as sentences. The newest stay in sight, and the others fold. */
+/** The faults of the open run as sentences. If there are many, the list scrolls to the newest. */
 import { ChevronDown, ChevronRight, MoveHorizontal } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import {
   type FaultGroup,
   type FaultSentences,
@@ -15,42 +15,39 @@ import { Substitutes } from '../rules/substitutes.tsx';
 import { FaultRow } from './fault-row.tsx';
 import './sentences.css';
 
-const IN_SIGHT = 2;
-
 interface FaultListProps {
-  /** Further classes. */
-  readonly look?: string;
+  /** True if the prepared faults begin unfolded. */
+  readonly unfoldsPrepared?: boolean;
   /** Closes the popover that holds the list. */
   readonly onLeave?: (() => void) | undefined;
 }
 
+/** If the user has added no fault, the tab was opened for the prepared ones. */
+export function FaultsTab(): ReactNode {
+  const hasOwn = useUi(({ info }) => info?.hasFaults.own === true);
+  return <FaultList unfoldsPrepared={!hasOwn} />;
+}
+
 /** Nothing if the run has no fault. */
-export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
-  const [showsEarlier, setShowsEarlier] = useState(false);
-  const [showsPrepared, setShowsPrepared] = useState(false);
+export function FaultList({ unfoldsPrepared = false, onLeave }: FaultListProps): ReactNode {
+  const [showsPrepared, setShowsPrepared] = useState(unfoldsPrepared);
   const showsEnd = useUi(selectShowsEnd);
   const hasOwn = useUi(({ info }) => info?.hasFaults.own === true);
   const hasPrepared = useUi(({ info }) => info?.hasFaults.prepared === true);
   // Until somebody unfolds its script, a prepared run need not load the code that reads sentences.
   const faults = useFaultSentences(hasOwn || (hasPrepared && showsPrepared), showsPrepared);
-  if (!hasOwn && !hasPrepared) return null;
   const { own, prepared } = faults ?? NO_SENTENCES;
-  const earlier = own.sentences.slice(0, -IN_SIGHT);
+  const body = useRef<HTMLDivElement>(null);
+  const count = own.sentences.length;
+  useEffect(() => {
+    if (count > 0) body.current?.scrollTo({ top: body.current.scrollHeight });
+  }, [count]);
+  if (!hasOwn && !hasPrepared) return null;
   return (
-    <section
-      className={`fault-list ${look}`}
-      aria-label="Faults of this run"
-      tabIndex={-1}
-      data-not-in-figure
-    >
-      <div className="fault-list-body">
+    <section className="fault-list" aria-label="Faults of this run" tabIndex={-1} data-not-in-figure>
+      <div className="fault-list-body" ref={body}>
         <div className="fault-list-head flex-wrap">
           {hasOwn && <h2>Your faults</h2>}
-          {earlier.length > 0 && (
-            <Fold isOpen={showsEarlier} onToggle={setShowsEarlier}>
-              {earlier.length} earlier
-            </Fold>
-          )}
           {hasPrepared && (
             <Fold isOpen={showsPrepared} onToggle={setShowsPrepared}>
               Prepared faults
@@ -60,10 +57,7 @@ export function FaultList({ look = '', onLeave }: FaultListProps): ReactNode {
         </div>
         <ul>
           {showsPrepared && <Rows group={prepared} onLeave={onLeave} />}
-          <Rows
-            group={showsEarlier ? own : { ...own, sentences: own.sentences.slice(-IN_SIGHT) }}
-            onLeave={onLeave}
-          />
+          <Rows group={own} onLeave={onLeave} />
           <Substitutes />
         </ul>
       </div>

@@ -2,6 +2,7 @@
 
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
+import { beginsFault } from '../../../session/frames/action-kind.ts';
 import type { Fault } from '../../../session/frames/fault-tools.ts';
 import { WITHOUT_FAULT } from '../../../session/frames/way.ts';
 import type { Moved, Problem } from '../../../session/open/call.ts';
@@ -14,6 +15,7 @@ import { selectChoices, selectWaitingChoices, sendsChoice } from '../state/choos
 import type { Dependencies } from '../state/dependencies.ts';
 import { NO_FILTER } from '../state/filter.ts';
 import { goalId, listGoals, moveTo } from '../state/goals.ts';
+import { withFaultsShown } from '../state/side.ts';
 import {
   type ControlId,
   type MoveActions,
@@ -158,6 +160,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       () => question(selectCursor(get())),
       ({ sideEffects }) => ({
         notices: withNotice(get(), 'act', sideEffects ? { tone: 'info', text: sideEffects } : null),
+        ...withFaultsShown(get()),
         // The ids of messages and events may mean others now.
         selection: get().selection?.kind === 'replica' ? get().selection : null,
       }),
@@ -300,6 +303,7 @@ function withoutLastRun(
     highlight: null,
     question: null,
     keepsPaying: false,
+    restingTab: info.hasFaults.own ? 'faults' : 'inside',
     // A class may want to predict the end of the new run.
     ...(info.scenario.id !== before?.scenario.id && { showsEnd: false }),
     // A tool that was picked in the sandbox while the run was loading is meant for the new run.
@@ -310,6 +314,11 @@ function withoutLastRun(
     cover: info.ledgerModules?.find((id) => id === cover) ?? null,
     goal: listGoals(info).some((other) => goalId(other) === goalId(goal)) ? goal : INITIAL_TOOLS.goal,
   };
+}
+
+function isNewFault(part: Intervention | Fault): boolean {
+  if ('do' in part) return beginsFault(part);
+  return 'tool' in part || part.commands.some(beginsFault);
 }
 
 /** Carries out an act of one or several parts. Each is a call to the engine. */
@@ -332,7 +341,8 @@ async function act(
       const kept = keptWords(now.branches, known);
       const hints = [sideEffects, before && actWords({ before, after }, kept)];
       const text = hints.filter(Boolean).join(' ');
-      return { notices: withNotice(get(), 'act', text === '' ? null : { tone: 'info', text }) };
+      const notices = withNotice(get(), 'act', text === '' ? null : { tone: 'info', text });
+      return { notices, ...(isNewFault(part) && withFaultsShown(get())) };
     });
     if (!done) return false;
   }

@@ -2,11 +2,12 @@
 
 export type CardName = 'stage' | 'board' | 'panel';
 
-export const PANEL_TABS = ['inside', 'events', 'network', 'verdicts'] as const;
+export const PANEL_TABS = ['inside', 'faults', 'events', 'network', 'verdicts'] as const;
 
 /** The further views of each tab. Their links stand beside the tabs while that tab is selected. */
 export const VIEWS_OF_TAB = {
   inside: ['replica'],
+  faults: [],
   events: ['search'],
   network: ['mailbox', 'metrics'],
   verdicts: [],
@@ -27,6 +28,24 @@ type PanelTab = (typeof PANEL_TABS)[number];
 /** `compose` is not listed. It opens from the menu of the replica that is to lie. */
 export type SideView = (typeof SIDE_VIEWS)[number] | 'compose';
 export type Tool = (typeof TOOL_VIEWS)[number];
+
+/** The tabs that the panel can show before the visitor opens it. */
+export type RestingTab = 'inside' | 'faults';
+
+export interface PanelState {
+  /** The view that the visitor has opened in the panel. */
+  readonly side: SideView | null;
+  /** What the panel shows while no view is open. */
+  readonly restingTab: RestingTab;
+}
+
+/** A new fault replaces these views. The others hold a form or a message that the visitor is working on. */
+const GIVE_WAY_TO_FAULTS: readonly (SideView | null)[] = ['inside', 'events', 'verdicts'];
+
+/** A closed panel stays closed, because in a small window it would hide the ring. */
+export function withFaultsShown({ side }: PanelState): PanelState {
+  return { restingTab: 'faults', side: GIVE_WAY_TO_FAULTS.includes(side) ? 'faults' : side };
+}
 
 export function tabForView(view: SideView): PanelTab | null {
   if (view === 'machine') return 'inside';

@@ -20,7 +20,7 @@ import { type ChoosingActions, type ChoosingState, FIRST_CHOICE } from './choosi
 import type { PlayerMode } from './player.ts';
 import type { Preferences } from './preferences.ts';
 import type { Selection } from './selection.ts';
-import type { CardName, SideView } from './side.ts';
+import type { CardName, PanelState, SideView } from './side.ts';
 import { INITIAL_TEACHING, type TeachingState } from './teaching.ts';
 import { INITIAL_TOOLS, type ToolActions, type ToolState } from './tools.ts';
 
@@ -83,7 +83,7 @@ export interface ShownQuestion {
   readonly hasAnswer: boolean;
 }
 
-export interface UiState extends Preferences, ToolState, TeachingState, ChoosingState {
+export interface UiState extends PanelState, Preferences, ToolState, TeachingState, ChoosingState {
   /** The entries of the scenarios that were opened, for their links. Lists ask `useCatalogue()`. */
   readonly catalogue: readonly CatalogueEntry[];
   /** Null until a session is open. Both change together. */
@@ -118,8 +118,6 @@ export interface UiState extends Preferences, ToolState, TeachingState, Choosing
   readonly pinnedSlot: Slot | null;
   /** The card of the sandbox that the visitor has enlarged. */
   readonly enlarged: CardName | null;
-  /** The view that the visitor has opened in the panel. */
-  readonly side: SideView | null;
   readonly panels: Readonly<Record<PanelName, boolean>>;
   /** True if the diagram takes the picture's place. */
   readonly swapped: boolean;
@@ -254,6 +252,12 @@ export function selectHasFaults({ info }: Pick<UiState, 'info'>): boolean {
   return info !== null && (info.hasFaults.own || info.hasFaults.prepared);
 }
 
+/** The view that the panel shows. A run without faults has no tab for them. */
+export function selectPanelView(state: UiState): SideView {
+  const view = state.side ?? state.restingTab;
+  return view === 'faults' && !selectHasFaults(state) ? 'inside' : view;
+}
+
 /** A single replica does not know the future. */
 export function selectShowsEnd({
   swapped,
@@ -316,6 +320,7 @@ export function initialState(kept: Preferences): UiState {
     pinnedSlot: null,
     enlarged: null,
     side: null,
+    restingTab: 'inside',
     panels: { timeline: false, algorithm: false, keys: false, share: false },
     swapped: false,
     showsEnd: false,

@@ -5,6 +5,7 @@ import { selectMainPart } from '../../../store/hooks/use-description.ts';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import { selectOpenChoice } from '../../../store/state/choosing.ts';
 import type { CardName } from '../../../store/state/side.ts';
+import { selectPanelView } from '../../../store/state/state.ts';
 import { Button, IconButton } from '../../../widgets/button.tsx';
 import { selectLayout } from './layout.ts';
 
@@ -36,6 +37,7 @@ export function CardSwitch({ shown, joinsPictures }: CardSwitchProps): ReactNode
   const { closeChoice, enlarge, pickTool, showSide, setSwapped } = useActions();
   const mainCard = useUi(selectMainPart) === 'board' && !joinsPictures ? 'board' : 'stage';
   const isChoosing = useUi((state) => selectOpenChoice(state) !== null);
+  const panelView = useUi(selectPanelView);
   const pressed = joinsPictures && shown === 'board' ? 'stage' : shown;
   const show = (card: CardName): void => {
     // A tool or an open choice would keep the ring in the chain's place.
@@ -45,7 +47,7 @@ export function CardSwitch({ shown, joinsPictures }: CardSwitchProps): ReactNode
     }
     setSwapped(false);
     enlarge(card === mainCard || card === 'panel' ? null : card);
-    showSide(card === 'panel' ? 'inside' : null);
+    showSide(card === 'panel' ? panelView : null);
   };
   const button = (card: CardName, title: string): ReactNode => (
     <Button look="quiet" aria-pressed={card === pressed} onClick={() => show(card)}>

@@ -1,6 +1,6 @@
 /**
- * The cards between the header and the transport: the stage with its caption and tools, the board, the
- * faults and the panel. They take turns in a small window, and beside the protocol's listing.
+ * The cards between the header and the transport: the stage with its caption and tools, the board and the
+ * panel. They take turns in a small window, and beside the protocol's listing.
  */
 import { PanelRight } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -16,7 +16,12 @@ import { selectMainPart } from '../../../store/hooks/use-description.ts';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice, selectReplyChoices } from '../../../store/state/choosing.ts';
 import type { CardName } from '../../../store/state/side.ts';
-import { selectCursor, selectHasFaults, selectShowsEnd } from '../../../store/state/state.ts';
+import {
+  selectCursor,
+  selectHasFaults,
+  selectPanelView,
+  selectShowsEnd,
+} from '../../../store/state/state.ts';
 import { Stages } from '../../../tools/branches/stages.tsx';
 import { Button } from '../../../widgets/button.tsx';
 import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
@@ -41,7 +46,7 @@ const FaultToolbar = lazyPart(() => import('./controls.ts'), 'FaultToolbar');
 const FaultList = lazyPart(() => import('../../../controls/sentences/fault-list.tsx'), 'FaultList');
 const QuestionCard = lazyPart(() => import('../../../controls/question/question-card.tsx'), 'QuestionCard');
 const PayAgainButton = lazyPart(() => import('./pay-again.tsx'), 'PayAgainButton');
-const SidePanel = lazyPart(() => import('./controls.ts'), 'SidePanel', <div className="side surface" />);
+const SidePanel = lazyPart(() => import('./controls.ts'), 'SidePanel', <div className="side" />);
 const ChoiceQuestion = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceQuestion', <Caption />);
 const ChoiceButtons = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceButtons');
 const ReplyButton = lazyPart(() => import('./reply-choice.tsx'), 'ReplyButton');
@@ -63,7 +68,6 @@ export function SandboxCards(): ReactNode {
   const isSmall = useMedia(SMALL_WINDOW);
   const hasListing = useUi((state) => selectHasListing(state, isSmall));
   const hasSide = useUi((state) => selectHasSide(state, isSmall));
-  const hasFaults = useUi(selectHasFaults);
   const hasQuestion = useUi(({ question }) => question !== null);
   const isNarrow = isSmall || hasListing;
   const only = useUi((state) => (isNarrow ? selectOnlyCard(state) : null));
@@ -83,9 +87,8 @@ export function SandboxCards(): ReactNode {
       {isPanelAlone ? <Announcer /> : <StageCard only={only} />}
       {hasBoard && <BoardCard />}
       {(hasSide || isPanelAlone) && (
-        <div className="sandbox-side" {...(isPanelAlone && { id: STAGE_ID, tabIndex: -1 })}>
+        <div className="sandbox-side surface" {...(isPanelAlone && { id: STAGE_ID, tabIndex: -1 })}>
           {hasSide && hasQuestion && <QuestionCard />}
-          {hasSide && hasFaults && <FaultList look="surface" />}
           <SidePanel />
         </div>
       )}
@@ -101,6 +104,7 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
   const showsRing = useUi(selectShowsRing);
   const isCovered = useUi(({ cover }) => cover !== null);
   const isAlone = useUi((state) => selectLayout(state) === 'stage-only');
+  const panelView = useUi(selectPanelView);
   const { showSide } = useActions();
   const isSmall = useMedia(SMALL_WINDOW);
   const floatsQuestion = useUi((state) => selectFloatsQuestion(state, isSmall));
@@ -133,13 +137,13 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
         {hasChoices && <ChoiceButtons />}
         {!isChoosing && <StageFoot />}
         {only === null && isAlone && !isChoosing && (
-          <Button look="quiet" onClick={() => showSide('inside')}>
+          <Button look="quiet" onClick={() => showSide(panelView)}>
             <PanelRight size={14} /> Details
           </Button>
         )}
       </div>
       {showsRing && <EnlargeButton card="stage" />}
-      {floatsQuestion && <QuestionCard look="is-floating" />}
+      {floatsQuestion && <QuestionCard look="is-floating surface" />}
       <Announcer />
     </div>
   );

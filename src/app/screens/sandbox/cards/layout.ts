@@ -65,7 +65,7 @@ export function selectHasListing({ panels, side }: UiState, isSmall: boolean): b
   return panels.algorithm && !(isSmall && side !== null);
 }
 
-/** True if the faults and the panel stand beside the stage. */
+/** True if the panel stands beside the stage. */
 export function selectHasSide(state: UiState, isSmall: boolean): boolean {
   const layout = selectLayout(state);
   return !isSmall && !state.panels.algorithm && layout !== 'stage-only' && layout !== 'panel-only';

@@ -24,6 +24,7 @@ export const VIEWS: Readonly<Record<SideView, PanelView>> = {
       </PartBoundary>
     ),
   },
+  faults: view('Faults', 'FaultsTab', () => import('../../../controls/sentences/fault-list.tsx')),
   events: view('Events', 'FeedPanel', () => import('../../../feed/feed.tsx')),
   network: view('Network', 'NetworkTab', () => import('../../../inspector/network/network-tab.tsx')),
   verdicts: view('Verdicts', 'VerdictsTab', () => import('../../../inspector/verdicts/verdicts-tab.tsx')),

@@ -1,5 +1,5 @@
 /**
- * The sandbox's panel, with four tabs. Until the visitor opens a view, it shows the inside of a replica, or
+ * The sandbox's panel. Until the visitor opens a view, it shows the inside of a replica or the faults, or
  * only its tabs where room is short.
  */
 
@@ -7,6 +7,7 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef }
 import { MachineNote } from '../../../inspector/inside/machine-note.tsx';
 import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
 import { isTool, PANEL_TABS, type SideView, tabForView, VIEWS_OF_TAB } from '../../../store/state/side.ts';
+import { selectHasFaults, selectPanelView } from '../../../store/state/state.ts';
 import { selectSubjectReplica } from '../../../store/state/subject.ts';
 import { onArrows } from '../../../widgets/arrows.ts';
 import { LinkButton } from '../../../widgets/button.tsx';
@@ -28,7 +29,9 @@ export function SidePanel(): ReactNode {
   // A view may remember a replica or a certificate that another run does not have.
   const run = useUi(({ info }) => `${info?.scenario.id} ${info?.protocol.id} ${info?.replicas}`);
   const box = useFocusWhileOpen(side);
-  const view = side ?? 'inside';
+  const view = useUi(selectPanelView);
+  const hasFaults = useUi(selectHasFaults);
+  const tabs = PANEL_TABS.filter((name) => name !== 'faults' || hasFaults);
   const tab = tabForView(view);
   const hasTitle = view !== tab && view !== 'machine';
   const { title, Body } = VIEWS[view];
@@ -40,7 +43,8 @@ export function SidePanel(): ReactNode {
   };
   return (
     <section
-      className={side === null ? 'side surface' : 'side surface is-open'}
+      className={side === null ? 'side' : 'side is-open'}
+      data-view={view}
       ref={box}
       tabIndex={-1}
       aria-label="Details"
@@ -51,7 +55,7 @@ export function SidePanel(): ReactNode {
         <div className="side-head flex-line">
           <div className="side-choices">
             <div role="tablist" aria-label="Details" onKeyDown={walkTabs}>
-              {PANEL_TABS.map((name) => (
+              {tabs.map((name) => (
                 // A click on the selected tab unfolds the panel, or returns from one of its further views.
                 <button
                   key={name}
@@ -135,8 +139,13 @@ function openTab(list: HTMLElement, choose: (focused: number) => number): void {
 function useFocusWhileOpen(view: SideView | null): RefObject<HTMLElement | null> {
   const box = useRef<HTMLElement>(null);
   const opener = useRef<Element | null>(null);
+  const previous = useRef<SideView | null>(null);
   const isOpen = view !== null;
   useEffect(() => {
+    const before = previous.current;
+    previous.current = view;
+    // A new fault and a selected replica change the tab while the visitor works on the ring.
+    if (before !== null && (view === 'faults' || (before === 'faults' && view === 'inside'))) return;
     // A view whose code is loaded already may have put the focus into its own field by now.
     if (view === null || box.current?.contains(document.activeElement)) return;
     opener.current = document.activeElement;
