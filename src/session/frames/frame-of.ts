@@ -290,7 +290,7 @@ function withoutSegments(glyph: ReplicaGlyph, replicas: number): ReplicaGlyph {
 }
 
 function buildClientFrame(id: ClientFrame['id'], client: ClientPicture, source: FrameSource): ClientFrame {
-  const { submitted, accepted, rejected, timestamp, operation, result, onlyAccount } = client;
+  const { submitted, accepted, rejected, timestamp, operation, result, onlyAccount, onlyReplica } = client;
   const { manifest, config } = source;
   const members = createElectorate(manifest.cluster, client.trusted ?? firstMembers(config), config.faults);
   const held = repliesHeld(client.replies, members, manifest.cluster);
@@ -303,6 +303,7 @@ function buildClientFrame(id: ClientFrame['id'], client: ClientPicture, source: 
   const request = {
     timestamp,
     ...(account !== undefined && { account }),
+    ...(onlyReplica !== undefined && { onlyReplica }),
     ...(letter && { letter }),
     ...(balance !== null && { balance }),
     text: source.application.describeOperation(operation),

@@ -284,6 +284,8 @@ export interface ClientFrame {
     readonly operation: OperationReading | null;
     /** The account that pays, or whose balance is read. */
     readonly account?: number;
+    /** The replica that the client asks, if it asks no other. */
+    readonly onlyReplica?: ReplicaId;
     /** The letter that stands for a waiting request, once it has one. */
     readonly letter?: string;
     readonly state: 'waiting' | 'accepted' | 'rejected';

@@ -61,6 +61,8 @@ export interface ClientPicture {
   readonly onlyAccount?: number | undefined;
   readonly timestamp: number;
   readonly operation: Hex;
+  /** The replica that it asks with this request, if it asks no other. */
+  readonly onlyReplica?: ReplicaId | undefined;
   /** The last reply of each replica so far. After the result, only those that made it. */
   readonly replies: readonly Reply[];
   /** The accepted result of the last request; null while the client waits. */
@@ -174,7 +176,7 @@ function foldClient(
     const submitted = before.submitted + 1;
     const hasOneAccount = submitted === 1 || before.onlyAccount !== undefined;
     const account = hasOneAccount ? accountOf?.(operation) : undefined;
-    const request = { timestamp, operation, replies: [], result: null };
+    const request = { timestamp, operation, onlyReplica: action.to, replies: [], result: null };
     picture.clients.set(client, {
       ...before,
       submitted,

@@ -4,6 +4,7 @@ import { findClientSides, placeClientsOnSides } from '../../../src/app/stage/lin
 import { gapTo, intersects } from '../../../src/app/widgets/geometry/boxes.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import { layOutAccounts } from '../../../src/features/course/lessons/ui/accounts/ring-layout.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
 
 function split(here, there) {
   const links = here.flatMap((from) => there.map((to) => [from, to]));
@@ -73,4 +74,13 @@ it('moves all but the figure that stands for the rest of eight clients', () => {
   const frame = { ...split([0, 1, ...ids], [2, 3]), clients: ids.map((id) => ({ id })) };
   const sides = findClientSides(frame, stageLayout(4, 8, 690, 340, 0, false, true));
   expect(sides).toEqual([...Array(5).fill([0, 1]), null]);
+});
+
+it('puts a client that pays through one replica on the side of that replica', async () => {
+  const page = await sandbox('raft-log');
+  await page.act([{ do: 'partition', groups: [[2], [0, 1]] }]);
+  for (const to of [2, 0]) await page.act([{ do: 'pay', to }]);
+  const { frame } = page.now();
+  const sides = findClientSides(frame, stageLayout(3, frame.clients.length, 690, 340, 0, false, true));
+  expect(sides.slice(-2)).toEqual([[2], [0, 1]]);
 });

@@ -44,6 +44,8 @@ export function Clients(props: ClientsProps) {
   const hidden = frame.clients.length - layout.clients.length;
   const hasPeople = frame.names?.clients !== undefined;
   const staying = listStaying(frame, layout);
+  // A long list without a column has no room for names beside its figures.
+  const hasNamesInside = !hasClientColumn && layout.clients.length > CLIENTS_SHOWN;
   return (
     <>
       {layout.clients.map(({ x, y }, index) => {
@@ -56,6 +58,12 @@ export function Clients(props: ClientsProps) {
         // Equal icons are told apart by the letters of their requests.
         const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
         const letter = letters?.[client.id] ?? ownLetter;
+        const name = hasNamesInside && client.request ? frame.names?.clients?.[client.id] : undefined;
+        const face = name ? (
+          <text y={4}>{[...name].slice(0, 3).join('')}</text>
+        ) : (
+          <Sign kind="client" x={0} y={0} />
+        );
         const isInRow = !layout.clientRows && layout.clients.some((other) => other.y === y && other.x !== x);
         const isTagOnly = hasIcon && letter !== undefined && isInRow && hasClientColumn;
         const tag = placeTag(layout, isInRow);
@@ -84,11 +92,7 @@ export function Clients(props: ClientsProps) {
               height={2 * half}
               rx={hasClientColumn || hasPeople ? half / 2 : half}
             />
-            {hasIcon ? (
-              !isTagOnly && <Sign kind="client" x={0} y={0} />
-            ) : (
-              <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>
-            )}
+            {hasIcon ? !isTagOnly && face : <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>}
             {letter && <ValueTag letter={letter} colour={valueColour(frame, letter)} {...tag} />}
           </g>
         );

@@ -1,4 +1,4 @@
-/** Moves each client that can reach only one side of a cut to that side. Pure. */
+/** Moves each client that reaches or asks only one side of a cut to that side. Pure. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { type Box, boxAround, boxWithin, gapTo, intersects, LEADING } from '../../widgets/geometry/boxes.ts';
@@ -32,10 +32,12 @@ export function findClientSides(frame: Pick<Frame, 'cuts' | 'clients'>, layout: 
   const isCrowd = frame.clients.length > figures;
   if (new Set(sides).size === 1 || (isCrowd && !layout.showsReplies)) return [];
   const cut = new Set(frame.cuts.map(linkKey));
-  return frame.clients.slice(0, figures).map(({ id }, index) => {
+  return frame.clients.slice(0, figures).map(({ id, request }, index) => {
     // In a crowd of clients, the last figure stands for several.
     if (isCrowd && index === figures - 1) return null;
-    const reached = new Set(sides.filter((_, to) => !cut.has(linkKey([id, to]))));
+    const only = layout.showsReplies ? request?.onlyReplica : undefined;
+    const isAsked = (to: ReplicaId): boolean => only === undefined || to === only;
+    const reached = new Set(sides.filter((_, to) => isAsked(to) && !cut.has(linkKey([id, to]))));
     return reached.size === 1 ? sides.flatMap((side, replica) => (reached.has(side) ? replica : [])) : null;
   });
 }
