@@ -66,7 +66,7 @@ export function Clients(props: ClientsProps) {
         );
         const isInRow = !layout.clientRows && layout.clients.some((other) => other.y === y && other.x !== x);
         const isTagOnly = hasIcon && letter !== undefined && isInRow && hasClientColumn;
-        const tag = placeTag(layout, isInRow);
+        const tag = placeTag(layout, isInRow, x, name !== undefined);
         const more = isGroup ? ` and ${hidden} more` : '';
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
@@ -173,8 +173,11 @@ export function ValueTag({
 }
 
 /** The tag's place from its client's middle. It clears the next client, and the words above and below. */
-function placeTag({ clientRadius: half, hasClientColumn }: Layout, isInRow: boolean): Point {
-  if (!isInRow) return { x: half + 5, y: 4 - half };
+function placeTag(layout: Layout, isInRow: boolean, x: number, hasName: boolean): Point {
+  const { clientRadius: half, hasClientColumn, width } = layout;
+  const aside = half + (hasName ? 10 : 5);
+  const isAtEdge = x + aside + half > width;
+  if (!isInRow) return { x: isAtEdge ? -aside : aside, y: 4 - half };
   // A column has no room beside the icon, so the tag takes its place.
   return hasClientColumn ? { x: 0.5, y: -1.5 } : { x: half - 1, y: half };
 }
