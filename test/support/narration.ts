@@ -7,6 +7,7 @@ import type { Frame } from '../../src/session/frames/frame.ts';
 import type { Fact } from '../../src/session/frames/narration.ts';
 import { alarmHeadline } from '../../src/session/history/text/alarms.ts';
 import type { PageRun } from '../../src/session/run/page-run.ts';
+import { listPassedSlots } from './narration/log.ts';
 
 /** One Deliver, with the caption after it. */
 export interface Told {
@@ -164,14 +165,34 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
       ((glyph.slot - led.slot || glyph.view - led.view) > 0 || !led.leaders.length)
     ) {
       if (`${glyph.leaders}` !== `${led.leaders}` && !isRoutineTurn(run, index, glyph.view))
-        demand('leader', index, (sentence) => /lead/.test(sentence) && names(sentence, glyph.leaders[0]));
+        demand(
+          'leader',
+          index,
+          (sentence) =>
+            (/lead/.test(sentence) && names(sentence, glyph.leaders[0])) ||
+            // Leaders that take turns change with each slot that is summed up.
+            (glyph.view === 0 && listPassedSlots(sentence).includes(glyph.slot - 1)),
+        );
       led = glyph;
     }
+    const isLiar = run.recording.log.standingAt(index + 1).faults.lied.includes(replica);
+    const isCopied = effects.some(({ kind }) => kind === 'restore') && event.input.kind === 'message';
+    if (isCopied && !isLiar && !run.assembly.manifest.cluster.work)
+      demand(
+        'state transfer',
+        index,
+        (sentence) => /catch(es)? up/.test(sentence) && names(sentence, replica),
+      );
     const slot = effects.findLast(({ kind }) => kind === 'commit')?.slot ?? 0;
-    if (slot <= decided || run.recording.log.standingAt(index + 1).faults.lied.includes(replica)) continue;
+    if (slot <= decided || isLiar) continue;
     decided = slot;
     const verb = /decide|deliver|commit|execute|finalise|confirm|chosen|back on/;
-    demand('decision', index, (sentence) => verb.test(sentence) && names(sentence, replica));
+    demand(
+      'decision',
+      index,
+      (sentence) =>
+        (verb.test(sentence) && names(sentence, replica)) || listPassedSlots(sentence).includes(slot),
+    );
   }
   // Of the violations in one delivery, a caption tells one. The Verdicts tab lists them all.
   const { spec, viewWord } = run.assembly.manifest;

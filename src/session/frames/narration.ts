@@ -22,6 +22,8 @@ export const FACT_KINDS = [
   'quorum',
   'proposal',
   'stable',
+  'transfer',
+  'checkpoint',
   'answer',
   'step',
   'leader',
@@ -103,6 +105,8 @@ export interface Narration {
   readonly sentences: readonly string[];
   /** The same for the violation that raised the latest alarm, also if that was in an earlier delivery. */
   readonly alarm?: readonly string[];
+  /** Sums up the slots that Deliver has passed over on its way here. */
+  readonly passed?: string;
   /** The sentence of the frame's `line`, with the names of values in place of their hashes. */
   readonly lastEvent?: string;
   /** What the user's act means for a payment that is committed, or for a leader that recovers. */

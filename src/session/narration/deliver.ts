@@ -1,17 +1,28 @@
-/** Deliver and Back in the sandbox. They pass over rounds that hold only resends and waiting. */
+/** Deliver and Back in the sandbox. They pass over resends, waiting, and the deliveries that are no stop. */
 import { limits } from '../limits.ts';
 import type { Arrival } from '../playback/move.ts';
 import { alarmAt, moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { startCursor } from '../run/run-start.ts';
 import { findEndless, hasConsequences } from './consequences.ts';
-import { deliveryEnd, deliveryStart } from './deliveries.ts';
+import { deliveryEnd } from './deliveries.ts';
+import { approachTo } from './stops.ts';
 
 export async function deliver(run: PageRun, from: number, back: boolean): Promise<Arrival> {
   if (back) {
-    const cursor = Math.max(deliveryStart(run, from), Math.min(from, startCursor(run)));
+    const cursor = Math.max(approachTo(run, from).lastStop, Math.min(from, startCursor(run)));
     return { cursor, stopped: null };
   }
+  let arrival = await deliverOnce(run, from);
+  while (arrival.cursor > from && arrival.stopped === null && !approachTo(run, arrival.cursor).isStop) {
+    const next = await deliverOnce(run, arrival.cursor);
+    if (next.cursor === arrival.cursor) break;
+    arrival = next;
+  }
+  return arrival;
+}
+
+async function deliverOnce(run: PageRun, from: number): Promise<Arrival> {
   let [routineUntil, cursor] = [from, from];
   for (let rounds = 0; rounds < 2 * limits.routineRounds; rounds++) {
     const arrival = await nextRound(run, cursor);

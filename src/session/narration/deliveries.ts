@@ -4,10 +4,12 @@
  * depend only on the trace, so Back, a jump and a reload all find the same ones. A long run is read in
  * sections that know little of each other, which limits the cost of any one moment.
  */
-import type { TraceEvent } from '../../core/kernel/trace.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import type { CommandEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Fact } from '../frames/narration.ts';
 import { applyEvent, type Picture } from '../frames/picture.ts';
+import { lastUpTo } from '../history/last-up-to.ts';
 import { receivedMessage } from '../history/taken-in.ts';
 import { limits } from '../limits.ts';
 import { alarmAt } from '../playback/moves.ts';
@@ -20,6 +22,35 @@ import { replyFacts } from './reply-facts.ts';
 
 /** The two sections of each run that were read last. A move may cross from one into the other. */
 const sections = new WeakMap<PageRun, readonly Section[]>();
+
+export interface Delivery {
+  readonly start: number;
+  readonly end: number;
+  readonly facts: readonly Fact[];
+  /** True if the user has acted in it. */
+  readonly hasAct: boolean;
+  /** True if its section ends with it, or the user has paused after it to do more than pay. */
+  readonly isBeforeBreak: boolean;
+}
+
+/** The deliveries before a cursor, as far back as its section goes. The last one ends at the cursor. */
+export function deliveriesBefore(run: PageRun, cursor: number): readonly Delivery[] {
+  const { ends, facts, acts, limit } = sectionOf(run, cursor - 1);
+  const starts = ends.filter((end) => end < cursor);
+  const past = facts.filter(({ event }) => event < cursor);
+  const factsByPlace = groupBy(past, ({ event }) => lastUpTo(starts, (start) => start, event));
+  return starts.map((start, place) => {
+    const end = starts[place + 1] ?? cursor;
+    const isLast = end >= limit && end === ends.at(-1);
+    return {
+      start,
+      end,
+      facts: factsByPlace.get(place) ?? [],
+      hasAct: acts.has(start),
+      isBeforeBreak: isLast || (acts.get(end) ?? 'submit') !== 'submit',
+    };
+  });
+}
 
 /** The cursor at which the delivery began that leads to this cursor. */
 export function deliveryStart(run: PageRun, cursor: number): number {
@@ -69,12 +100,14 @@ class Section {
   readonly facts: Fact[] = [];
   /** Its start, and then the cursors at which deliveries end. */
   readonly ends: number[];
+  /** What the user has done, by the index of its event. */
+  readonly acts = new Map<number, string>();
+  /** It ends before the first instant that begins at this index or later. */
+  readonly limit: number;
   private readonly run: PageRun;
   private readonly reader: FactReader;
   /** Absent unless the user has dropped or delayed a message. */
   private readonly repairs: RepairReader | undefined;
-  /** It ends before the first instant that begins at this index or later. */
-  private readonly limit: number;
   /** The picture before the next event. It tells a round which messages are in flight. */
   private readonly picture: Picture;
   private next: number;
@@ -107,6 +140,7 @@ class Section {
   }
 
   private add(event: TraceEvent): void {
+    if (event.kind === 'command' && this.isAct(event)) this.acts.set(event.index, event.command.do);
     const isRoundOver = this.round?.isOverBefore(event) ?? false;
     const isComplete = isRoundOver && (this.open.hasNews || ++this.open.rounds >= limits.routineRounds);
     const ends = isComplete || this.isInterruptedBefore(event);
@@ -147,11 +181,13 @@ class Section {
     const { run, last } = this;
     if (last === undefined) return false;
     if (event.at > last.at && (last.at === 0 || this.open.hasEssential)) return true;
-    // An action of the user is a delivery of its own, except for a choice, which is part of the liar's step.
-    const isAction = (candidate: TraceEvent): boolean =>
-      candidate.kind === 'command' &&
-      candidate.command.do !== 'choose' &&
-      run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === candidate.at);
-    return isAction(last) !== isAction(event) || alarmAt(run, last.index) !== null;
+    // An action of the user is a delivery of its own.
+    return this.acts.has(last.index) !== this.acts.has(event.index) || alarmAt(run, last.index) !== null;
+  }
+
+  /** A choice does not count, because it is part of the liar's step. */
+  private isAct({ command, at }: CommandEvent): boolean {
+    const { interventions } = this.run.session;
+    return command.do !== 'choose' && interventions.some(({ atMs }) => toMicroseconds(atMs) === at);
   }
 }

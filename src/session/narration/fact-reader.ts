@@ -37,6 +37,7 @@ export class FactReader {
   private readonly slots: RoutineSlots | undefined;
   private view: FirstView;
   private decidedSlot = 0;
+  private checkpointSlot = 0;
   /** The time of the last timeout that was news. */
   private timedOutAt = Number.NEGATIVE_INFINITY;
 
@@ -122,6 +123,12 @@ export class FactReader {
         if (slot <= this.decidedSlot) return weight;
         this.decidedSlot = slot;
         return 'essential';
+      case 'checkpoint':
+        if (slot <= this.checkpointSlot) return weight;
+        this.checkpointSlot = slot;
+        return 'essential';
+      case 'transfer':
+        return ifNew(`${kind} ${who} ${slot}`);
       case 'answer':
         this.seen.clear();
         return weight;

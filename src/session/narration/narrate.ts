@@ -35,6 +35,7 @@ import {
   unstableWords,
   waitingWords,
 } from './sentences/causes.ts';
+import { listConcurrent } from './sentences/concurrent.ts';
 import { failedElectionWords, tellSplitVote } from './sentences/elections.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
 import { falseVoteCause, tellFalseVote } from './sentences/false-votes.ts';
@@ -49,6 +50,7 @@ import { carriedPaymentWords, dividedVotesWords } from './sentences/graph.ts';
 import { alreadyDecidedWords, keptValueWords } from './sentences/kept-value.ts';
 import { lastEventWords } from './sentences/last-event.ts';
 import { lieCause, tellFailedLie } from './sentences/lies.ts';
+import { caughtUpWords, filledGapWords, missedCheckpointWords, passedWords } from './sentences/log.ts';
 import { returnedPaymentWords } from './sentences/lost-payments.ts';
 import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
 import { formerLeaderWords } from './sentences/recovery.ts';
@@ -62,6 +64,7 @@ import {
   unfollowedWords,
 } from './sentences/timeouts.ts';
 import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
+import { approachTo } from './stops.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
@@ -83,8 +86,10 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const consequence = formerLeaderWords(telling) || (top && survivingCommitWords(top, telling));
   const request = chooseRequest(told.facts, frame, telling.start);
   const repairs = repairsInFlight(telling.earlier, frame);
+  const passed = frame.viewer === undefined && passedWords(approachTo(run, frame.cursor).passed);
   return {
     ...told,
+    ...(passed && { passed }),
     ...(repairs && { repairs }),
     ...(request && { request }),
     ...(consequence && { consequence }),
@@ -164,8 +169,14 @@ function tell(top: Fact, telling: Telling): Narration {
     const isFull =
       sentences.length >= ROOM.sentences || [...sentences, sentence].join(' ').length > ROOM.characters;
     if (isFull && !isEssential) return;
+    // Concurrent slots share a sentence, which the outcome of a fault may have extended.
+    const isShared =
+      isFact &&
+      listConcurrent(said, ranked).some(
+        (fact) => facts.includes(fact) && factWords(fact, telling) === sentence,
+      );
     if (isFact) facts.push(said);
-    if (!sentences.includes(sentence)) sentences.push(sentence);
+    if (!isShared && !sentences.includes(sentence)) sentences.push(sentence);
   };
   // A new lie may begin in the delivery that decides an earlier one.
   const ending = (top.kind === 'equivocation' && ranked.find(({ kind }) => kind === 'decision')) || top;
@@ -202,6 +213,8 @@ function tell(top: Fact, telling: Telling): Narration {
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
   add(repeatedPaymentWords(facts, telling), true);
   add(carriedPaymentWords(telling), true);
+  add(filledGapWords(top, telling), true);
+  add(caughtUpWords(telling), true);
   for (const sentence of passedSlotsWords(telling)) add(sentence, true);
   add(unstableWords(telling), top.kind === 'timeout');
   if (top.kind === 'timeout') add(loneTimeoutWords(telling), true);
@@ -213,6 +226,7 @@ function tell(top: Fact, telling: Telling): Narration {
   for (const cause of listCauses(top, telling))
     if (headline === 1 && sentences.length === essential) add(cause);
   sentences.splice(headline, 0, ...sentences.splice(essential));
+  add(missedCheckpointWords(telling), true);
   if (['quorum', 'decision', 'answer'].includes(top.kind)) add(unfollowedWords(telling));
   add(minorityWords(top, telling));
   if (outcome === undefined) add(findExplainedRefusal(top, telling));
@@ -284,7 +298,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
   return [
     refusedPaymentWords(top, telling),
-    ['refusal', 'gap'].includes(top.kind) && factCause(top, telling),
+    ['refusal', 'gap', 'checkpoint', 'transfer', 'restored'].includes(top.kind) && factCause(top, telling),
     first('gap'),
     first('equivocation', 'lie', 'refusal'),
     (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),

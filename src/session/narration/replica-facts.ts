@@ -119,7 +119,7 @@ function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly S
   const { input } = event;
   return citesOf(event).flatMap((cite) => {
     const { kind, says } = narrationOf(manifest, cite.rule, cite.because) ?? {};
-    if (kind === undefined || kind === 'decision') return [];
+    if (kind === undefined || kind === 'decision' || kind === 'restored') return [];
     const received = input.kind === 'message' ? [cachedSummary(input.envelope.message, manifest)] : [];
     const about = [...sendings.map(({ message }) => message), ...received].find(
       (message) => isOrdering(manifest, message) && message.slot === (cite.because.slot ?? message.slot),
@@ -150,17 +150,20 @@ function sendsItself(manifest: Manifest, { effects }: ReplicaEvent, cite: Cite):
 }
 
 function stateFacts(manifest: Manifest, event: ReplicaEvent): readonly Found[] {
+  const ruleFor = (kind: RuleNarration['kind']): Partial<Found> => {
+    const cite = citesOf(event).findLast(({ rule }) => narrationOf(manifest, rule)?.kind === kind);
+    return ruleOf(manifest, event, cite);
+  };
   const restored = event.effects.flatMap((effect): readonly Found[] =>
     effect.kind === 'restore' && event.input.kind === 'message' && !manifest.cluster.work
-      ? [{ kind: 'restored', slot: effect.slot }]
+      ? [{ kind: 'restored', weight: 'essential', slot: effect.slot, ...ruleFor('restored') }]
       : [],
   );
   const commits = event.effects.filter((effect) => effect.kind === 'commit');
   const slot = commits.at(-1)?.slot;
   if (slot === undefined) return restored;
-  const cite = citesOf(event).findLast(({ rule }) => narrationOf(manifest, rule)?.kind === 'decision');
   const values = commits.map(({ digest }) => digest);
-  return [...restored, { kind: 'decision', slot, values, ...ruleOf(manifest, event, cite) }];
+  return [...restored, { kind: 'decision', slot, values, ...ruleFor('decision') }];
 }
 
 /** A rule decides a slot, but an earlier one is still open, so nothing is executed. */

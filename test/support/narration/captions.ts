@@ -12,6 +12,7 @@ import { checkClients, isAboutReplies } from './clients.ts';
 import { judgeConsequences } from './consequences.ts';
 import type { Knowledge } from './knowledge.ts';
 import { judgeLeaders } from './leaders.ts';
+import { judgeLog, separateSlots } from './log.ts';
 import { judgeOutcomes } from './outcomes.ts';
 import { GROUP, IN_SLOT, readGroup, splitSentences, VALUES } from './reading.ts';
 import { judgeRemarks } from './remarks.ts';
@@ -27,6 +28,8 @@ export interface Delivery {
   readonly frame: Frame;
   /** The narrator's sentences, with marks around the names of values. */
   readonly sentences: readonly string[];
+  /** True while the check is about one slot of a sentence that several share. */
+  readonly isOneOfSeveral?: boolean;
   readonly steps: readonly Step[];
   /** All steps up to the end of this delivery. */
   readonly past: readonly Step[];
@@ -47,7 +50,8 @@ export function deliveryOf(
 ): Delivery {
   const past = all.filter(({ index }) => index < to);
   const steps = past.filter(({ index }) => index >= from);
-  const sentences = splitSentences(frame.narration?.sentences ?? []);
+  const { sentences: told = [], passed = '' } = frame.narration ?? {};
+  const sentences = splitSentences([...told, passed]);
   return {
     run,
     from,
@@ -60,14 +64,15 @@ export function deliveryOf(
   };
 }
 
-export function checkCaption(delivery: Delivery, audit: Audit): void {
-  const { run, frame, sentences } = delivery;
+export function checkCaption(whole: Delivery, audit: Audit): void {
+  const { run, frame, sentences } = whole;
   /** By the words of a rule: the replicas that its latest headline named. */
   const subjects = new Map<object, readonly ReplicaId[]>();
   let previous: readonly ReplicaId[] = [];
   audit.count('captions');
-  checkClients(delivery, audit);
-  for (const sentence of sentences) {
+  checkClients(whole, audit);
+  for (const sentence of sentences.flatMap(separateSlots)) {
+    const delivery = { ...whole, isOneOfSeveral: !sentences.includes(sentence) };
     if (isAboutReplies(sentence)) continue;
     const where = `@${frame.cursor} “${sentence}” in “${sentences.join(' ')}”`;
     const readings = recognise(sentence, run.assembly.manifest).filter(
@@ -81,6 +86,7 @@ export function checkCaption(delivery: Delivery, audit: Audit): void {
       ...(isSpokenOfSubject(sentence) ? judgeVerbs(sentence, subject, delivery) : []),
       ...judgeOutcomes(sentence, subject, delivery),
       ...judgeConsequences(sentence, subject, delivery),
+      ...judgeLog(sentence, delivery),
       ...judgeRemarks(sentence, delivery),
       ...judgeLeaders(sentence, delivery).map((isTrue) => ({ name: 'leader', isTrue })),
     ];

@@ -136,10 +136,12 @@ function fits(blank: string, words: string, cite: Cite, step: Step, delivery: De
 }
 
 /** A rule that cites no value speaks of what its step decides, or else sends or receives for its slot. */
-function isValueOfStep(words: string, cite: Cite, step: Step, { frame, run }: Delivery): boolean {
+function isValueOfStep(words: string, cite: Cite, step: Step, delivery: Delivery): boolean {
+  const { frame, run, isOneOfSeveral } = delivery;
   if (rowOf(run.assembly.manifest, cite).kind === 'decision') {
-    const decided = step.commits.map(({ digest }) => digest);
-    return areValues(words, decided, frame, run);
+    const meant = step.commits.filter(({ slot }) => !isOneOfSeveral || words.endsWith(` slot ${slot}`));
+    const decided = meant.map(({ digest }) => digest);
+    return meant.length > 0 && areValues(words, decided, frame, run);
   }
   if (cite.kind === 'refuse') {
     const refused = run.assembly.manifest.summary(cite.kept ?? step.received.envelope.message);

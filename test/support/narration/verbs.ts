@@ -120,8 +120,12 @@ function proposes(words: Words, steps: readonly Step[], delivery: Delivery): boo
   return reaches(copies, words, delivery) || inside.length > 0;
 }
 
-function decides(words: Words, steps: readonly Step[], { frame, run }: Delivery): boolean {
-  return steps.some(({ commits }) => {
+function decides(words: Words, steps: readonly Step[], delivery: Delivery): boolean {
+  const { frame, run, isOneOfSeveral } = delivery;
+  const decisions = steps.flatMap(({ commits }) =>
+    isOneOfSeveral ? commits.map((one) => [one]) : [commits],
+  );
+  return decisions.some((commits) => {
     const digests = commits.map(({ digest }) => digest);
     return commits.length > 0 && areValues(words.value, digests, frame, run) && isAt(commits.at(-1), words);
   });

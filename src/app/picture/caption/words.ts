@@ -13,6 +13,7 @@ import {
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import type { Fact } from '../../../session/frames/narration.ts';
 import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
@@ -44,14 +45,19 @@ export function captionWords(said: CaptionContent, frame: Frame, info: RunInfo):
 
 /** The same with marks around the names of values. */
 export function markedWords(said: CaptionContent, frame: Frame, info: RunInfo): CaptionWords {
-  const [headline = '', ...rest] = captionSentences(said, frame, info).filter((sentence) => sentence !== '');
+  const isPrepared = said.kind === 'own' || said.kind === 'conclusion';
+  const passed = isPrepared ? '' : (frame.narration?.passed ?? '');
+  const sentences = [...captionSentences(said, frame, info), passed];
+  const [headline = '', ...rest] = sentences.filter((sentence) => sentence !== '');
   return { headline, rest: rest.join(' ') };
 }
 
 function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): readonly string[] {
   const narrated = frame.narration?.sentences ?? [];
-  // A key event is told even if the run ends with it.
-  const keyEvent = frame.narration?.facts.some(({ isKey }) => isKey) ? narrated : [];
+  // A key event, a checkpoint or a state transfer is told even if the run ends with it.
+  const isKept = ({ isKey, kind, weight }: Fact): boolean =>
+    isKey === true || ((kind === 'checkpoint' || kind === 'restored') && weight === 'essential');
+  const keyEvent = frame.narration?.facts.some(isKept) ? narrated : [];
   const isEnd = said.kind === 'done' || (said.kind === 'rests' && said.act === null);
   if (isEnd && frame.narration?.facts[0]?.kind === 'replies')
     return [...narrated, frame.corruption?.outlook ?? ''];

@@ -7,8 +7,21 @@
  * that made the rule fire, and `{lockedOn}` is the value of the replica's lock.
  */
 export interface RuleNarration {
-  /** What kind of change the rule makes. The narrator ranks changes by their kind. */
-  readonly kind: 'decision' | 'takeover' | 'timeout' | 'quorum' | 'proposal' | 'step';
+  /**
+   * What kind of change the rule makes. The narrator ranks changes by their kind. `checkpoint`: a saved state
+   * replaces the log up to the rule's `slot`. `transfer`: a replica asks for such a state. `restored`: it
+   * takes that state over.
+   */
+  readonly kind:
+    | 'decision'
+    | 'takeover'
+    | 'restored'
+    | 'timeout'
+    | 'quorum'
+    | 'proposal'
+    | 'transfer'
+    | 'checkpoint'
+    | 'step';
   /** The headline: "{who} {has|have} a quorum for {value}." */
   readonly says: string;
   /** The cause or the consequence, which is said if there is room. */
@@ -17,6 +30,8 @@ export interface RuleNarration {
   readonly whyMisled?: string;
   /** For a timeout, in all its cases: why it moves nobody else while at most f replicas have had it. */
   readonly whyAlone?: string;
+  /** For a checkpoint: what it means for the replicas, `{who}`, that a fault has kept behind it. */
+  readonly whoMisses?: string;
   /** True for one of the few events that the protocol exists for. It is always told, and comes first. */
   readonly isKey?: true;
   /** Other words for a special case of the rule. The rule names the case in its blank `case`. */

@@ -86,6 +86,11 @@ export const learningRules = {
         'deleted slot gets the snapshot instead, and takes that state.',
     },
     sentence: 'R{self} keeps the state after slot {slot}, and deletes the slots before its last snapshot.',
+    caption: {
+      kind: 'checkpoint',
+      says: '{who} {takes|take} a snapshot of the state after slot {slot}.',
+      why: 'A snapshot replaces old slots, so the log does not grow for ever.',
+    },
     refusals: {
       deleted: 'slot {slot} is chosen and deleted here, so this replica answers with its state',
       'too-far': 'slot {slot} lies too far ahead',
@@ -96,6 +101,11 @@ export const learningRules = {
     source,
     line: 'snapshot',
     sentence: 'R{self} lacks slots that R{from} has deleted, and takes the state after slot {slot}.',
+    caption: {
+      kind: 'restored',
+      says: '{who} {catches|catch} up by installing the snapshot of slot {slot} from R{from}.',
+      why: 'R{from} has deleted the missing slots, so it has sent its state instead.',
+    },
     refusals: { 'bad-snapshot': 'it is not a state of the ledger' },
   },
 } as const satisfies Readonly<Record<string, RuleRow>>;

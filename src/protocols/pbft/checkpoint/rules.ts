@@ -54,9 +54,10 @@ export const checkpointRules = {
       '{signers} signed the same state of slot {slot}, so this checkpoint is stable. R{self} drops its log ' +
       'up to there: h = {low}, H = {high}.',
     caption: {
-      kind: 'step',
+      kind: 'checkpoint',
       says: 'The checkpoint at slot {slot} is now stable at {who}.',
       why: '{signers} signed the same state hash, so the log up to there can be deleted.',
+      whoMisses: '{who} {is|are} behind, and {misses|miss} this checkpoint.',
     },
     bugs: {
       'stable-alone': {
@@ -103,12 +104,22 @@ export const checkpointRules = {
       waitsFor: ['state'],
     },
     sentence: 'R{self} lacks the certified state of slot {slot} and asks R{to} for it.',
+    caption: {
+      kind: 'transfer',
+      says: '{who} {lacks|lack} the state of the checkpoint at slot {slot}, and {asks|ask} R{to} for it.',
+      why: 'A quorum has signed that state, and may have deleted the log that led to it.',
+    },
   },
   'send-state': {
     title: 'send the state',
     source: checkpoints,
     line: 'fetch-state',
     sentence: 'R{self} sends R{to} its state of slot {slot}.',
+    caption: {
+      kind: 'step',
+      says: '{who} {sends|send} R{to} the state of the checkpoint at slot {slot}.',
+      why: 'One sender is enough, because the state must have the hash that a quorum has signed.',
+    },
     refusals: { 'unknown-state': 'the state of slot {slot} is not here' },
   },
   restored: {

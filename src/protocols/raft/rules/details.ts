@@ -50,12 +50,22 @@ export const detailRules = {
         'leader has deleted, I take its snapshot.',
     },
     sentence: 'R{self} keeps the state after slot {slot}, and deletes the log before its last snapshot.',
+    caption: {
+      kind: 'checkpoint',
+      says: '{who} {takes|take} a snapshot of the state after slot {slot}.',
+      why: 'A snapshot replaces old entries, so the log does not grow for ever.',
+    },
   },
   install: {
     title: 'install snapshot',
     source: `${paper}, §7`,
     line: 'snapshot',
     sentence: 'R{self} lacks entries that R{from} has deleted, and takes the state after slot {slot}.',
+    caption: {
+      kind: 'restored',
+      says: '{who} {catches|catch} up by installing the snapshot of slot {slot} from R{from}.',
+      why: 'R{from} has deleted the missing entries, so it has sent its state instead.',
+    },
     refusals: { 'bad-snapshot': 'it is not a state of the ledger' },
   },
   'change-waits': {

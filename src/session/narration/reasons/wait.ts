@@ -179,6 +179,8 @@ function findCause(
     if (behaviour === 'silent' || behaviour === 'scripted') return 'withheld';
     return isCut ? 'cut' : 'unsent';
   }
+  // The sender is no longer out of reach once the link is mended.
+  if (sent.lost === 'cut' && !isCut) return 'lost';
   if (sent.lost !== null) return LOSS_CAUSES[sent.lost];
   const id = envelopeId(sent);
   const flight = flightsById(frame).get(id);

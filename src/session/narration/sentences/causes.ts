@@ -54,6 +54,8 @@ export function factCause(fact: Fact, telling: Telling): string {
         fact.who,
         `Slots are executed in order, and {it is|they are} still waiting for slot ${because.open}.`,
       );
+    case 'restored':
+      return about(fact.who, 'So {it need|they need} not execute the slots up to there.');
     case 'stable':
       return `Every message now arrives within ${inMs(run.assembly.plan.network.gst?.delta ?? 0)}.`;
     case 'request':

@@ -5,7 +5,7 @@ import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { joinWithAnd, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
 import { INVENTED } from '../../choices/invented.ts';
-import type { Frame } from '../../frames/frame.ts';
+import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact, Narration } from '../../frames/narration.ts';
 import { explainEvent } from '../../frames/text/explain.ts';
 import { blockNameIn } from '../../history/block-names.ts';
@@ -14,6 +14,7 @@ import { repairWords } from '../repairs/words.ts';
 import { isOrdering, narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
+import { listConcurrent, listSlots, nameSlots } from './concurrent.ts';
 import { replyWords } from './replies.ts';
 
 /** What the sentences of one moment are made from. */
@@ -48,6 +49,8 @@ const LOSSES: Readonly<Record<string, string>> = {
 
 /** A sentence names at most this many values. */
 const VALUES_NAMED = 3;
+/** A sentence about concurrent slots names the values of at most this many. */
+const SLOTS_NAMED = 6;
 
 export function factWords(fact: Fact, telling: Telling): string {
   const own = narrationOf(telling.run.assembly.manifest, fact.code, fact.because)?.says;
@@ -56,11 +59,43 @@ export function factWords(fact: Fact, telling: Telling): string {
   // One sentence tells who leads and what it proposes.
   const leader = fact.kind === 'proposal' && own === undefined && telling.ranked.find(isLeader);
   if (leader) return factWords(leader, telling);
+  const shared = concurrentWords(fact, own, telling);
+  if (shared) return shared;
   const sentence = own ?? generalWords(fact, telling);
   return fillFact(sentence.replace('{value}', `{value}${inSlot(fact, telling)}`), fact, telling);
 }
 
-function hasSlots({ task, board }: Frame): boolean {
+/**
+ * One sentence for all slots that take the step of this fact. Empty if it is the only one.
+ * @param own the protocol's words for the step
+ */
+function concurrentWords(fact: Fact, own: string | undefined, telling: Telling): string {
+  const { frame, ranked } = telling;
+  const facts = hasSlots(frame) && frame.viewer === undefined ? listConcurrent(fact, ranked) : [];
+  const last = facts.at(-1);
+  if (last === undefined || facts.length < 2) return '';
+  // Such a step includes the earlier ones.
+  if (own?.includes('up to slot {slot}')) return fillFact(own, last, telling);
+  const slots = facts.flatMap(listSlots);
+  const names = slots.map(({ value }) => valueNames([value], telling));
+  const values =
+    names.length > SLOTS_NAMED ? `${names[0]} and ${names.length - 1} more values` : joinWithAnd(names);
+  const place = nameSlots(slots.map(({ slot }) => slot));
+  const general: Partial<Record<Fact['kind'], string>> = {
+    proposal: `{who} {proposes|propose} {value} for slot {slot}${receiverWords(fact, frame)}.`,
+    decision: '{who} {decides|decide} {value}.',
+    gap: '{who} {has|have} committed {value}, but cannot execute them yet.',
+  };
+  const sentence = own ?? general[fact.kind] ?? '';
+  const shared = sentence
+    .replace('{value} for slot {slot}', `${values} for ${place}`)
+    .replace('{value}', `${values} in ${place}`);
+  // Any other blank may differ from slot to slot.
+  const isShared = shared !== sentence && !/\{(?!who\})[\w:]+\}/.test(shared);
+  return isShared ? fillFact(shared, fact, telling) : '';
+}
+
+export function hasSlots({ task, board }: Frame): boolean {
   return !task && !(board && 'blocks' in board);
 }
 
@@ -212,6 +247,8 @@ function generalWords(fact: Fact, telling: Telling): string {
         replyWords(fact, frame)[0] ??
         `${client} has ${isPerson ? 'an' : 'its'} answer from ${groupName(others)}.`
       );
+    case 'transfer':
+    case 'checkpoint':
     case 'step':
     case 'sent':
       return type === 'REQUEST'
@@ -312,11 +349,11 @@ export function versionWords(
 }
 
 /** "A for slot 1", with the receivers unless all others get it. */
-function proposalWords({ message, others = [] }: Fact, telling: Telling, knownSlot?: number): string {
-  const { replicas } = telling.frame;
+function proposalWords(fact: Fact, telling: Telling, knownSlot?: number): string {
+  const { message } = fact;
   const slot =
     hasSlots(telling.frame) && message?.slot && message.slot !== knownSlot ? ` for slot ${message.slot}` : '';
-  const to = others.length < replicas.length - 1 ? ` to ${groupName(others)}` : '';
+  const to = receiverWords(fact, telling.frame);
   const digests = message?.digest ? [message.digest] : [];
   if (!message?.hollow || telling.frame.board?.kind !== 'tree')
     return `${valueNames(digests, telling)}${slot}${to}`;
@@ -324,9 +361,14 @@ function proposalWords({ message, others = [] }: Fact, telling: Telling, knownSl
   return `${name === null ? 'an empty block' : `the empty ${name}`}${slot}${to}`;
 }
 
-function leaderWords({ who, view, slot, isPending, weight }: Fact, telling: Telling): string {
+function receiverWords({ others = [] }: Fact, { replicas }: Frame): string {
+  return others.length < replicas.length - 1 ? ` to ${groupName(others)}` : '';
+}
+
+function leaderWords(fact: Fact, telling: Telling): string {
+  const { who, view, slot, isPending, weight } = fact;
   const { run, frame, ranked } = telling;
-  const own = ranked.filter((fact) => `${fact.who}` === `${who}`);
+  const own = ranked.filter((other) => `${other.who}` === `${who}`);
   const takeover = own.find(({ kind }) => kind === 'takeover');
   if (takeover) return factWords(takeover, telling);
   const place = slot && view === 0 ? `slot ${slot}` : `${run.assembly.manifest.viewWord ?? 'view'} ${view}`;
@@ -338,16 +380,38 @@ function leaderWords({ who, view, slot, isPending, weight }: Fact, telling: Tell
   if (proposal && !hasTwoBlocks)
     return `${leads} and {proposes|propose} ${proposalWords(proposal, telling, slot)}.`;
   const isDown = who.every((id) => frame.replicas[Number(id)]?.status === 'crashed');
-  return isDown ? `${leads}, but {it is|they are} down.` : `${leads}.`;
+  if (isDown) return `${leads}, but {it is|they are} down.`;
+  const ahead = isPending ? [] : listAheadOfLeader(fact, frame);
+  if (ahead.length === 0) return `${leads}.`;
+  return `{who} will lead ${place}, but ${about(ahead, 'so far only {who} {has|have} reached it')}.`;
 }
 
-function lossWords({ message, who, others = [], code = '' }: Fact, { groups }: Frame): string {
+/** The replicas that are in a view before its leader is. The stage gives that leader no crown yet. */
+function listAheadOfLeader({ who, view = 0, slot = 0 }: Fact, { replicas }: Frame): readonly number[] {
+  const leader = replicas[Number(who[0])];
+  if (!leader?.glyph || leader.glyph.leaders.includes(leader.id)) return [];
+  const hasReached = ({ glyph }: ReplicaFrame): boolean => {
+    if (glyph === null) return false;
+    const slotsAhead = slot === 0 ? 0 : glyph.executedSlot + 1 - slot;
+    return (slotsAhead || glyph.view - view) >= 0;
+  };
+  return hasReached(leader) ? [] : replicas.filter(hasReached).map(({ id }) => id);
+}
+
+function lossWords(
+  { message, who, others = [], code = '' }: Fact,
+  { groups, cuts, replicas }: Frame,
+): string {
   // Earlier messages of the same type may have left, so these two name no type.
   if (code === 'overflow')
     return 'The {uplink|uplinks} of {who} {is|are} full, so further messages are lost.';
   if (code === 'unsent') return 'The messages that were still in the {uplink|uplinks} of {who} are lost.';
   const type = message?.type === 'REQUEST' ? 'request' : (message?.type ?? '');
   const what = `The {${type}|${pluralOf(type)}} from {who}`;
+  const isHealed = code === 'cut' && !cuts.some(([from, to]) => who.includes(from) && others.includes(to));
+  if (isHealed) return `${what} {was|were} lost before the network healed.`;
+  if (code === 'crashed' && others.every((id) => replicas[Number(id)]?.status === 'up'))
+    return `${about(others, '{who} {was|were} down, so {it|they} missed')} t${what.slice(1)}.`;
   const isPartition = code === 'cut' && groups.length > 1;
   const why = isPartition ? 'of the partition' : about(others, LOSSES[code] ?? code);
   if (who.length > 1 && code !== 'crashed')

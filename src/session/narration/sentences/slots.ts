@@ -1,8 +1,9 @@
 /** Sums up the slots of a clock that one Deliver has passed over. */
-import { formatCount, joinWithAnd, plural } from '../../../core/text/names.ts';
+import { formatCount } from '../../../core/text/names.ts';
 import type { BoardBlock } from '../../frames/board.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { about } from '../text/replicas.ts';
+import { nameSlots } from './concurrent.ts';
 import type { Telling } from './facts.ts';
 
 /** The index of the first event in the latest slot of these facts. 0 if the protocol has no such slots. */
@@ -25,12 +26,7 @@ export function passedSlotsWords(telling: Telling): readonly string[] {
   const added = filled === 1 ? 'an empty block' : formatCount(filled, 'empty block');
   const gaps = missed.length === 0 ? '' : `, and ${nameSlots(missed)} got none`;
   const summary = filled > 0 ? `added only ${added}${gaps}` : 'got no block';
-  const range = slots.length > 2 ? `slots ${slots[0]} to ${slots.at(-1)}` : nameSlots(slots);
-  return [`Before that, ${range} ${summary}.`, splitHeadsWords(blocks)].filter(Boolean);
-}
-
-function nameSlots(slots: readonly number[]): string {
-  return `${plural(slots.length, 'slot')} ${joinWithAnd(slots.map(String))}`;
+  return [`Before that, ${nameSlots(slots)} ${summary}.`, splitHeadsWords(blocks)].filter(Boolean);
 }
 
 /** Empty unless honest validators follow different branches. */

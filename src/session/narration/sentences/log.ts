@@ -1,0 +1,76 @@
+/**
+ * Tells the life of a log: the slots that Deliver passes, a filled gap, and who falls behind or catches up.
+ */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { plural } from '../../../core/text/names.ts';
+import type { Fact } from '../../frames/narration.ts';
+import type { Delivery } from '../deliveries.ts';
+import { narrationOf } from '../replica-facts.ts';
+import { about, isAbsent } from '../text/replicas.ts';
+import { listSlots, nameSlots } from './concurrent.ts';
+import { hasSlots, letterOf, type Telling } from './facts.ts';
+
+/** Empty unless a slot was committed in these deliveries. */
+export function passedWords(passed: readonly Delivery[]): string {
+  const decisions = passed
+    .flatMap(({ facts }) => facts)
+    .filter(({ kind, weight }) => kind === 'decision' && weight === 'essential');
+  const slots = [...new Set(decisions.flatMap(listSlots).map(({ slot }) => slot))];
+  if (slots.length === 0) return '';
+  return `Before that, ${nameSlots(slots)} ${plural(slots.length, 'was', 'were')} committed as usual.`;
+}
+
+/** Empty unless the fact executes a no-op that has held up a later slot. */
+export function filledGapWords(fact: Fact, telling: Telling): string {
+  if (fact.kind !== 'decision' || !hasSlots(telling.frame) || telling.frame.viewer !== undefined) return '';
+  const wasGap = (slot: number): boolean =>
+    telling.earlier.some(({ kind, because }) => kind === 'gap' && because?.open === slot);
+  const filled = listSlots(fact).find(({ slot, value }) => letterOf(value, telling) === null && wasGap(slot));
+  return filled ? `A no-op has filled the gap in slot ${filled.slot}, so the log can go on.` : '';
+}
+
+/** Empty unless a fault has kept a replica behind a new checkpoint. */
+export function missedCheckpointWords(telling: Telling): string {
+  const { run, frame, ranked } = telling;
+  const checkpoint = ranked.find(({ kind, weight }) => kind === 'checkpoint' && weight === 'essential');
+  if (checkpoint === undefined || frame.viewer !== undefined) return '';
+  const who = frame.replicas
+    .filter(({ behaviour }) => behaviour === 'honest')
+    .filter(({ glyph, onDisk }) => ((glyph ?? onDisk)?.executedSlot ?? 0) < (checkpoint.slot ?? 0))
+    .filter((replica) => isAbsent(replica) || wasKeptOut(replica.id, frame.cursor, telling))
+    .map(({ id }) => id);
+  const { whoMisses = '' } = narrationOf(run.assembly.manifest, checkpoint.code) ?? {};
+  return who.length === 0 ? '' : about(who, whoMisses);
+}
+
+/** Empty unless a replica that was down or cut off has just executed all that the others have. */
+export function caughtUpWords(telling: Telling): string {
+  const { frame, earlier, start } = telling;
+  if (!hasSlots(frame) || frame.viewer !== undefined) return '';
+  const furthest = Math.max(...frame.replicas.map(({ glyph }) => glyph?.executedSlot ?? 0));
+  const current = earlier.filter(({ event }) => event >= start);
+  const lastDecision = earlier.findLast(({ kind, event }) => kind === 'decision' && event < start);
+  if (lastDecision === undefined) return '';
+  const executesMissed = (id: ReplicaId): boolean => {
+    const decisions = current.filter(({ kind, who }) => kind === 'decision' && who.includes(id));
+    const values = decisions.flatMap((decision) => decision.values ?? []);
+    return earlier.some((fact) => isLossOf(id, fact) && values.includes(fact.message?.digest ?? ''));
+  };
+  const who = frame.replicas
+    .filter(({ id, glyph }) => glyph?.executedSlot === furthest && executesMissed(id))
+    .filter(({ id }) => wasKeptOut(id, lastDecision.event + 1, telling))
+    .map(({ id }) => id);
+  return who.length === 0 ? '' : about(who, '{who} {has|have} now caught up with the others.');
+}
+
+/** True if a crash or a cut has cost the replica a message, and it has executed nothing since. */
+function wasKeptOut(id: ReplicaId, cursor: number, { earlier }: Telling): boolean {
+  const isProgress = ({ kind, who }: Fact): boolean =>
+    (kind === 'decision' || kind === 'restored') && who.includes(id);
+  const last = earlier.findLast((fact) => fact.event < cursor && (isLossOf(id, fact) || isProgress(fact)));
+  return last?.kind === 'lost';
+}
+
+function isLossOf(receiver: ReplicaId, { kind, code, others = [] }: Fact): boolean {
+  return kind === 'lost' && (code === 'cut' || code === 'crashed') && others.includes(receiver);
+}
