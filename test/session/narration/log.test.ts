@@ -2,7 +2,14 @@
 import { expect, it } from 'vitest';
 import { DELIVER } from '../../support/app/narrated.ts';
 import { listPassedSlots } from '../../support/narration/log.ts';
-import { auditTold, concurrent, cutOff, deliverAll, openLog, queued } from '../../support/narration/log-runs.ts';
+import {
+  auditTold,
+  concurrent,
+  cutOff,
+  deliverAll,
+  openLog,
+  queued,
+} from '../../support/narration/log-runs.ts';
 
 const headlines = (captions) => captions.map(({ facts }) => facts[0]?.kind);
 const toldKinds = (captions) => captions.flatMap(({ facts }) => facts.map(({ kind }) => kind));

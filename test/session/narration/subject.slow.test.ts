@@ -113,7 +113,8 @@ it('turns the table of a user’s protocol to the slot of the headline', async (
   const { id } = await loadFiles({ 'mine.ts': template });
   const workload = { clients: 3, count: 6 };
   const scenario = { version: 1, id: 'busy', protocol: { id, replicas: 4 }, workload };
-  const { captions } = await narrated(scenario, 20);
+  // Deliver would pass the later slots if the user did not pay in between.
+  const { captions } = await narrated(scenario, 12, true, () => ({ do: 'submit' }));
   const told = captions.map(({ frame }) => frame).filter(({ narration }) => narration?.facts[0]?.slot);
   expect(told.length).toBeGreaterThan(2);
   expect(told.map(({ board }) => board.focus)).toEqual(told.map(({ narration }) => narration.facts[0].slot));

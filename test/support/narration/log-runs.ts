@@ -53,7 +53,8 @@ export async function deliverAll(log: Log, maxPresses = 60) {
 
 export function auditTold({ session, engine }: Log, captions): Audit {
   const audit = new Audit();
-  for (const delivery of readDeliveries({ run: session.run, engine, captions })) checkCaption(delivery, audit);
+  for (const delivery of readDeliveries({ run: session.run, engine, captions }))
+    checkCaption(delivery, audit);
   return audit;
 }
 

@@ -54,12 +54,15 @@ function judgeStep(reason: ShownReason, delivery: Delivery): Claims {
       )
       .flatMap((other) => repeat(other) ?? other.cites)
       .some((effect) => isSameDeed(effect, given));
+  // The steps of the slots that Deliver has passed over count as earlier ones.
+  const isSummedUp = reason.isEarlier && delivery.frame.narration?.passed !== undefined;
   return {
     'the step is the replica’s': true,
     'the replica gave this reason': given !== undefined,
     ...(given && reason.alike.length > 0 && { 'the others did the same': reason.alike.every(didAlike) }),
     ...(delivery.frame.viewer === undefined && {
-      'it says whether the step is an earlier one': reason.isEarlier !== delivery.steps.includes(step),
+      'it says whether the step is an earlier one':
+        reason.isEarlier !== delivery.steps.includes(step) || isSummedUp,
     }),
   };
 }

@@ -75,7 +75,9 @@ function isCause(
     case 'paused':
       return world.status.get(from) === cause;
     case 'cut':
-      return has('cut') || world.isCut(from, to);
+      return world.isCut(from, to);
+    case 'lost':
+      return has('lost') || (has('cut') && !world.isCut(from, to));
     case 'withheld':
       return has('withheld') || (world.lies.get(from) ?? 'honest') !== 'honest';
     case 'delayed':
