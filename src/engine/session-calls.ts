@@ -21,6 +21,7 @@ import { fileService } from '../session/loading/file-service.ts';
 import { localViewService } from '../session/local-view/service.ts';
 import { loopService } from '../session/loop/service.ts';
 import { reasonService } from '../session/narration/reasons/service.ts';
+import { followService } from '../session/narration/service.ts';
 import { outcomeService } from '../session/outcome/service.ts';
 import { previewService } from '../session/preview/service.ts';
 import { questionService } from '../session/questions/service.ts';
@@ -44,6 +45,7 @@ export const sessionServices = [
   insideService,
   majorityService,
   reasonService,
+  followService,
   loopService,
   accountabilityService,
   lieService,

@@ -158,7 +158,7 @@ function SlotChoice() {
       <Arrow act="Previous slot" icon={ChevronLeft} off={slot <= 1} onPress={() => pinSlot(slot - 1)} />
       <Button
         look="quiet"
-        title={named(pinned === null ? `Stay at slot ${slot}` : 'Follow the run again')}
+        title={named(pinned === null ? `Stay at slot ${slot}` : 'Let the slot move on')}
         aria-pressed={pinned !== null}
         onClick={() => pinSlot(pinned === null ? slot : null)}
       >

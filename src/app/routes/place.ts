@@ -5,6 +5,8 @@
  */
 
 import * as v from 'valibot';
+import type { Followed } from '../../session/frames/narration.ts';
+import { followedId, readFollowedId } from '../format/followed.ts';
 import type { Selection } from '../store/state/selection.ts';
 import { isTool, SIDE_VIEWS, type SideView, TOOL_VIEWS, type Tool } from '../store/state/side.ts';
 import { matching } from './route.ts';
@@ -22,6 +24,7 @@ export interface LinkedView {
   readonly drawer: Tool | null;
   /** The replica whose knowledge is shown. */
   readonly seat: number | null;
+  readonly follow: Followed | null;
   /** The second stage: a folded branch or a replica's seat (beside-link.ts). */
   readonly beside: string | null;
   /** The question of a prepared run that is shown with its answer. The first is 1. */
@@ -36,6 +39,7 @@ export const NOWHERE: LinkedView = {
   slot: null,
   drawer: null,
   seat: null,
+  follow: null,
   beside: null,
   question: null,
 };
@@ -44,7 +48,7 @@ const TABS = SIDE_VIEWS.filter((view) => !isTool(view));
 
 /** `at=184&select=R2`; empty for {@link NOWHERE}. */
 export function placeText(place: LinkedView): string {
-  const { at, selection, tab, panels, slot, drawer, seat, beside, question } = place;
+  const { at, selection, tab, panels, slot, drawer, seat, follow, beside, question } = place;
   return [
     at === null ? '' : `at=${at}`,
     selection === null ? '' : `select=${selectionText(selection)}`,
@@ -53,6 +57,7 @@ export function placeText(place: LinkedView): string {
     tab === null ? '' : `tab=${tab}`,
     drawer === null ? '' : `tool=${drawer}`,
     seat === null ? '' : `seat=R${seat}`,
+    follow === null ? '' : `follow=${followedId(follow)}`,
     beside === null ? '' : `beside=${beside}`,
     question === null ? '' : `question=${question}`,
   ]
@@ -74,6 +79,9 @@ const WORDS: Readonly<Record<string, v.GenericSchema<string, Partial<LinkedView>
   tab: word(oneOf(TABS), (tab) => ({ tab })),
   tool: word(oneOf(TOOL_VIEWS), (drawer) => ({ drawer })),
   seat: word(matching(/^R\d{1,3}$/, 'a replica R2'), (text) => ({ seat: Number(text.slice(1)) })),
+  follow: word(matching(/^(R\d{1,3}|c\d{1,3}\.\d{1,9})$/, 'a replica R2 or a payment c1.1'), (text) => ({
+    follow: readFollowedId(text),
+  })),
   beside: word(
     matching(
       /^(\d{1,4}\.[\w-]+|R\d{1,3}|[a-z][a-z0-9-]{0,30})$/,

@@ -57,6 +57,7 @@ export function placeNow(seen: Seen): LinkedView {
     slot: pinnedSlot,
     drawer: isTool(side) ? side : null,
     seat: frame?.viewer ?? null,
+    follow: frame?.followed ?? null,
     beside: null,
     question: seen.question?.hasAnswer ? seen.question.index + 1 : null,
   };

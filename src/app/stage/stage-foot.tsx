@@ -1,11 +1,12 @@
 /** The line below the ring: why the run stopped, links that it has made useful, and what is simplified. */
 
-import { Eye, GitBranch, Info } from 'lucide-react';
+import { Eye, GitBranch, Info, X } from 'lucide-react';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import { formatCount, wholeSentence } from '../../core/text/names.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { stopWords } from '../../session/playback/text/stops.ts';
+import { followedName } from '../format/followed.ts';
 import { ViewLink } from '../parts/view-link.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { selectSubjectReplica } from '../store/state/subject.ts';
@@ -31,6 +32,7 @@ export function StageFoot() {
         {frame.loop && <LoopButton repeats={frame.loop.repeats} />}
         {frame.narration?.repairs && <KeepLosingButton />}
         {frame.corruption && <CorruptionButton />}
+        <Following frame={frame} />
         <GstStatus frame={frame} info={info} />
         <PinnedSlot />
         <Remark frame={frame} />
@@ -45,13 +47,25 @@ export function StageFoot() {
   );
 }
 
+function Following({ frame: { followed } }: { readonly frame: Frame }) {
+  const named = useNamed();
+  const { follow } = useActions();
+  if (followed === undefined) return null;
+  const label = named(`Following ${followedName(followed)}`);
+  return (
+    <Button className="stage-following" aria-label={`${label}: stop`} onClick={() => void follow(null)}>
+      {label} <X size={14} />
+    </Button>
+  );
+}
+
 function PinnedSlot() {
   const named = useNamed();
   const pinned = useUi((state) => state.pinnedSlot);
   const { pinSlot } = useActions();
   if (pinned === null) return null;
   return (
-    <LinkButton onClick={() => pinSlot(null)}>{named(`Slot ${pinned} stays: follow the run`)}</LinkButton>
+    <LinkButton onClick={() => pinSlot(null)}>{named(`Slot ${pinned} stays: let it move on`)}</LinkButton>
   );
 }
 

@@ -28,7 +28,7 @@ import type { Board } from './board.ts';
 import type { CorruptionFrame } from './corruption.ts';
 import type { LiarChoice, ReplyChoice } from './liar-choice.ts';
 import type { LoopFrame } from './loop.ts';
-import type { Narration } from './narration.ts';
+import type { Followed, Narration } from './narration.ts';
 import type { InputTask } from './task.ts';
 
 export interface Frame {
@@ -105,6 +105,8 @@ export interface Frame {
   readonly names?: FrameNames;
   /** What the narrator tells about the delivery that led here. Absent if only the ring is shown. */
   readonly narration?: Narration;
+  /** What the user follows. Absent in a local view. */
+  readonly followed?: Followed;
   /** What the headline is about. The ring, the board and Inside follow it. */
   readonly subject?: StepSubject;
   /** The scenario's own caption for this moment, and the cursor at which it appeared. */

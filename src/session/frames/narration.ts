@@ -1,7 +1,7 @@
 /** What the narrator finds in a trace, as data, and what it tells of that at one moment. */
 import type { MessagePattern } from '../../core/kernel/commands/types.ts';
 import type { Because } from '../../core/kernel/effect.ts';
-import type { ClientId, Digest, Endpoint, Slot, View } from '../../core/kernel/ids.ts';
+import type { ClientId, Digest, Endpoint, ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { ShownReason } from './reason.ts';
 
@@ -97,6 +97,11 @@ export interface Repair {
   /** A standing rule with this pattern loses it, and its later copies. */
   readonly pattern: MessagePattern;
 }
+
+/** The replica or the payment to which captions and Deliver keep. A payment is a request of a client. */
+export type Followed =
+  | { readonly replica: ReplicaId }
+  | { readonly client: ClientId; readonly timestamp: number };
 
 export interface Narration {
   /** The facts that the sentences tell. The first is that of the headline. */

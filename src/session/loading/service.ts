@@ -112,6 +112,7 @@ function initialSession(scenario: Scenario): PageSession {
 async function firstShown(session: OpenSession, at: number): Promise<Moved> {
   const { run } = session;
   session.viewFrom(null);
+  session.followed = null;
   await session.told?.settle(at);
   // A link's cursor beyond the end is not reported here but where links are read.
   return movedTo(session, at, at === run.length ? run.ended : null);

@@ -13,7 +13,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import { runInfo } from '../open/run-info-of.ts';
 
 export function frameAt(
-  { run, view, told, narration, choices, corruption, lastAct, localView }: OpenSession,
+  { run, view, told, narration, choices, corruption, lastAct, localView, followed }: OpenSession,
   cursor: number,
   isNarrated = true,
 ): Frame {
@@ -26,6 +26,7 @@ export function frameAt(
           ...told?.toldAt(frame),
           ...lastAct?.actAt(run, frame),
           ...loopFrameAt(run, cursor),
+          ...(followed && { followed }),
         }
       : requireLocalView(localView).visibleFrame(view, frame);
   const shown = view === null && choices !== null ? choices.withChoices(run, plain) : plain;

@@ -1,4 +1,5 @@
 /** Deliver and Back in the sandbox. They pass over resends, waiting, and the deliveries that are no stop. */
+import type { Followed } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
 import type { Arrival } from '../playback/move.ts';
 import { alarmAt, moveFrom } from '../playback/moves.ts';
@@ -8,13 +9,19 @@ import { findEndless, hasConsequences } from './consequences.ts';
 import { deliveryEnd } from './deliveries.ts';
 import { approachTo } from './stops.ts';
 
-export async function deliver(run: PageRun, from: number, back: boolean): Promise<Arrival> {
+export async function deliver(
+  run: PageRun,
+  from: number,
+  back: boolean,
+  followed?: Followed,
+): Promise<Arrival> {
   if (back) {
-    const cursor = Math.max(approachTo(run, from).lastStop, Math.min(from, startCursor(run)));
+    const cursor = Math.max(approachTo(run, from, followed).lastStop, Math.min(from, startCursor(run)));
     return { cursor, stopped: null };
   }
   let arrival = await deliverOnce(run, from);
-  while (arrival.cursor > from && arrival.stopped === null && !approachTo(run, arrival.cursor).isStop) {
+  while (arrival.cursor > from && arrival.stopped === null) {
+    if (approachTo(run, arrival.cursor, followed).isStop) break;
     const next = await deliverOnce(run, arrival.cursor);
     if (next.cursor === arrival.cursor) break;
     arrival = next;

@@ -12,6 +12,7 @@ import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { withoutOpenChoices } from './before-choice.ts';
 import { deliveryStart, factsBefore } from './deliveries.ts';
+import { withFollowedFirst } from './following.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
 import { isOnItsWay, repairsInFlight } from './repairs/words.ts';
@@ -86,7 +87,8 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const consequence = formerLeaderWords(telling) || (top && survivingCommitWords(top, telling));
   const request = chooseRequest(told.facts, frame, telling.start);
   const repairs = repairsInFlight(telling.earlier, frame);
-  const passed = frame.viewer === undefined && passedWords(approachTo(run, frame.cursor).passed);
+  const passed =
+    frame.viewer === undefined && passedWords(approachTo(run, frame.cursor, frame.followed).passed, telling);
   return {
     ...told,
     ...(passed && { passed }),
@@ -126,7 +128,8 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
     kind === 'replies' && frame.clients.some(({ id, request }) => id === who[0] && request?.balance);
   lasting.sort((a, b) => Number(isBalance(b)) - Number(isBalance(a)));
   const ranked = withoutOpenChoices(rankFacts(lasting, run.assembly.manifest, absent, earlier), frame);
-  return { run, frame, start, ranked, earlier };
+  const { followed } = frame;
+  return { run, frame, start, ranked: followed ? withFollowedFirst(ranked, followed, run) : ranked, earlier };
 }
 
 /** A lie may bring its own payments. They are sent with the user's act, and are no news after it. */

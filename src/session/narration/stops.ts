@@ -1,9 +1,11 @@
 /**
- * Chooses the deliveries after which Deliver stops. The choice depends only on the trace, so Back and a
- * reload find the same stops.
+ * Chooses the deliveries after which Deliver stops. The choice depends only on the trace and on what the user
+ * follows, so Back and a reload find the same stops.
  */
+import type { Fact, Followed } from '../frames/narration.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type Delivery, deliveriesBefore } from './deliveries.ts';
+import { concerns, isTrouble } from './following.ts';
 import { findRepetitions } from './repeated-slots.ts';
 
 export interface Approach {
@@ -16,14 +18,38 @@ export interface Approach {
 }
 
 /** How Deliver comes to a cursor. It always stops at the end of a section, which limits one move. */
-export function approachTo(run: PageRun, cursor: number): Approach {
+export function approachTo(run: PageRun, cursor: number, followed?: Followed): Approach {
   const deliveries = deliveriesBefore(run, cursor);
   const repetitions = findRepetitions(run, deliveries);
-  const stops = deliveries.map((delivery) => delivery.isBeforeBreak || !repetitions.has(delivery));
+  const replacements = findReplacements(deliveries.flatMap(({ facts }) => facts));
+  const isStop = (delivery: Delivery): boolean => {
+    const { facts, isBeforeBreak } = delivery;
+    if (isBeforeBreak) return true;
+    if (followed === undefined) return !repetitions.has(delivery);
+    if (facts.some((fact) => isTrouble(fact) || replacements.has(fact))) return true;
+    // A payment that the user follows is told even if its slot is like any other.
+    if ('replica' in followed && repetitions.has(delivery)) return false;
+    return facts.some((fact) => concerns(fact, followed, run));
+  };
+  const stops = deliveries.map(isStop);
   const first = stops.slice(0, -1).lastIndexOf(true) + 1;
   return {
     passed: deliveries.slice(first, -1),
     lastStop: deliveries[first]?.start ?? 0,
     isStop: stops.at(-1) ?? true,
   };
+}
+
+/** The leaders that come after a timeout. Those that merely take turns, as in a chain, are no news. */
+function findReplacements(facts: readonly Fact[]): ReadonlySet<Fact> {
+  const replacements = new Set<Fact>();
+  let hasTimedOut = false;
+  for (const fact of facts) {
+    const { kind, weight, isPending } = fact;
+    if (kind === 'timeout') hasTimedOut = true;
+    const isNewLeader = kind === 'leader' && weight === 'essential' && !isPending;
+    if (kind === 'takeover' || (isNewLeader && hasTimedOut)) replacements.add(fact);
+    if (kind === 'leader') hasTimedOut = false;
+  }
+  return replacements;
 }

@@ -15,7 +15,9 @@ import type { PageRun } from '../run/page-run.ts';
 export function withSubject(run: PageRun, frame: Frame): Frame {
   const { board } = frame;
   const table = run.assembly.manifest.board === undefined && board?.kind === 'table' ? board : null;
-  const replica = frame.viewer ?? frame.corruption?.replica ?? chooseReplica(run, frame);
+  const followed =
+    frame.followed && 'replica' in frame.followed ? frame.replicas[frame.followed.replica] : undefined;
+  const replica = frame.viewer ?? followed?.id ?? frame.corruption?.replica ?? chooseReplica(run, frame);
   const slot = chooseSlot(frame) ?? table?.focus ?? focusSlot(frame, null);
   const value = slotGlyph(frame.replicas[replica]?.glyph ?? null, slot)?.digest ?? null;
   const sentences = [frame.caption?.text ?? '', ...(frame.narration?.sentences ?? [])];

@@ -8,6 +8,7 @@ import { type StartWorker, WorkerHost } from '../../core/run/worker-host.ts';
 import type { Commentary, Scenario } from '../../core/scenario/types.ts';
 import type { BoardBuilder } from '../board/add-board.ts';
 import { TurningPoints } from '../captions/turning-points.ts';
+import type { Followed } from '../frames/narration.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
 import type { NarratorsOf } from '../run/narrator.ts';
 import { PageRun } from '../run/page-run.ts';
@@ -23,6 +24,8 @@ export class OpenSession {
   /** Null where no worker can be started. Every run is then inline. */
   readonly workers: WorkerHost | null;
   host: HostKind = 'workers';
+  /** What the user follows. It has no effect in a local view. */
+  followed: Followed | null = null;
   /** The narrator's code. It is loaded with the first run. */
   narration: typeof import('../narration/narrate.ts') | null = null;
   /** The code for the choices of a liar. It is loaded with the first run in which the user controls one. */

@@ -107,7 +107,7 @@ async function moveToCaption(session: OpenSession, from: number, move: PlayheadM
   if (move.kind === 'wait' && view !== null) return moveFrom(run, from, { ...move, target: view.replica });
   const skips = move.kind === 'round' && move.skipsRoutine === true && view === null && narration;
   const arrival = await (skips
-    ? narration.deliver(run, from, move.back === true)
+    ? narration.deliver(run, from, move.back === true, session.followed ?? undefined)
     : moveFrom(run, from, move));
   if (move.toCaption !== true || told === null) return arrival;
   const to = arrival.cursor;

@@ -34,6 +34,21 @@ async function openTwoBranches() {
   return here;
 }
 
+describe('a link to what the user follows', () => {
+  it.each([{ replica: 3 }, { client: 'c0', timestamp: 1 }])('keeps %j and its caption', async (followed) => {
+    const here = await page();
+    await here.actions.open({ kind: 'catalogue', id: 'equivocating-primary' }, 30);
+    await here.actions.follow(followed);
+    const there = await page();
+    await openAddress(there, await hashNow(here.getState()));
+    expect(there.getState().frame.followed).toEqual(followed);
+    expect(there.getState().frame).toEqual(here.getState().frame);
+    await there.actions.follow(null);
+    there.actions.select({ kind: 'replica', replica: 1 });
+    expect(await hashNow(there.getState())).not.toContain('follow');
+  });
+});
+
 describe('a link to what one replica knows', () => {
   it('opens in its seat', async () => {
     const here = await page();

@@ -83,6 +83,7 @@ async function everything({ frame }: Moved, { info }: Moved): Promise<LinkedView
   return {
     drawer: 'branches',
     seat: null,
+    follow: null,
     beside,
     at: frame.cursor,
     selection: { kind: 'message', id: frame.inFlight[0]?.id ?? 'r0>1#1' },

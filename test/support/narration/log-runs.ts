@@ -19,7 +19,7 @@ export function cutOff(replica: number, replicas = 4) {
   return { do: 'partition', groups: [[replica], others] };
 }
 
-export async function openLog(id: string, acts: readonly object[] = []) {
+export async function openLog(id: string, acts: readonly object[] = [], followed?: object) {
   const session = createSession(null);
   const engine = collectCalls(session, [...firstServices, ...sessionServices]);
   let now = good(await engine.open({ kind: 'catalogue', id }, 'inline'));
@@ -30,11 +30,13 @@ export async function openLog(id: string, acts: readonly object[] = []) {
     async act(...commands: readonly object[]) {
       for (const command of commands) now = good(await engine.intervene(now.frame.cursor, command));
     },
+    follow: async (subject: object) => good(await engine.follow(subject, now.frame.cursor)),
     async move(move: object) {
       now = await engine.move(now.frame.cursor, move);
     },
   };
   await log.act(...acts);
+  if (followed) await log.follow(followed);
   return log;
 }
 

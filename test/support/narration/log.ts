@@ -1,7 +1,7 @@
 /** Checks what a caption says about the life of a log: passed slots, checkpoints, gaps and catching up. */
 import type { Delivery } from './captions.ts';
 import { glyphOf } from './consequences.ts';
-import { GROUP, MARK, nameOnStage, readGroup } from './reading.ts';
+import { areValues, GROUP, MARK, nameOnStage, readGroup, VALUES } from './reading.ts';
 
 type Judge = (words: Readonly<Record<string, string>>, delivery: Delivery) => boolean;
 
@@ -16,6 +16,11 @@ const CLAIMS: Readonly<Record<string, readonly [pattern: string, isTrue: Judge]>
   'passed slots': [
     `^Before that, (?<slots>${SLOTS}) (?:was|were) committed`,
     ({ slots }, { past }) => readSlots(slots).every((slot) => listCommits(past).some((c) => c.slot === slot)),
+  ],
+  'passed blocks': [
+    `^Before that, everything up to (?<value>${VALUES}) was committed`,
+    ({ value }, { past, frame, run }) =>
+      listCommits(past).some(({ digest }) => areValues(value, [digest], frame, run)),
   ],
   'filled gap': [
     String.raw`^A no-op has filled the gap in slot (?<slot>\d+)`,

@@ -1,4 +1,6 @@
-/** The two items of a replica's menu that are not faults: an early timeout, and a request for it alone. */
+/**
+ * The items of a replica's menu that are not faults: an early timeout, a request for it, and following it.
+ */
 
 import type { ReactElement } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
@@ -6,7 +8,8 @@ import type { Intervention } from '../../../session/branches/intervention.ts';
 import { focusTimer } from '../../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { useActions } from '../../store/hooks/use-store.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { selectCanFollow } from '../../store/state/subject.ts';
 import { useNamed } from '../../widgets/names.ts';
 
 interface ReplicaActionsProps {
@@ -18,7 +21,8 @@ interface ReplicaActionsProps {
 
 export function ReplicaActions({ frame, info, replica, onDone }: ReplicaActionsProps): ReactElement | null {
   const named = useNamed();
-  const { intervene, move } = useActions();
+  const { intervene, move, follow } = useActions();
+  const canFollow = useUi(selectCanFollow);
   const target = frame.replicas[replica];
   if (target === undefined) return null;
   const perform = async (command: Intervention): Promise<void> => {
@@ -42,6 +46,15 @@ export function ReplicaActions({ frame, info, replica, onDone }: ReplicaActionsP
     <div>
       {item('Time out now', timeOutNow(target, info))}
       {item('Send it a request', sendRequest(target, info))}
+      {canFollow && (
+        <button
+          type="button"
+          className="ctl-item list-row bare"
+          onClick={() => void follow({ replica }).then(onDone)}
+        >
+          {named(`Follow R${replica}`)}
+        </button>
+      )}
     </div>
   );
 }

@@ -4,11 +4,12 @@ import { ChevronLeft, ChevronRight, Ellipsis, SkipBack } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { lastSlot } from '../../../session/frames/focus.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import { followedId, followedName, readFollowedId } from '../../format/followed.ts';
 import { groupDigits } from '../../format/names.ts';
 import { ViewLink } from '../../parts/view-link.tsx';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { goalId, goalWords, listGoals, type UntilGoal } from '../../store/state/goals.ts';
-import { selectSubjectSlot } from '../../store/state/subject.ts';
+import { selectCanFollow, selectSubjectSlot } from '../../store/state/subject.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { useNamed } from '../../widgets/names.ts';
@@ -38,6 +39,7 @@ export function MoreMoves() {
         </div>
         <Until />
         <SpeedControl />
+        <FollowChoice />
         <SlotChoice />
         <EventCount />
       </div>
@@ -52,6 +54,39 @@ function EventCount(): ReactNode {
     <p className="hint">
       The playhead is at event {groupDigits(cursor)} of {groupDigits(Math.max(cursor, length))}.
     </p>
+  );
+}
+
+/** Chooses among the replicas and the latest payment of each client. */
+function FollowChoice(): ReactNode {
+  const named = useNamed();
+  const frame = useUi((state) => state.frame);
+  const canFollow = useUi(selectCanFollow);
+  const { follow } = useActions();
+  if (frame === null || !canFollow) return null;
+  const { replicas, clients, followed } = frame;
+  const subjects = [
+    ...replicas.map(({ id }) => ({ replica: id })),
+    ...clients.flatMap(({ id, request }) => (request ? { client: id, timestamp: request.timestamp } : [])),
+    ...(followed ? [followed] : []),
+  ];
+  const names = new Map(subjects.map((subject) => [followedId(subject), named(followedName(subject))]));
+  return (
+    <label className="ctl-row">
+      <span className="transport-name">Follow</span>
+      <select
+        className="input transport-goal"
+        value={followed ? followedId(followed) : ''}
+        onChange={({ target }) => void follow(target.value === '' ? null : readFollowedId(target.value))}
+      >
+        <option value="">nothing in particular</option>
+        {[...names].map(([id, name]) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 
@@ -83,7 +118,7 @@ function SlotChoice() {
         ))}
       </span>
       <Button onClick={() => pinSlot(pinned === null ? slot : null)}>
-        {named(pinned === null ? `Stay at slot ${slot}` : 'Follow the run again')}
+        {named(pinned === null ? `Stay at slot ${slot}` : 'Let the slot move on')}
       </Button>
     </div>
   );

@@ -13,6 +13,7 @@ import { describeTally } from '../../../session/frames/text/clients.ts';
 import { describeRole, listConditions, type ReplicaCondition } from '../../controls/faults/status.ts';
 import { OperationForm } from '../../controls/operations/operation-form.tsx';
 import { endpointName, formatCount, inMs, othersThan, sentenceCase } from '../../format/names.ts';
+import { FollowButton } from '../../parts/follow-button.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { selectSubjectReplica } from '../../store/state/subject.ts';
@@ -180,6 +181,7 @@ export function ClientCard({ client }: { readonly client: ClientFrame }) {
             )}
           </p>
           {client.tallies?.[0] && <p>Replies: {named(describeTally(client.tallies[0]))}</p>}
+          <FollowButton subject={{ client: client.id, timestamp: request.timestamp }} />
         </>
       )}
     </section>

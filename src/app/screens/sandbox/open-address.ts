@@ -67,7 +67,8 @@ async function openAsked(
     return refuse(store, `The link could not be opened. ${why}`);
   }
   const absent = asked.place === undefined ? null : applyPlace(store, asked.place);
-  const { seat = null } = asked.place ?? {};
+  const { seat = null, follow = null } = asked.place ?? {};
+  if (follow !== null) await actions.follow(follow);
   if (seat !== null && seat < (store.getState().info?.replicas ?? 0)) await actions.setLocalView(seat);
   // A comparison closes the other views, but a link may ask for both.
   const { side, swapped, cover } = store.getState();

@@ -141,5 +141,6 @@ function isElsewhere(state: UiState, before: UiState): boolean {
   const { branch, viewer } = state.beside ?? {};
   if (state.beside?.without?.fault.id !== before.beside?.without?.fault.id) return true;
   if (branch !== before.beside?.branch || viewer !== before.beside?.viewer) return true;
+  if (state.frame?.followed !== before.frame?.followed) return true;
   return selectCursor(state) !== selectCursor(before) || KEPT.some((key) => state[key] !== before[key]);
 }

@@ -1,7 +1,8 @@
-/** Store actions for a replica's seat: the page then shows only what that replica knows. */
+/** Store actions that narrow the view: to what one replica knows, or to a replica or payment to follow. */
 
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import { followedName } from '../../format/followed.ts';
 import { sentenceCase } from '../../format/names.ts';
 import { selectCursor, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
@@ -30,9 +31,24 @@ function untilArrived({ getState, subscribe }: UiStore): Promise<void> {
   });
 }
 
-export function createLocalViewActions(engine: EngineApi, store: UiStore): Pick<ToolActions, 'setLocalView'> {
+export function createLocalViewActions(
+  engine: EngineApi,
+  store: UiStore,
+): Pick<ToolActions, 'setLocalView' | 'follow'> {
   const { getState: get, setState: set } = store;
   return {
+    follow: async (followed) => {
+      await untilArrived(store);
+      const cursor = selectCursor(get());
+      const frame = await engine.follow(followed, cursor);
+      if ('problem' in frame) {
+        const text = `There is nothing to follow: ${frame.problem}.`;
+        get().actions.notify('page', { tone: 'problem', text });
+      } else if (selectCursor(get()) === cursor) {
+        const spoken = `Following ${followed ? followedName(followed) : 'nothing'}.`;
+        set({ frame, landed: frame, spoken });
+      }
+    },
     setLocalView: async (viewer) => {
       await untilArrived(store);
       const cursor = selectCursor(get());

@@ -20,6 +20,11 @@ export function selectIsNarrated({ captioned, skipsRoutine }: UiState): boolean 
   return captioned || skipsRoutine;
 }
 
+/** Lessons and challenges count plain rounds, and a replica's seat shows too little to follow anything. */
+export function selectCanFollow({ skipsRoutine, frame }: UiState): boolean {
+  return skipsRoutine && frame?.viewer === undefined;
+}
+
 export function selectToldSubject(state: UiState): StepSubject | undefined {
   return selectIsNarrated(state) ? state.frame?.subject : undefined;
 }

@@ -11,6 +11,7 @@ import type { LieTarget } from '../../../session/choices/editor/lie-sheet.ts';
 import type { Fault, FaultTarget, FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { LoopEnding } from '../../../session/frames/loop.ts';
+import type { Followed } from '../../../session/frames/narration.ts';
 import type { FaultLeftOut } from '../../../session/frames/way.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { EventQuery } from '../../../session/timeline/search.ts';
@@ -137,6 +138,8 @@ export interface ToolActions {
   clearFilter(): Promise<void>;
   /** Moves to the next or the previous search result. */
   walkFound(back: boolean): Promise<boolean>;
+  /** Makes captions and Deliver keep to a replica or a payment; null ends that. */
+  follow(followed: Followed | null): Promise<void>;
   /** Shows what this replica knows; null shows the true state. */
   setLocalView(viewer: ReplicaId | null): Promise<void>;
   /** Searches for the smallest run that still violates this verdict. Resolves when the search has ended. */

@@ -8,16 +8,22 @@ import type { Delivery } from '../deliveries.ts';
 import { narrationOf } from '../replica-facts.ts';
 import { about, isAbsent } from '../text/replicas.ts';
 import { listSlots, nameSlots } from './concurrent.ts';
-import { hasSlots, letterOf, type Telling } from './facts.ts';
+import { hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 
 /** Empty unless a slot was committed in these deliveries. */
-export function passedWords(passed: readonly Delivery[]): string {
+export function passedWords(passed: readonly Delivery[], telling: Telling): string {
   const decisions = passed
     .flatMap(({ facts }) => facts)
     .filter(({ kind, weight }) => kind === 'decision' && weight === 'essential');
   const slots = [...new Set(decisions.flatMap(listSlots).map(({ slot }) => slot))];
-  if (slots.length === 0) return '';
-  return `Before that, ${nameSlots(slots)} ${plural(slots.length, 'was', 'were')} committed as usual.`;
+  const { frame } = telling;
+  if (slots.length === 0 || frame.task) return '';
+  if (!hasSlots(frame)) {
+    const last = decisions.flatMap(({ values = [] }) => values).slice(-1);
+    return `Before that, everything up to ${valueNames(last, telling)} was committed.`;
+  }
+  const manner = frame.followed ? '' : ' as usual';
+  return `Before that, ${nameSlots(slots)} ${plural(slots.length, 'was', 'were')} committed${manner}.`;
 }
 
 /** Empty unless the fact executes a no-op that has held up a later slot. */
