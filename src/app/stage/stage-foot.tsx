@@ -53,7 +53,7 @@ function Following({ frame: { followed } }: { readonly frame: Frame }) {
   if (followed === undefined) return null;
   const label = named(`Following ${followedName(followed)}`);
   return (
-    <Button className="stage-following" aria-label={`${label}: stop`} onClick={() => void follow(null)}>
+    <Button look="stage-following" aria-label={`${label}: stop`} onClick={() => void follow(null)}>
       {label} <X size={14} />
     </Button>
   );
