@@ -235,7 +235,7 @@ describe('a damaged disk', () => {
   });
 
   it('does no harm once a later checkpoint has replaced it', async () => {
-    const page = await damaged('pbft', 15, 7);
+    const page = await damaged('pbft', 6, 7);
     await page.play();
     expect(await follow(page)).toEqual(['disk-replaced']);
   });

@@ -45,8 +45,9 @@ export function captionWords(said: CaptionContent, frame: Frame, info: RunInfo):
 
 /** The same with marks around the names of values. */
 export function markedWords(said: CaptionContent, frame: Frame, info: RunInfo): CaptionWords {
-  const isPrepared = said.kind === 'own' || said.kind === 'conclusion';
-  const passed = isPrepared ? '' : (frame.narration?.passed ?? '');
+  // These captions sum up the run themselves.
+  const isSummary = said.kind === 'own' || said.kind === 'conclusion' || frame.rivals?.isNews;
+  const passed = isSummary ? '' : (frame.narration?.passed ?? '');
   const sentences = [...captionSentences(said, frame, info), passed];
   const [headline = '', ...rest] = sentences.filter((sentence) => sentence !== '');
   return { headline, rest: rest.join(' ') };
