@@ -215,12 +215,16 @@ it('has nothing to follow after a crash or a repair by hand, or in a local view'
 });
 
 describe('a damaged disk', () => {
-  async function damaged(id: string, deliveries?: number, count = 3): Promise<Sandbox> {
+  async function damaged(id: string, isEarly = false, count = 3): Promise<Sandbox> {
     const page = await sandbox('first-light');
     const protocol = { id, replicas: 4, options: { checkpointInterval: 2 } };
     const value = { version: 1, id: 'disk', protocol, workload: { count } };
     await page.press(page.engine.open({ kind: 'json', value }, 'inline'));
-    await page.play(deliveries);
+    // When the second checkpoint is told, every replica has saved the first.
+    const isSecond = ({ kind, slot }) => kind === 'checkpoint' && slot === 4;
+    const isSaved = () => page.now().frame.narration?.facts.some(isSecond);
+    if (isEarly) while (!isSaved()) expect(await page.play(1)).toBe(1);
+    else await page.play();
     await page.act([{ do: 'corrupt', replica: 2, disk: true }]);
     expect(page.now().frame.corruption.moment).toBe('disk-damaged');
     return page;
@@ -235,7 +239,7 @@ describe('a damaged disk', () => {
   });
 
   it('does no harm once a later checkpoint has replaced it', async () => {
-    const page = await damaged('pbft', 6, 7);
+    const page = await damaged('pbft', true, 7);
     await page.play();
     expect(await follow(page)).toEqual(['disk-replaced']);
   });
