@@ -13,6 +13,7 @@ import { normaliseId, offerIds } from '../core/scenario/ids.ts';
 import { limits } from '../core/scenario/limits.ts';
 import { decodeLink } from '../core/scenario/links/encoding.ts';
 import { isLink, readLink } from '../core/scenario/links/link.ts';
+import { UNNAMED_EDITION } from '../core/scenario/migrations/unnamed-edition.ts';
 import { parseFile } from '../core/scenario/parse.ts';
 import { accept, type Checked, refuse, show } from '../core/scenario/problem.ts';
 import type { ColumnMapping } from '../core/scenario/rows/columns.ts';
@@ -204,7 +205,7 @@ export function loadedFrom(file: Scenario | SessionFile, known: Known): Checked<
   const find: FindScenario = (id, edition) => findScenario(id, known, edition);
   const scenario = sessionScenario(file, known, find, catalogueIds);
   if (!scenario.ok) return scenario;
-  const { scenario: given, commands, edition = 1 } = file.session;
+  const { scenario: given, commands, edition = UNNAMED_EDITION } = file.session;
   const original = find(scenario.value.id, edition) ?? (typeof given === 'string' ? null : given);
   const isChanged = commands.length > 0 || hasOtherSettings(scenario.value, original);
   const isCatalogued = !isChanged && typeof given === 'string' && find(given)?.seed === scenario.value.seed;

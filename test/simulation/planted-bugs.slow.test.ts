@@ -10,7 +10,7 @@ import { fromRoot } from '../../scripts/run.mjs';
 import { plantedBugs } from '../../src/assembly/catalogue/catalogue.ts';
 import { packs, protocols } from '../../src/assembly/protocols.ts';
 import { unmetExpectations } from '../../src/core/scenario/expect.ts';
-import { verdictName } from '../../src/core/scenario/renamed-verdicts.ts';
+import { verdictName } from '../../src/core/scenario/migrations/renamed-verdicts.ts';
 import { type Played, play } from '../support/runs/planted.ts';
 
 const rewrites = process.env['GOLDEN'] === 'rewrite';

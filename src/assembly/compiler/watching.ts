@@ -1,6 +1,6 @@
 /**
  * Adds the calls by which a `CodeTracker` follows the code: one in each function, condition, loop, spread
- * and `try`. No code moves into another function, so every name keeps its meaning.
+ * and `try`, and around `typeof` of a global. Every name keeps its meaning.
  */
 import ts from 'typescript';
 import { lineAt } from './parse.ts';
@@ -69,6 +69,15 @@ export function instrument(
     ]);
   }
 
+  function watchedProbe(node: ts.TypeOfExpression): ts.Expression {
+    const readType = factory.createArrowFunction(undefined, undefined, [], undefined, undefined, node);
+    return factory.createCallExpression(
+      factory.createPropertyAccessExpression(watch, 'probe'),
+      [],
+      [readType],
+    );
+  }
+
   function watchedChild(node: ts.Node, child: ts.Node): ts.Node {
     const next = visit(child);
     // A condition or a returned value stays an expression.
@@ -86,6 +95,7 @@ export function instrument(
   function visit(node: ts.Node): ts.Node {
     const loop = asLoop(node);
     if (loop !== null) return watchedLoop(node, loop);
+    if (ts.isTypeOfExpression(node) && mayBeGlobal(node.expression)) return watchedProbe(node);
     const watched = ts.visitEachChild(node, (child) => watchedChild(node, child), context);
     if (ts.isTryStatement(watched)) return watchedTry(watched);
     if (!ts.isCallOrNewExpression(watched)) return watched;
@@ -100,6 +110,13 @@ export function declareConstant(name: ts.BindingName, value: ts.Expression): ts.
   const declaration = factory.createVariableDeclaration(name, undefined, undefined, value);
   const list = factory.createVariableDeclarationList([declaration], ts.NodeFlags.Const);
   return factory.createVariableStatement(undefined, list);
+}
+
+/** True for `process` and `globalThis.process`, and also for a variable of the code with such a name. */
+function mayBeGlobal(node: ts.Expression): boolean {
+  if (ts.isParenthesizedExpression(node)) return mayBeGlobal(node.expression);
+  if (!ts.isPropertyAccessExpression(node)) return ts.isIdentifier(node) && node.text in globalThis;
+  return ts.isIdentifier(node.expression) && node.expression.text === 'globalThis';
 }
 
 /** The tracker's method that counts the list which a call makes, or null. */

@@ -37,6 +37,10 @@ export interface Sources {
 interface Fence {
   /** Freezes a value with all that it leads to, also functions and prototypes. */
   protect<T>(value: T): T;
+  /** Runs before each call of the code. */
+  onEnter(): void;
+  /** Evaluates a `typeof`, which may ask for a global that the code must not use. */
+  probe(readType: () => string): string;
   /** Sees each exception before the code can catch it. */
   onCaught(error: unknown): void;
 }
@@ -105,6 +109,7 @@ export class CodeTracker {
   guard<T>(body: () => T, wanted?: () => string): T {
     if (this.isInside) return body();
     this.sources.onAlive?.();
+    this.sources.fence?.onEnter();
     this.isInside = true;
     this.path = [];
     this.work = 0;
@@ -160,6 +165,11 @@ export class CodeTracker {
   caught(error: unknown): unknown {
     this.sources.fence?.onCaught(error);
     return error;
+  }
+
+  /** The code asks whether a global exists, which is no use of it. */
+  probe(readType: () => string): string {
+    return this.sources.fence?.probe(readType) ?? readType();
   }
 
   /** A loop begins. Each of its turns calls the result. */

@@ -13,9 +13,13 @@ type Stop = (problem: string) => never;
 const FENCED = 'fenced';
 /** A compartment of `ses` lacks these, although they reach nothing outside of the process. */
 const HARMLESS = ['structuredClone', 'TextEncoder', 'TextDecoder', 'atob', 'btoa', 'Intl'];
-const FLOAT_ARRAYS = ['Float32Array', 'Float64Array'];
+const FLOAT_ARRAYS = ['Float16Array', 'Float32Array', 'Float64Array'];
 /** A compartment has these, but a protocol has no honest use for them. */
 const WITHHELD = ['eval', 'Compartment', 'Promise', 'lockdown', 'harden', 'Date'];
+/** These functions are part of the language, so `typeof` finds them, although the code cannot use them. */
+const UNUSABLE = ['eval', 'Promise', 'Date', 'WeakRef', 'FinalizationRegistry', 'SharedArrayBuffer'];
+/** `compile` changes even a frozen regular expression, so it could change the kit's. */
+const COMPILE_REFUSED = 'expected new RegExp() in graded code, found RegExp.prototype.compile';
 /** Neither V8 nor `ses` gives these errors a code. */
 const CHANGE_REFUSED = /read.only|not extensible|(define|delete) property|Immutable prototype/;
 const EVALUATION_REFUSED = /^Function\.prototype\.constructor is not a valid/;
@@ -27,6 +31,7 @@ export function isFenced(): boolean {
 
 /** Cannot be undone. Each thread has built-in objects of its own, so each must call it. */
 export async function lockDown(): Promise<void> {
+  const native = { RegExp, Error };
   await import('ses');
   repairIntrinsics({
     // Mistakes take their lines from stack traces.
@@ -44,9 +49,27 @@ export async function lockDown(): Promise<void> {
   });
   // The version of `ses` would empty the stack of a custom error, and with it the line of the mistake.
   Object.defineProperty(Error.prototype.constructor, 'captureStackTrace', { value: Error.captureStackTrace });
+  restoreStatics(RegExp.prototype.constructor, native.RegExp);
+  restoreStatics(Error.prototype.constructor, native.Error);
+  Object.defineProperty(RegExp.prototype, 'compile', { value: refuseCompile });
   hardenIntrinsics();
   harden(SharedMap);
   setEnvironmentData(FENCED, true);
+}
+
+/** `ses` drops members such as `RegExp.$1` and `Error.isError`. They come back without their setters. */
+function restoreStatics(tamed: object, native: object): void {
+  for (const [name, { get, value }] of Object.entries(Object.getOwnPropertyDescriptors(native)))
+    if (!(name in tamed)) Object.defineProperty(tamed, name, get ? { get } : { value });
+}
+
+function refuseCompile(): never {
+  throw new Error(COMPILE_REFUSED);
+}
+
+/** `RegExp.input` and its like would show the code the last text that the judge has matched. */
+function forgetLastMatch(): void {
+  /^/.test('');
 }
 
 /**
@@ -62,7 +85,19 @@ export function evaluateFenced(
     return onBreach(mistakeAt(problem, module, errorLine(error, module.places) ?? 1));
   }
   const globals = createGlobals(log, breach);
-  const scope = createScope(globals, breach);
+  let isProbing = false;
+  const scope = createScope(globals, breach, (name) => {
+    if (!isProbing) return breach(describeReach(name));
+    return UNUSABLE.includes(name) ? Function.prototype : undefined;
+  });
+  function probe(readType: () => string): string {
+    isProbing = true;
+    try {
+      return readType();
+    } finally {
+      isProbing = false;
+    }
+  }
   // Parameters are much faster to read than the members of a scope.
   const parameters = { ...globals, globalThis: scope };
   const evaluate = compileFunction(`'use strict'; return ${code}`, Object.keys(parameters), {
@@ -70,13 +105,15 @@ export function evaluateFenced(
     // V8 accepts no proxy here, but an object that inherits from one.
     contextExtensions: [Object.freeze(Object.create(scope))],
   });
+  forgetLastMatch();
   const module: ProtocolModule = evaluate(...Object.values(parameters));
   function onCaught(error: unknown): void {
+    if (error instanceof Error && error.message === COMPILE_REFUSED) breach(COMPILE_REFUSED, error);
     if (!(error instanceof TypeError)) return;
     if (EVALUATION_REFUSED.test(error.message)) breach(describeReach('Function'), error);
     if (CHANGE_REFUSED.test(error.message)) breach(describeChange('a change to a frozen one'), error);
   }
-  return { ...module, fence: { protect: harden, onCaught } };
+  return { ...module, fence: { protect: harden, onEnter: forgetLastMatch, onCaught, probe } };
 }
 
 function describeReach(name: string): string {
@@ -102,6 +139,11 @@ function createGlobals(log: Console, breach: Stop): Readonly<Record<string, unkn
     console: Object.fromEntries(Object.entries(log).filter(([, member]) => typeof member === 'function')),
     Function: new Proxy(Function.prototype.constructor, { apply: evaluateText, construct: evaluateText }),
     Reflect: createReflect(breach),
+    // The compiler refuses `Math.random`, but does not see it under another name.
+    Math: Object.create(Object.prototype, {
+      ...Object.getOwnPropertyDescriptors(shared.Math),
+      random: { value: (): never => breach(describeReach('Math.random')) },
+    }),
   });
 }
 
@@ -117,14 +159,18 @@ function createReflect(breach: Stop): object {
 }
 
 /** It hides each name that the real global object has or inherits. A typo stays a `ReferenceError`. */
-function createScope(globals: Readonly<Record<string, unknown>>, breach: Stop): object {
+function createScope(
+  globals: Readonly<Record<string, unknown>>,
+  breach: Stop,
+  readHidden: (name: string) => unknown,
+): object {
   const change = (_: object, name: string | symbol): never =>
     breach(describeChange(`a change to the global ${String(name)}`));
   const handler: ProxyHandler<object> = {
     has: (_, name) => name in globalThis,
     get(_, name) {
       if (typeof name === 'symbol' || !(name in globalThis)) return undefined;
-      return Object.hasOwn(globals, name) ? globals[name] : breach(describeReach(name));
+      return Object.hasOwn(globals, name) ? globals[name] : readHidden(name);
     },
     set: change,
     defineProperty: change,

@@ -13,9 +13,9 @@ import type { LedgerModule } from '../ledger/module.ts';
 import { modulesFor } from '../ledger/modules.ts';
 import { hiddenCommands } from '../scenario/hidden.ts';
 import { lastMs, msAfterCommands } from '../scenario/last-ms.ts';
+import { verdictName } from '../scenario/migrations/renamed-verdicts.ts';
 import { type CityNamed, type WrittenOut, writtenOut } from '../scenario/network-links.ts';
 import { type SingleCommand, singleCommands } from '../scenario/operators.ts';
-import { verdictName } from '../scenario/renamed-verdicts.ts';
 import { countClients } from '../scenario/rows/clients.ts';
 import {
   type DelayMs,

@@ -1,7 +1,7 @@
 /** Compares the report of a run with what its scenario expects. */
 import { digestValue } from '../kernel/crypto/hash.ts';
 import type { RunReport } from '../sim/report-types.ts';
-import { verdictName } from './renamed-verdicts.ts';
+import { verdictName } from './migrations/renamed-verdicts.ts';
 import type { Expectation, Scenario } from './types.ts';
 
 export type { RunReport } from '../sim/report-types.ts';

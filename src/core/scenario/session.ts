@@ -3,6 +3,7 @@
 import { findCommandsError } from './checks/cross-check.ts';
 import { withExactCommandIds } from './exact-ids.ts';
 import { offerIds } from './ids.ts';
+import { UNNAMED_EDITION } from './migrations/unnamed-edition.ts';
 import { accept, type Checked, formatProblem, refuse, show } from './problem.ts';
 import type { Known, Scenario, SessionFile } from './types.ts';
 
@@ -16,7 +17,7 @@ export function sessionScenario(
   find: FindScenario,
   ids: readonly string[],
 ): Checked<Scenario> {
-  const { scenario: given, seed, edition = 1 } = session;
+  const { scenario: given, seed, edition = UNNAMED_EDITION } = session;
   const scenario = typeof given === 'string' ? find(given, edition) : given;
   const path = ['session', 'scenario'];
   if (scenario === null) {

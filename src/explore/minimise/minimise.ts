@@ -14,7 +14,7 @@ import { digestText } from '../../core/kernel/crypto/hash.ts';
 import { type Envelope, envelopeId } from '../../core/kernel/trace.ts';
 import { drive } from '../../core/run/drive.ts';
 import { findCrossFieldError } from '../../core/scenario/checks/cross-check.ts';
-import { verdictName } from '../../core/scenario/renamed-verdicts.ts';
+import { verdictName } from '../../core/scenario/migrations/renamed-verdicts.ts';
 import { fillNames } from '../../core/scenario/rows/rows.ts';
 import type { OperationRow, Scenario, ScenarioCommand, ScenarioOptions } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';

@@ -1,7 +1,7 @@
 /** Answers the page's request for an attack, and reports its progress on the way. */
 import { isHarm } from '../../core/kernel/verdicts/harm.ts';
 import { EDITION } from '../../core/scenario/edition.ts';
-import { verdictName } from '../../core/scenario/renamed-verdicts.ts';
+import { verdictName } from '../../core/scenario/migrations/renamed-verdicts.ts';
 import { loadPreparedRun } from '../../session/inspection/droppable-rules.ts';
 import { buildAttack, isShortest } from '../attack/attack-of.ts';
 import { summariseCoverage } from '../attack/covered-of.ts';

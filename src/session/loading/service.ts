@@ -1,6 +1,7 @@
 /** The calls that open a session, restart it, or replace its notes. */
 
 import { EDITION } from '../../core/scenario/edition.ts';
+import { isUnnamedEdition } from '../../core/scenario/migrations/unnamed-edition.ts';
 import type { Note, Scenario } from '../../core/scenario/types.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, type Moved, type Problem } from '../open/call.ts';
@@ -40,7 +41,7 @@ export const loadingService = (session: OpenSession) => ({
           ? initialSession(source.scenario)
           : await (await loading()).loadSession(source);
       if ('problem' in read) return read;
-      const isBare = source.kind === 'catalogue' && source.edition === 1;
+      const isBare = source.kind === 'catalogue' && isUnnamedEdition(source.edition);
       const {
         branches: saved,
         cursor: savedCursor,

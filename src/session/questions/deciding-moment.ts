@@ -1,6 +1,7 @@
 /** Finds the moment at which a prepared run answers its questions. */
+
+import { verdictName } from '../../core/scenario/migrations/renamed-verdicts.ts';
 import type { CaptionName } from '../../core/scenario/questions.ts';
-import { verdictName } from '../../core/scenario/renamed-verdicts.ts';
 import { endingViolation } from '../../core/sim/monitor.ts';
 import type { TurningPoints } from '../captions/turning-points.ts';
 import { isAllDone } from '../frames/all-done.ts';

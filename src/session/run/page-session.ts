@@ -14,6 +14,7 @@ import type { OperationRow } from '../../core/kernel/operation.ts';
 import { EDITION } from '../../core/scenario/edition.ts';
 import { offerIds } from '../../core/scenario/ids.ts';
 import { limits } from '../../core/scenario/limits.ts';
+import { isUnnamedEdition, UNNAMED_EDITION } from '../../core/scenario/migrations/unnamed-edition.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
 import { accept, type Checked } from '../../core/scenario/problem.ts';
@@ -73,7 +74,8 @@ export function readSession(source: SessionSource): PageSession | Problem {
  */
 export function correctionsFor(session: PageSession, cursor: number | undefined): readonly string[] {
   const { edition, scenario, fromCatalogue, seed, interventions, notes } = session;
-  if (edition === 1 && cursor === undefined && interventions.length + notes.length === 0) return [];
+  if (isUnnamedEdition(edition) && cursor === undefined && interventions.length + notes.length === 0)
+    return [];
   const run = { ...scenario, commands: [...scenario.commands, ...interventions] };
   return correctedSince(edition, run, fromCatalogue && seed === scenario.seed && interventions.length === 0);
 }
@@ -292,7 +294,7 @@ function openFile(value: unknown, rows?: RowsUpload): PageSession | Problem {
     seed,
     commands,
     notes = [],
-    edition = 1,
+    edition = UNNAMED_EDITION,
     branches,
     cursor,
   } = checked.value.session;

@@ -1,6 +1,7 @@
 /**
  * What a running session needs of its data. Reading and checking are in page-session.ts, which loads later.
  */
+import { isUnnamedEdition } from '../../core/scenario/migrations/unnamed-edition.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
 import type { PageSession } from './page-session.ts';
 
@@ -19,7 +20,7 @@ export function sessionFile(session: PageSession): SessionFile {
       seed,
       commands: interventions,
       ...(notes.length > 0 && { notes }),
-      ...(edition > 1 && { edition }),
+      ...(!isUnnamedEdition(edition) && { edition }),
     },
   };
 }

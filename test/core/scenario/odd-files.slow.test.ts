@@ -52,7 +52,7 @@ it.each(inherited)('keeps or refuses the key %s in every object', (key) => {
     for (const [path, value] of listPlaces(file, at)) {
       if (typeof value !== 'object' || Array.isArray(value)) continue;
       const result = read(withValue(file, [...path, key], Object.values(value ?? {})[0]));
-      const kept = result.ok ? listPlaces(result.value.sandboxFile ?? result.value, [...path, key]) : [];
+      const kept = result.ok ? listPlaces(result.value.original ?? result.value, [...path, key]) : [];
       if (result.ok) expect(kept, path.join('/')).not.toEqual([]);
       else expect(result.problem).toContain(`/${[...path, key].join('/')}`);
     }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Verdict } from '../../../src/core/kernel/verdicts/property.ts';
 import { unmetExpectations } from '../../../src/core/scenario/expect.ts';
-import { verdictName } from '../../../src/core/scenario/renamed-verdicts.ts';
+import { verdictName } from '../../../src/core/scenario/migrations/renamed-verdicts.ts';
 import type { RunReport } from '../../../src/core/sim/report-types.ts';
 import { lieRun } from '../../support/runs/lie-runs.ts';
 

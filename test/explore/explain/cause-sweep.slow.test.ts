@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { runScenario } from '../../../src/assembly/run.ts';
-import { verdictName } from '../../../src/core/scenario/renamed-verdicts.ts';
+import { verdictName } from '../../../src/core/scenario/migrations/renamed-verdicts.ts';
 import { describeRuleRun, openRun } from '../../../src/explore/page-search/rule-run.ts';
 import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
 import { listChangedOptions } from '../../../src/session/inspection/changed-options.ts';

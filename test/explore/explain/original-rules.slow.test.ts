@@ -5,7 +5,7 @@
  */
 import { afterAll, expect, it } from 'vitest';
 import { isHarm } from '../../../src/core/kernel/verdicts/harm.ts';
-import { verdictName } from '../../../src/core/scenario/renamed-verdicts.ts';
+import { verdictName } from '../../../src/core/scenario/migrations/renamed-verdicts.ts';
 import { blameChanges } from '../../../src/explore/explain/original/blame-changes.ts';
 import { describeRuleRun, findLaterHarm, openRun } from '../../../src/explore/page-search/rule-run.ts';
 import { ask } from '../../support/rule-run.ts';

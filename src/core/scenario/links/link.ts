@@ -4,6 +4,7 @@
  * The rest of the query belongs to the page and says what it shows. Nothing here throws, whatever a link
  * contains.
  */
+import { isUnnamedEdition, UNNAMED_EDITION } from '../migrations/unnamed-edition.ts';
 import { LINK_LIMITS } from './limits.ts';
 
 /** What a link asks to run. */
@@ -59,13 +60,13 @@ export function catalogueLink(
   catalogue: readonly LinkTarget[],
 ): { readonly path: string; readonly edition: string; readonly seed: string } | null {
   if (!isSessionFile(session)) return null;
-  const { scenario, seed, commands, edition = 1, ...more } = session.session;
+  const { scenario, seed, commands, edition = UNNAMED_EDITION, ...more } = session.session;
   const entry = catalogue.find(({ id }) => id === scenario);
   if (entry === undefined || !Array.isArray(commands) || commands.length > 0) return null;
   if (Object.keys(more).length > 0) return null;
   return {
     path: `/${entry.protocol}/${entry.id}`,
-    edition: edition === 1 ? '' : `edition=${edition}`,
+    edition: isUnnamedEdition(edition) ? '' : `edition=${edition}`,
     seed: seed === entry.seed ? '' : `seed=${seed}`,
   };
 }
@@ -95,7 +96,7 @@ function catalogueRoute(path: string, query: string): ReadLink {
   if (parts.length > 2 || parts.some((part) => !/^[a-z0-9-]{1,60}$/.test(part))) {
     return { problem: foreign(`/${path}`) };
   }
-  const [whole = '', edition = 1, seed] =
+  const [whole = '', edition = UNNAMED_EDITION, seed] =
     /^(?:edition=(\d{1,3})(?:&|$))?(?:seed=(\d{1,10})(?:&|$))?/.exec(query) ?? [];
   const run = { id, edition: Number(edition), ...(seed !== undefined && { seed: Number(seed) }) };
   return { body: { kind: 'catalogue', protocol, ...run }, query: query.slice(whole.length) };

@@ -14,10 +14,10 @@ import { judgeRound } from '../../practice/service/judge.ts';
 import type { Exercise } from './model/assignment.ts';
 
 export function judgeExercise(file: HandIn, exercise: Exercise | undefined): Promise<Checked<Grade>> {
-  const { handIn, sandboxFile } = file;
+  const { handIn, original } = file;
   if (exercise === undefined) return judge(file, exercise);
   if (isRound(exercise)) return finishGrade(handIn.name, judgeRound(file, exercise));
-  if (sandboxFile !== undefined) return finishGrade(handIn.name, gradeSandboxFile(sandboxFile, exercise.id));
+  if (original !== undefined) return finishGrade(handIn.name, gradeSandboxFile(original, exercise.id));
   return judge(file, exercise);
 }
 

@@ -18,8 +18,8 @@ import { limits } from '../../../../core/scenario/limits.ts';
 import { findNonPlainDataError } from '../../../../core/scenario/plain.ts';
 import { accept, type Checked, formatProblem, refuse } from '../../../../core/scenario/problem.ts';
 import {
-  type SandboxFile,
   sandboxFileSchema,
+  type UpgradeSettings,
   upgradeSandboxFile,
 } from '../../migrations/model/sandbox-hand-in.ts';
 import { MAX_TURNS } from './challenge-state.ts';
@@ -55,10 +55,7 @@ const current = object({
 
 const upgraded = v.pipe(sandboxFileSchema, v.transform(upgradeSandboxFile));
 
-export type HandIn = v.InferOutput<typeof current> & {
-  /** The file that it was upgraded from, if it was played in the sandbox. Such a hand-in has no turns. */
-  readonly sandboxFile?: SandboxFile;
-};
+export type HandIn = v.InferOutput<typeof current> & Partial<UpgradeSettings>;
 
 /** `newer` marks a refused file that a later release may have written, and holds the name in it, if any. */
 export type HandInFile = Checked<HandIn> & { readonly newer?: { readonly name: string } };
@@ -79,7 +76,7 @@ export function checkHandIn(value: unknown): HandInFile {
 
 /** False for a refused file, and for a hand-in from the sandbox. */
 export function hasTurns(file: HandInFile): file is HandInFile & { readonly ok: true } {
-  return file.ok && file.value.sandboxFile === undefined;
+  return file.ok && file.value.original === undefined;
 }
 
 const anyRelease = v.object({

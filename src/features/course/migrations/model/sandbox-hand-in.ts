@@ -41,14 +41,33 @@ export const sandboxFileSchema = object({
 
 export type SandboxFile = v.InferOutput<typeof sandboxFileSchema>;
 
-/** Today's hand-in, without turns. The file stays with it, because only its commands can be judged. */
-export function upgradeSandboxFile(sandboxFile: SandboxFile) {
-  const { attempts, ...stated } = sandboxFile.handIn;
-  const handIn = { ...stated, title: '', seed: attempts[0]?.seed ?? 0, turns: [], hints: 0 };
-  return { version: 2 as const, handIn, sandboxFile };
+/** What an upgraded hand-in adds to today's model, so that it keeps its grade. */
+export interface UpgradeSettings {
+  /** The file as the student sent it. Only its commands can be judged, so the hand-in has no turns. */
+  readonly original: SandboxFile;
+  /** No text of the challenge decides its grade, so no earlier one is tried. */
+  readonly hasFixedRules: boolean;
+  /** All seeds that were played. Two hand-ins are copies only if these are equal. */
+  readonly seeds: readonly number[];
+  /** How many moves a replay makes. */
+  readonly moveCount: number;
+  /** Replaces the remark on a false claim. */
+  readonly claimRemark: string;
+  /** Why it gets no point where no teacher reads its remarks. */
+  readonly autograderRefusal: string;
 }
 
-/** Whether a row of grades comes from such a file, which ties no seed to a name. */
-export function isFromSandbox({ version }: { readonly version: number | null }): boolean {
-  return version === 1;
+export function upgradeSandboxFile(original: SandboxFile) {
+  const { attempts, ...stated } = original.handIn;
+  const handIn = { ...stated, title: '', seed: attempts[0]?.seed ?? 0, turns: [], hints: 0 };
+  const settings: UpgradeSettings = {
+    original,
+    hasFixedRules: true,
+    seeds: attempts.map(({ seed }) => seed),
+    moveCount: attempts.flatMap(({ commands }) => commands).length,
+    claimRemark: 'made by an earlier release',
+    // It ties no seed to a name, so anybody could have played it.
+    autograderRefusal: 'version 1 gets no point. Play the challenge again.',
+  };
+  return { version: 2 as const, handIn, ...settings };
 }

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { NavEntry } from '../../../../app/routes/entry.ts';
 import { formatCount } from '../../../../core/text/names.ts';
-import { chapterNumber, listChapters } from '../../path/model/chapters.ts';
+import { chapterNumber, listChapters } from '../../migrations/model/chapters.ts';
 import { arrangeLessons, summaryHash, type Unit } from '../../path/model/curriculum.ts';
 import { FIRST_LESSON } from '../../path/model/first-lesson.ts';
 import type { ListedLesson } from '../../path/model/path.ts';

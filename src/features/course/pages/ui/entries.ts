@@ -4,7 +4,7 @@ import type { NavEntry } from '../../../../app/routes/entry.ts';
 import { solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { type ListedChallenge, listedChallenges } from '../../challenges/ui/contents.ts';
 import { FIGURE_ENTRIES } from '../../figures/ui/entries.tsx';
-import { chapterNumber } from '../../path/model/chapters.ts';
+import { chapterNumber } from '../../migrations/model/chapters.ts';
 import { routes } from '../../path/ui/routes.ts';
 import type { LessonEntry } from './course.ts';
 import { exercises } from './exercises.ts';

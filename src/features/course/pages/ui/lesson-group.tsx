@@ -2,7 +2,7 @@
 import { Check, ChevronDown, Flag, Table2 } from 'lucide-react';
 import { Figure } from '../../../../app/parts/cards.tsx';
 import { labEntries } from '../../../../app/routes/lab-entries.ts';
-import { chapterNumber } from '../../path/model/chapters.ts';
+import { chapterNumber } from '../../migrations/model/chapters.ts';
 import type { LessonEntry, LessonGroup } from './course.ts';
 import { PathStop } from './stop.tsx';
 

@@ -8,7 +8,12 @@ import { accept, type Checked, refuse } from '../../../../core/scenario/problem.
 import { createPointsOf } from '../model/gradebook/gradebook.ts';
 import { onOneLine } from '../model/reports.ts';
 import { buildRows } from '../model/rows.ts';
-import { classNotes, guessedEncodingWords, unknownChallengeWords } from '../model/summary.ts';
+import {
+  classNotes,
+  guessedAssignmentWords,
+  guessedEncodingWords,
+  unknownChallengeWords,
+} from '../model/summary.ts';
 import { collectHandIns } from '../service/collect.ts';
 import { classFlags, readClass } from './class.ts';
 import { createCodeJudge, protocolFlags, searchFlagNames } from './code/judge.ts';
@@ -100,7 +105,10 @@ async function gradeDownload(
   const pointsOf = createPointsOf(gradebook, context.points);
   const unknown = unknownChallengeWords(all);
   const advice = unknown === null ? [] : [`${unknown} Use --challenge or --course.`];
-  const guess = guessedEncodingWords(rows, context.list, 'with --encoding');
+  const guesses = [
+    guessedAssignmentWords(rows, context.assignment, 'with --challenge'),
+    guessedEncodingWords(rows, context.list, 'with --encoding'),
+  ];
   const trials = new Map(all.flatMap(({ source, trial }) => (trial ? [[source, trial]] : [])));
   const isByFile = trials.size > 0 && (context.list === null || format === '--gradescope');
   const lines = [
@@ -108,7 +116,7 @@ async function gradeDownload(
     ...classNotes(all, rows, context),
     ...(notes.ok ? notes.value : []),
     ...advice,
-    ...(guess === null ? [] : [guess]),
+    ...guesses.filter((words) => words !== null),
   ];
   (isByFile ? printFiles : printRows)(cli, format, rows, { ...context, pointsOf }, lines, trials);
   const open = rows.filter(({ outcome }) => outcome === 'needs a look');

@@ -95,7 +95,7 @@ function describeException(row: GradeRow, hasList: boolean): readonly string[] {
   return [`Needs a look: ${file}: “${name}” ${whose}`];
 }
 
-function toJsonRow(row: GradeRow, pointsOf: PointsOf): object {
+function toJsonRow({ autograderRefusal: _, ...row }: GradeRow, pointsOf: PointsOf): object {
   const entry = ({ name, ids }: Student): object => ({ name, ids });
   return {
     ...row,

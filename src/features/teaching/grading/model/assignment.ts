@@ -27,6 +27,8 @@ export interface Assignment<Item extends Titled = Exercise> {
   readonly isSet: boolean;
   /** Nothing was set, and the submissions do not show what was. */
   readonly isUnclear?: true;
+  /** Nothing was set, so these are the challenges that most students played. */
+  readonly isGuess?: boolean;
 }
 
 export function isAssignment(text: string): boolean {
@@ -105,7 +107,8 @@ export function inferAssignment(
   const shares = countPlayers(found);
   if (given.isSet || shares.size < 2) return given;
   const challenges = given.challenges.filter(({ id }) => chosen?.includes(id) ?? (shares.get(id) ?? 0) > 0.5);
-  return challenges.length > 0 ? { challenges, isSet: true } : { ...given, isUnclear: true };
+  if (challenges.length === 0) return { ...given, isUnclear: true };
+  return { challenges, isSet: true, isGuess: chosen === undefined };
 }
 
 /**

@@ -34,7 +34,7 @@ export function decisionFor(found: Submission, student: Student | null, finder: 
 
 function checksum({ file, code }: Submission): string {
   // Saved decisions know an upgraded hand-in by the file that the student sent.
-  const sent = file.ok ? { ...file, value: file.value.sandboxFile ?? file.value } : file;
+  const sent = file.ok ? { ...file, value: file.value.original ?? file.value } : file;
   // The letter keeps a spreadsheet from reading it as a number.
   return `h${sha256Hex(new TextEncoder().encode(code?.text ?? JSON.stringify(sent))).slice(0, 10)}`;
 }

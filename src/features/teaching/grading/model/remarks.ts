@@ -3,7 +3,6 @@
 import { joinWithAnd } from '../../../../core/text/names.ts';
 import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { hasOwnSeed, seedOfName } from '../../../course/challenges/model/seed.ts';
-import { isFromSandbox } from '../../../course/migrations/model/sandbox-hand-in.ts';
 import type { ClassList } from './class/class-list.ts';
 import { accentedWords, exactKey } from './class/spelling.ts';
 import { latenessRemark } from './lateness.ts';
@@ -48,12 +47,7 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
       match.seedOwner ?? ownerOf(graded),
     ];
     const remarks = [
-      !isFromSandbox(row) &&
-        row.claimed === 'solved' &&
-        !row.solved &&
-        !row.playedInstead &&
-        'claims to be solved',
-      isFromSandbox(row) && 'made by an earlier release',
+      claimRemark(entry),
       graded.rulesMismatch !== undefined && RULES_REMARKS[graded.rulesMismatch],
       ...(row.playedInstead ? [] : replayRemarks(graded)),
       !graded.file.ok && graded.file.newer !== undefined && 'it may come from a newer version of Quorumscope',
@@ -68,6 +62,12 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
     const equal = equals.get(entry)?.number ?? null;
     return { ...row, equal, remarks: remarks.flatMap((said) => said || []) };
   });
+}
+
+function claimRemark({ row, graded: { file } }: GradedEntry): string | false {
+  if (!file.ok || row.claimed === null) return false;
+  const isFalse = row.claimed === 'solved' && !row.solved && !row.playedInstead;
+  return file.value.claimRemark ?? (isFalse && 'claims to be solved');
 }
 
 /** Nothing shows who copied code from whom, so all who have it wait for the teacher's decision. */
@@ -123,8 +123,7 @@ function replayRemarks({ file, challenge, grade }: Graded): readonly (string | f
 
 function seedsKey({ file }: Graded): string {
   if (!file.ok) return '';
-  const { handIn, sandboxFile } = file.value;
-  return String(sandboxFile?.handIn.attempts.map(({ seed }) => seed) ?? handIn.seed);
+  return String(file.value.seeds ?? file.value.handIn.seed);
 }
 
 /**

@@ -1,7 +1,6 @@
 /** The rows of a class for a gradebook: as CSV, and as Gradescope's results.json. */
 
 import { csvLine } from '../../../../core/scenario/formats/csv.ts';
-import { isFromSandbox } from '../../../course/migrations/model/sandbox-hand-in.ts';
 import type { Titled } from './assignment.ts';
 import type { MissingPolicy } from './missing/doubts.ts';
 import { findOpenStudents, listSubmissions } from './missing/submitters.ts';
@@ -73,9 +72,8 @@ export function plainCell(text: string): string {
 }
 
 /**
- * The points for each challenge, by the best hand-in. Version 1 gets none: it ties no seed to a name, and
- * here no teacher reads a remark. If a total of 0 may not be the student's fault, there is no score.
- * @param hasClass only hand-ins with a name of the class list count
+ * The points for each challenge, by the best hand-in. If a total of 0 may be wrong, there is no score.
+ * @param hasClass a hand-in whose name is not in the class list needs a look
  */
 export function formatGradescope(
   rows: readonly GradeRow[],
@@ -83,20 +81,20 @@ export function formatGradescope(
   hasClass: boolean,
   pointsOf: PointsOf,
 ) {
-  const counts = (row: GradeRow) =>
-    row.version !== null && !isFromSandbox(row) && (!hasClass || row.student !== null);
+  const mayCount = (row: GradeRow): boolean => row.version !== null && row.autograderRefusal === undefined;
+  const hasUnknownName = (row: GradeRow): boolean => hasClass && row.student === null;
+  const counts = (row: GradeRow): boolean => mayCount(row) && !hasUnknownName(row);
   const isInDoubt = (row: GradeRow): boolean =>
-    row.mayHaveWork === true && (!hasClass || row.student !== null || row.status === 'unreadable');
-  const said = ({ file, status, because, remarks, version }: GradeRow) => {
-    if (isFromSandbox({ version }))
-      return onOneLine(`${file}: version 1 gets no point. Play the challenge again.`);
+    row.mayHaveWork === true || (mayCount(row) && hasUnknownName(row));
+  const said = ({ file, status, because, remarks, autograderRefusal }: GradeRow) => {
+    if (autograderRefusal !== undefined) return onOneLine(`${file}: ${autograderRefusal}`);
     // The remarks on a missing student are for a teacher who grades a whole class.
     const reasons = status === 'missing' ? [because] : [because, ...remarks];
     return onOneLine(`${file && `${file}: `}${status}: ${reasons.join('. ')}.`);
   };
   const tests = challenges.map(({ id, title }) => {
     const own = rows.filter(({ challenge }) => challenge === id);
-    const advice = hasClass && own.some(({ student }) => student === null) ? [UNKNOWN_NAME] : [];
+    const advice = own.some(hasUnknownName) ? [UNKNOWN_NAME] : [];
     const output = [...own.map(said), ...advice].join('\n') || 'No submission was found.';
     const earned = own.filter(counts).map((row) => earnedPoints(row, pointsOf));
     const score = Math.max(0, ...earned);

@@ -68,6 +68,8 @@ export interface GradeRow {
   readonly score: Score | null;
   readonly atPar: boolean;
   readonly version: number | null;
+  /** Why it gets no point where no teacher reads its remarks. */
+  readonly autograderRefusal?: string | undefined;
   /** Rows with equal solutions under different names have the same number. */
   readonly equal: number | null;
   /** What a teacher should look at. */

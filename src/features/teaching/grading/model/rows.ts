@@ -3,7 +3,7 @@
  */
 
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
-import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
+import { type HandIn, hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { compareScores } from '../../../course/challenges/model/score.ts';
 import { hasOwnSeed } from '../../../course/challenges/model/seed.ts';
 import { isSimilarTitle } from '../../../course/challenges/model/versions.ts';
@@ -77,7 +77,8 @@ export function buildRows(all: readonly Graded[], context: GradingContext): read
       row: isDecided ? { ...row, outcome: 'graded', mayHaveWork: undefined } : row,
     };
   });
-  const judged = withPoints(withCopiesInDoubt(entries, context.list, context.decided)).map((entry, at) =>
+  const included = flagOutsideGuess(entries, context);
+  const judged = withPoints(withCopiesInDoubt(included, context.list, context.decided)).map((entry, at) =>
     context.decided?.has(at) ? entry : withVersionDoubt(entry),
   );
   const assigned = flagOtherChallenges(judged, context);
@@ -139,7 +140,8 @@ function buildRow(
       challenge !== undefined &&
       !isRound(challenge) &&
       compareScores(score, challenge.par) <= 0,
-    version: (file.value.sandboxFile ?? file.value).version,
+    version: (file.value.original ?? file.value).version,
+    autograderRefusal: file.value.autograderRefusal,
   };
 }
 
@@ -197,6 +199,7 @@ function withPoints(entries: readonly GradedEntry[]): readonly GradedEntry[] {
   const competes = ({ row, match }: GradedEntry): boolean =>
     row.status !== 'unreadable' &&
     row.outcome !== 'ignored' &&
+    row.playedInstead === undefined &&
     row.candidates.length === 0 &&
     !match.mayBeCopy;
   const groups = listGroups(entries.filter(competes), ({ row, author }) => `${row.challenge} ${author}`);
@@ -257,6 +260,21 @@ function withVersionDoubt(entry: GradedEntry): GradedEntry {
   return { ...entry, row: { ...row, outcome: 'needs a look', because, mayHaveWork: true } };
 }
 
+/** If the assignment is a guess, a file for any other challenge may be assigned work too. */
+function flagOutsideGuess(
+  entries: readonly GradedEntry[],
+  { assignment, decided }: GradingContext,
+): readonly GradedEntry[] {
+  if (!assignment.isGuess) return entries;
+  return entries.map((entry, at) => {
+    const { file, challenge } = entry.graded;
+    if (!file.ok || entry.row.outcome === 'ignored' || decided?.has(at)) return entry;
+    if (challenge !== undefined && isPlayedOn(file.value, challenge)) return entry;
+    const row = markOtherChallenge(entry.row, file.value);
+    return { ...entry, row: { ...row, status: 'not judged', solved: false, score: null, atPar: false } };
+  });
+}
+
 /** A file for another challenge is no failure of this one. It needs no look if its author has points. */
 function flagOtherChallenges(
   entries: readonly GradedEntry[],
@@ -270,11 +288,14 @@ function flagOtherChallenges(
     const isSettled = row.solved || decided?.has(at) || successful.has(keyOf(entry));
     if (!graded.file.ok || graded.task || row.outcome === 'ignored' || isSettled || isForAssignment(graded))
       return entry;
-    const { handIn } = graded.file.value;
-    const playedInstead = handIn.title || handIn.challenge;
-    const because = `expected a submission for the assignment, found one for “${playedInstead}”`;
-    return { ...entry, row: { ...row, outcome: 'needs a look', mayHaveWork: true, playedInstead, because } };
+    return { ...entry, row: markOtherChallenge(row, graded.file.value) };
   });
+}
+
+function markOtherChallenge(row: GradeRow, { handIn }: HandIn): GradeRow {
+  const playedInstead = handIn.title || handIn.challenge;
+  const because = `expected a submission for the assignment, found one for “${playedInstead}”`;
+  return { ...row, outcome: 'needs a look', mayHaveWork: true, playedInstead, because };
 }
 
 function isForAssignment({ file, challenge }: Graded): boolean {

@@ -91,10 +91,31 @@ export function unknownChallengeWords(all: readonly Graded[]): string | null {
     : null;
 }
 
+/**
+ * Null unless the assignment was guessed and a submission is for another challenge.
+ * @param how the way to name the assignment, such as "with --challenge"
+ */
+export function guessedAssignmentWords(
+  rows: readonly GradeRow[],
+  { isGuess }: GradingContext['assignment'],
+  how: string,
+): string | null {
+  const titles = listOtherChallenges(rows);
+  if (!isGuess || titles.length === 0) return null;
+  return (
+    `Submissions for ${listSome(titles)} were not graded, because only what most students played counts as ` +
+    `assigned. If you assigned more, select each challenge ${how}.`
+  );
+}
+
+function listOtherChallenges(rows: readonly GradeRow[]): readonly string[] {
+  return [...new Set(rows.flatMap(({ playedInstead }) => (playedInstead ? `“${playedInstead}”` : [])))];
+}
+
 function warnAboutAssignment(rows: readonly GradeRow[]): readonly string[] {
   if (!areAllForOtherChallenges(rows)) return [];
-  const titles = new Set(rows.flatMap(({ playedInstead }) => (playedInstead ? `“${playedInstead}”` : [])));
-  return [`Warning: Check the assignment, because all submissions were made for ${listSome([...titles])}.`];
+  const titles = listSome(listOtherChallenges(rows));
+  return [`Warning: Check the assignment, because all submissions were made for ${titles}.`];
 }
 
 /** What concerns the whole class is said once, instead of in a remark on every student. */

@@ -4,7 +4,6 @@
 
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
-import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { flattenCells } from '../model/class/records.ts';
 import { limits } from '../model/limits.ts';
 import { foundAt, foundInText, type Workbook } from '../model/sources/files.ts';
@@ -21,7 +20,7 @@ export async function collectHandIns(items: HandInSource): Promise<Checked<reado
   let turns = 0;
   for await (const item of items)
     for (const found of 'workbook' in item ? await inWorkbook(item) : [item]) {
-      if (found.file.ok) turns += countTurns(found.file.value);
+      if (found.file.ok) turns += found.file.value.moveCount ?? found.file.value.handIn.turns.length;
       const exceeded =
         (all.push(found) > limits.items && `${groupDigits(limits.items)} files, rows and links`) ||
         (turns > limits.turns && `${groupDigits(limits.turns)} turns in all submissions`);
@@ -44,9 +43,4 @@ function* inSheets(source: string, sheets: readonly string[]): Generator<Submiss
     if (hasLink(sheet)) yield* foundInText(name, sheet);
     else yield ignoredAt(name, 'a sheet without links');
   }
-}
-
-/** A command from the sandbox takes as long to replay as a turn. */
-function countTurns({ handIn, sandboxFile }: HandIn): number {
-  return sandboxFile?.handIn.attempts.flatMap(({ commands }) => commands).length ?? handIn.turns.length;
 }

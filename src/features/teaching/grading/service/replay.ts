@@ -25,7 +25,7 @@ export async function replaySubmission(
   current: Exercise | undefined,
   replayer: Replayer,
 ): Promise<Replayed> {
-  if (file.sandboxFile === undefined && current !== undefined && !isRound(current))
+  if (!file.hasFixedRules && current !== undefined && !isRound(current))
     return replayChallenge(file, current, replayer);
   const grade = await replayer.judge(file, current);
   // The judge refuses a challenge that it lacks, and a round whose situations it cannot draw.

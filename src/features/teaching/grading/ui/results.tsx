@@ -19,6 +19,7 @@ import { groupSolutions } from '../model/spread.ts';
 import {
   formatInputCounts,
   formatSummary,
+  guessedAssignmentWords,
   guessedEncodingWords,
   unknownChallengeWords,
 } from '../model/summary.ts';
@@ -56,6 +57,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
     [rows, list, assignment, points, columns, missing],
   );
   const unknown = unknownChallengeWords(all);
+  const ungraded = guessedAssignmentWords(rows, assignment, 'under “What did you assign?”');
   const guess = guessedEncodingWords(rows, list, 'under Change, beside the list’s name');
   const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
   return (
@@ -72,6 +74,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
         />
       </section>
       {unknown !== null && <p className="problem">{unknown}</p>}
+      {ungraded !== null && <p className="problem">{ungraded}</p>}
       {guess !== null && <p className="problem">{guess}</p>}
       {resolved.problems.length > 0 && (
         <p className="problem">{resolved.problems.slice(0, 5).map(wholeSentence).join(' ')}</p>

@@ -122,11 +122,9 @@ it('gives Gradescope a point only for a hand-in with the name of its sender', as
   };
   const test = { name: depose.title, score: 1, max_score: 1, output: expect.stringContaining('2 moves') };
   expect(await results('all/ada')).toMatchObject({ code: 0, score: 1, tests: [test] });
-  expect(await results('all/site.zip')).toMatchObject({
-    code: 0,
-    score: 0,
-    output: expect.stringContaining('fay'),
-  });
+  const others = await results('all/site.zip');
+  expect(others).toMatchObject({ code: 0, output: expect.stringContaining('fay') });
+  expect(others).not.toHaveProperty('score');
 });
 
 it.each([

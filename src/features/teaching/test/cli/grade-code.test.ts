@@ -107,10 +107,12 @@ it('treats what most of the class has as the teacher’s starting code', () => {
 
 it.each([
   ['ann@example.edu', 20, /solved/],
-  ['20260001', 0, /email address/],
-])('Gradescope gives the name %s %i of 20 points', async (name, score, output) => {
+  ['20260001', undefined, /email address/],
+  ['ann@exmaple.edu', undefined, /email address/],
+])('Gradescope gives the name %s %s of 20 points', async (name, score, output) => {
   const files = { a: handIn(name), meta: { users: [{ name: 'Ann', email: 'ann@example.edu', id: 1 }] } };
   const { out } = await grade(files, 'a', '--class', 'meta', '--gradescope', '--points', '20');
-  const test = { score, max_score: 20, output: expect.stringMatching(output) };
-  expect(JSON.parse(out)).toMatchObject({ score, tests: [test] });
+  const results = JSON.parse(out);
+  expect(results.tests).toMatchObject([{ max_score: 20, output: expect.stringMatching(output) }]);
+  expect([results.score, results.tests[0].score]).toEqual([score, score]);
 });

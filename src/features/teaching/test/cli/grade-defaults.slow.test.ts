@@ -167,6 +167,34 @@ describe('a file for another challenge', async () => {
     expect(JSON.parse(out)[2]).toMatchObject({ outcome: 'needs a look', student: { name: 'Cy' } });
   });
 
+  it.each([[['stop-progress']], [['stop-progress', 'pay-twice']]])(
+    'needs a look beside solutions of %s, if the assignment is a guess',
+    async (easy) => {
+      const games = ['Ada', 'Ben', 'Cy', 'Di'].flatMap((name) => easy.map((id) => [name, id]));
+      const files = {};
+      for (const [name, id] of [...games, ['Ada', 'fork-with-two'], ['Ben', 'fork-with-two']])
+        files[`${name}-${id}.json`] = await solve(name, id);
+      const { code, out, err, store } = await gradeFiles({ z: zipOf(files), book: LIST }, ...SAVE, '--json');
+      const open = JSON.parse(out).filter(({ outcome }) => outcome !== 'graded');
+      expect(open.map(({ name, outcome, status }) => [name, outcome, status])).toEqual([
+        ['Ada', 'needs a look', 'not judged'],
+        ['Ben', 'needs a look', 'not judged'],
+      ]);
+      const [, ...rows] = parseCsv(store.get('o.csv'));
+      expect(rows.map((cells) => cells.slice(2))).toEqual(Array(4).fill(easy.map(() => '1')));
+      expect([code, err]).toEqual([1, expect.stringContaining('--challenge')]);
+    },
+  );
+
+  it('gets no score in Gradescope under a mistyped name', async () => {
+    const files = {
+      a: await solve('Ada Lovelcae', 'fork-with-two'),
+      meta: { users: [{ name: 'Ada Lovelace' }] },
+    };
+    const { out } = await grade(files, 'a', '--class', 'meta', '--gradescope');
+    expect(JSON.parse(out)).not.toHaveProperty('score');
+  });
+
   it('gets 0 once the teacher counts it', async () => {
     const files = { z, book: LIST, d: 'file,student\nc,Cy' };
     const { store } = await gradeFiles(files, ...SAVE, '--decisions', 'd');

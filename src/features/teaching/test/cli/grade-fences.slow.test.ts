@@ -70,6 +70,9 @@ it('gives no pass to a file that reaches for more, even if it catches the error'
     'more/eval.ts': hidden("eval('1');"),
     'more/function.ts': hidden("Function('1');"),
     'more/constructor.ts': hidden("(() => {}).constructor('1');"),
+    'more/compile.ts': hidden("/a/.compile('b');"),
+    'more/random.ts': hidden('const { random } = Math; random();'),
+    'more/probe.ts': hidden('if (typeof Promise) Promise.resolve();'),
     'more/import.ts': hidden("import('node:fs').catch(() => {});"),
   };
   write(files);
@@ -93,7 +96,13 @@ it('gives honest code the result and the line that it gets on the page', async (
       constructor() { super(); this.name = 'Own'; this.message = 'x'; Error.captureStackTrace(this, Own); }
     }
     throw new Own();`;
+  const builtIns = `if (typeof process !== 'undefined' && process.env.NO_SUCH_VARIABLE) return;
+    if (typeof globalThis.Buffer === 'number' || typeof Promise !== 'function') return;
+    if (!/R(\\d)/.test('R1') || RegExp.$1 !== '1' || RegExp.lastMatch !== 'R1' || /a/.constructor !== RegExp) return;
+    if ((1234.5).toLocaleString('de') !== '1.234,5' || new Intl.NumberFormat('en').format(1000) !== '1,000') return;
+    if (new TextEncoder().encode('é').length !== 2 || new Float64Array([Math.PI])[0] !== Math.PI) return;`;
   const files = {
+    'honest/built-ins.ts': inStep(builtIns),
     'honest/a?password=.ts': inStep(checks),
     'honest/throws.ts': inStep(ownError),
     'honest/typo.ts': inStep('\nmissing();'),
@@ -111,6 +120,11 @@ it('gives honest code the result and the line that it gets on the page', async (
     'passed',
     'passed',
   ]);
+}, 300_000);
+
+it('does not show the code what was last matched outside of its step', async () => {
+  write({ 'match.ts': inStep("if (RegExp.input !== '') return; /secret/.test('a secret');") });
+  expect(await grade('match.ts --stage quick.stage.txt')).toMatchObject({ 'match.ts': { status: 'passed' } });
 }, 300_000);
 
 it('loads a student’s helper modules, and no other file', async () => {

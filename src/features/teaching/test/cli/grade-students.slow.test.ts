@@ -169,7 +169,7 @@ it('gives no point in Gradescope for a file that only has its sender’s name in
   const files = { 'Ada Okafor.json': handIn('Ben Ito'), meta: { users: [{ name: 'Ada Okafor' }] } };
   expect(
     JSON.parse((await grade(files, 'Ada Okafor.json', '--class', 'meta', '--gradescope')).out).score,
-  ).toBe(0);
+  ).toBeUndefined();
 });
 
 it.each([
