@@ -6,6 +6,7 @@ import { ENCODINGS } from '../../../../core/scenario/formats/encodings.ts';
 import { readNumber } from '../../../../core/scenario/formats/numbers.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../../../core/scenario/problem.ts';
 import { type ClassList, readClassList } from '../model/class/class-list.ts';
+import { typedWords } from '../model/class/guess-encoding.ts';
 import { exactKey } from '../model/class/spelling.ts';
 import { type Decision, readDecisions, resolveDecisions } from '../model/decisions.ts';
 import { NEW_COLUMN } from '../model/gradebook/column.ts';
@@ -105,7 +106,7 @@ export async function readClass(
   if (missing !== 'keep' && missing !== 'zero')
     return refuse(`expected keep or zero, found ${show(missing)}, at --missing`);
   const path = given.value('--class') ?? given.value('--gradebook');
-  const list = path === null ? accept(null) : await readList(cli, given, path);
+  const list = path === null ? accept(null) : await readList(cli, given, path, found);
   if (!list.ok) return list;
   const column = parseColumns(given, '--column', list.value?.headings ?? []);
   if (!column.ok) return column;
@@ -157,14 +158,21 @@ function flagProblem(given: Arguments): string | null {
   return `expected one of ${ENCODINGS.join(', ')}, found ${show(encoding)}, at --encoding`;
 }
 
-export async function readList(cli: Cli, given: Arguments, path: string): Promise<Checked<ClassList>> {
+/** @param found its names help to tell the list's encoding */
+export async function readList(
+  cli: Cli,
+  given: Arguments,
+  path: string,
+  found: readonly Submission[] = [],
+): Promise<Checked<ClassList>> {
   const refuseInFile = ({ problem }: { problem: string }) => refuse(inFile(problem, path));
   const bytes = readUpTo(cli, path, sizeLimit('a table', limits.tableBytes), 'a class list');
   if (!bytes.ok) return refuseInFile(bytes);
   const file = isWorkbook(bytes.value) ? await readWorkbook(bytes.value) : bytes;
   if (!file.ok) return refuseInFile(file);
   const encoding = given.value('--encoding')?.toLowerCase();
-  const detected = readClassList(file.value, { encoding });
+  const typed = typedWords(found);
+  const detected = readClassList(file.value, { encoding }, typed);
   const headings = detected.ok ? detected.value.headings : [];
   const [names, ids] = [
     parseColumns(given, '--name-columns', headings),
@@ -174,7 +182,7 @@ export async function readList(cli: Cli, given: Arguments, path: string): Promis
   if (!ids.ok) return ids;
   const list =
     names.value || ids.value
-      ? readClassList(file.value, { encoding, names: names.value, ids: ids.value })
+      ? readClassList(file.value, { encoding, names: names.value, ids: ids.value }, typed)
       : detected;
   return list.ok ? list : refuseInFile(list);
 }

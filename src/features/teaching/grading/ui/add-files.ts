@@ -9,6 +9,7 @@ import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { isAssignment, joinAssignments, readAssignment } from '../model/assignment.ts';
 import { type ClassFile, readClassList } from '../model/class/class-list.ts';
+import { typedWords } from '../model/class/guess-encoding.ts';
 import { isDecisions, readDecisions } from '../model/decisions.ts';
 import { limits, sizeLimitOf } from '../model/limits.ts';
 import { formatCodeAdvice, hasOnlyCode, isScript } from '../model/sources/code.ts';
@@ -58,7 +59,16 @@ export async function withFiles(
   const added = all.value.slice(inputs.found.length).filter((found) => !known.has(keyOf(found)));
   if (hasOnlyCode(added))
     return { ...inputs, problems: [...inputs.problems, formatCodeAdvice(added)], needsCommand: true };
-  return added.length === 0 ? inputs : { ...inputs, found: [...inputs.found, ...added] };
+  return added.length === 0 ? inputs : withSubmissions(inputs, added);
+}
+
+/** The new names may show that the class list is in another encoding, so it is read again. */
+function withSubmissions(inputs: Inputs, added: readonly Submission[]): Inputs {
+  const { list } = inputs;
+  const found = [...inputs.found, ...added];
+  if (list === null) return { ...inputs, found };
+  const content = readClassList(list.file, list.choices, typedWords(found));
+  return { ...inputs, found, list: { ...list, content } };
 }
 
 /** Null if it is no assignment, class list or file of decisions. */
@@ -115,7 +125,7 @@ function withProblem(inputs: Inputs, path: string, { problem }: { readonly probl
 function withList(inputs: Inputs, name: string, file: ClassFile): Inputs {
   const read =
     inputs.list === null
-      ? readClassList(file)
+      ? readClassList(file, {}, typedWords(inputs.found))
       : refuse('remove the current class list before you add another');
   return read.ok
     ? { ...inputs, list: { name, file, choices: {}, content: read } }

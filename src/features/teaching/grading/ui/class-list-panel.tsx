@@ -7,6 +7,7 @@ import { ENCODINGS, isUnicode } from '../../../../core/scenario/formats/encoding
 import type { Checked } from '../../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import { type ClassList, type ClassListChoices, readClassList } from '../model/class/class-list.ts';
+import { typedWords } from '../model/class/guess-encoding.ts';
 import { onOneLine } from '../model/reports.ts';
 import { classListWords, studentWords } from '../model/summary.ts';
 import type { ChangeInputs } from './use-grading.ts';
@@ -24,7 +25,7 @@ export function ClassListPanel({ name, list, change }: PanelProps) {
     change((before) => {
       if (before.list === null) return before;
       const choices = changed === null ? {} : { ...before.list.choices, ...changed };
-      const content = readClassList(before.list.file, choices);
+      const content = readClassList(before.list.file, choices, typedWords(before.found));
       return { ...before, list: { ...before.list, choices, content } };
     });
   return (

@@ -134,18 +134,18 @@ test(
       await expect(page.getByRole('link', { name: 'Try an example class' })).toBeVisible();
     },
     'a name that the guessed encoding hides counts once the teacher has chosen another': async (page) => {
-      // The German words lead to Windows-1252, but the name is in Windows-1250.
+      // The German words lead to Windows-1252, but the name is in Windows-1250. It is typed without accents.
       const book = `Name,ID,Kurs\nJan Dvo\xf8\xe1k,7001,${'Übungen für Anfänger größerer Fächer '.repeat(4)}`;
       await page.getByLabel('Submissions, assignment or class list').setInputFiles([
         {
           name: 'a.json',
           mimeType: 'text/plain',
-          buffer: Buffer.from(JSON.stringify(await honest('Jan Dvořák'))),
+          buffer: Buffer.from(JSON.stringify(await honest('Jan Dvorak'))),
         },
         { name: 'depose.challenge.txt', mimeType: 'text/plain', buffer: Buffer.from(depose.text) },
         { name: 'book.csv', mimeType: 'text/plain', buffer: Buffer.from(book, 'latin1') },
       ]);
-      await expect(page.locator('.problem').filter({ hasText: 'windows-1252' })).toContainText('Jan Dvořák');
+      await expect(page.locator('.problem').filter({ hasText: 'windows-1252' })).toContainText('Jan Dvorak');
       await page.getByText('Change', { exact: true }).click();
       await page.getByLabel('Encoding').selectOption('windows-1250');
       await expect(page.getByText(/1 graded, .* 0 need a look/)).toBeVisible();

@@ -103,6 +103,11 @@ describe('an encoding', () => {
     expect(entries(list)).toEqual([`${first}|7001`, `${second}|7002`]);
   });
 
+  it('that looks like another is told by the typed names', () => {
+    const bytes = encode('Name,ID\nJan Dvořák,7001', 'windows-1250');
+    expect(entries(read(bytes, {}, new Set(['dvořák'])))).toEqual(['Jan Dvořák|7001']);
+  });
+
   it('can be chosen', () => {
     const bytes = encode('Name,ID\n张伟,7001\n赵敏,7002', 'gbk');
     expect(entries(read(bytes, { encoding: 'gb18030' }))).toEqual(['张伟|7001', '赵敏|7002']);

@@ -5,6 +5,8 @@ import { expect, it } from 'vitest';
 import { QUIET } from '../../../../../test/support/custom-challenge.ts';
 import { type Files, zipOf } from '../../../../../test/support/files.ts';
 import { grade, handIn, TITLE } from '../../../../../test/support/grading.ts';
+import { withFiles } from '../../grading/ui/add-files.ts';
+import { NO_INPUTS } from '../../grading/ui/inputs.ts';
 
 const western = createSinglebyteEncoder('windows-1252');
 const central = createSinglebyteEncoder('windows-1250');
@@ -68,7 +70,7 @@ it('a new heading is written in the encoding of the gradebook', async () => {
 });
 
 it.each([
-  ['Ana Peña', 'windows-1250', ['Ana Peña', 'Ana Pena'].map(western)],
+  ['Ana Péña', 'windows-1250', ['Ana Peña', 'Ana Pena'].map(western)],
   ['Ana Koler', 'windows-1252', ['Ana Koléř', 'Ana Kolér'].map(central)],
 ])('%s counts for no other student in a list that is taken for %s', async (typed, guess, names) => {
   const book = bookOf(guess, names);
@@ -78,8 +80,8 @@ it.each([
 it('a misread name still counts for its sender, but its copy and a misread partner wait', async () => {
   const names = ['Jan Dvořák', 'Ben Ito', 'Eva Kučera', 'Cy Roy', 'Jiří Černý'].map(central);
   const { written } = await fill(bookOf('windows-1252', names), 'windows-1252', {
-    'dvorakjan_301_1_a.json': handIn('Jan Dvořák'),
-    'itoben_302_2_a.json': handIn('Eva Kučera'),
+    'dvorakjan_301_1_a.json': handIn('Jan Dvorak'),
+    'itoben_302_2_a.json': handIn('Eva Kucera'),
     'roycy_304_3_Cy Roy Jiří Černý.json': handIn('Cy Roy'),
   });
   expect(written).toEqual(filledOf('windows-1252', names, '1', '', '', '1', ''));
@@ -88,13 +90,19 @@ it('a misread name still counts for its sender, but its copy and a misread partn
 it('a name that matches nobody leads to the choice of another encoding', async () => {
   const names = [central('Jan Dvořák')];
   const book = bookOf('windows-1252', names);
-  const files = { 'a.json': handIn('Jan Dvořák') };
+  const files = { 'a.json': handIn('Jan Dvorak') };
   const guessed = await fill(book, 'windows-1252', files);
   expect(guessed.written).toEqual(filledOf('windows-1252', names));
-  expect(guessed.said).toMatch(/Jan Dvořák.*windows-1252.*--encoding/);
+  expect(guessed.said).toMatch(/Jan Dvorak.*windows-1252.*--encoding/);
   const chosen = await fill(book, 'windows-1250', files, '--encoding', 'windows-1250');
   expect(chosen.written).toEqual(filledOf('windows-1252', names, '1'));
   expect(chosen.said).not.toContain('--encoding');
+});
+
+it('a typed name corrects the guess, and counts for its own student', async () => {
+  const names = ['Ana Peña', 'Ana Pena'].map(western);
+  const { written } = await fill(bookOf('windows-1250', names), 'windows-1252', { a: handIn('Ana Peña') });
+  expect(written).toEqual(filledOf('windows-1250', names, '1', '0'));
 });
 
 const WESTERN = ['Jörg Müller', 'José García', 'Ben Ito', 'Søren Holm'];
@@ -105,30 +113,41 @@ function shortList(names: readonly string[]): string {
   return `Name,ID,Email\n${names.map((name, at) => `${name},${7001 + at},s${at}@uni.edu\n`).join('')}`;
 }
 
+const CANVAS = `Student,ID,SIS Login ID,Section,${TITLE}
+Jörg Müller,301,s0,Übung A,
+José García,302,s1,Übung A,
+Ben Ito,303,s2,Übung B,
+`;
+const REMARKS = shortList(CHINESE).replace('Email', 'Email,Remarks').replaceAll('edu', 'edu,checked');
+
+// By its bytes alone, each of these is taken for another encoding.
 it.each([
-  ['macintosh', 'windows-1252', WESTERN, western(shortList(WESTERN).replaceAll('\n', '\r'))],
-  ['windows-1250', 'windows-1252', WESTERN, western(shortList(WESTERN).replaceAll(',', ', '))],
-  ['windows-1250', 'windows-1252', WESTERN, western(`\`\`\`csv\n${shortList(WESTERN)}\`\`\`\n`)],
-  [
-    'windows-1252',
-    'gb18030',
-    CHINESE,
-    chinese(shortList(CHINESE).replace('Email', 'Email,Remarks').replaceAll('edu', 'edu,checked')),
-  ],
-])(
-  'a short list that is taken for %s gives each student the right points or none yet',
-  async (guess, encoding, names, book) => {
-    const files = Object.fromEntries(names.map((name, at) => [`${at}.json`, handIn(name, at % 2 === 0)]));
-    const lines = async (taken: string, ...args: string[]) => {
-      const { written, said } = await fill(Buffer.from(book), taken, files, ...args);
-      return { said, rows: written.toString('latin1').split(/[\r\n]/) };
-    };
-    const guessed = await lines(guess);
-    const right = await lines(encoding, '--encoding', encoding);
-    expect(guessed.said).toContain('--encoding');
-    expect(guessed.rows.length).toBe(right.rows.length);
-    for (const [at, row] of guessed.rows.entries())
-      expect([right.rows[at], right.rows[at].replace(/\d$/, '')]).toContain(row);
+  ['old Mac line ends', 'windows-1252', WESTERN, western(shortList(WESTERN).replaceAll('\n', '\r'))],
+  ['spaces after commas', 'windows-1252', WESTERN, western(shortList(WESTERN).replaceAll(',', ', '))],
+  ['a code fence', 'windows-1252', WESTERN, western(`\`\`\`csv\n${shortList(WESTERN)}\`\`\`\n`)],
+  ['a column of remarks', 'gb18030', CHINESE, chinese(REMARKS)],
+  ['the columns of Canvas', 'windows-1252', WESTERN.slice(0, 3), western(CANVAS.replaceAll('\n', '\r'))],
+])('a short list with %s gives each student the right points', async (_, encoding, names, book) => {
+  const files = Object.fromEntries(names.map((name, at) => [`${at}.json`, handIn(name, at % 2 === 0)]));
+  const { written } = await fill(Buffer.from(book), encoding, files);
+  const lines = new TextDecoder(encoding).decode(written).split(/[\r\n]/);
+  const points = names.map((name) => lines.find((line) => line.startsWith(name))?.at(-1));
+  expect(points).toEqual(names.map((_name, at) => (at % 2 === 0 ? '1' : '0')));
+});
+
+it.each([[[[0, 1]]], [[[0], [1]]], [[[1], [0]]]])(
+  'the page reads a list by the typed names, with the files dropped as %j',
+  async (drops) => {
+    const files = [
+      { path: 'list.csv', file: new File([chinese(REMARKS)], 'list.csv') },
+      { path: 'a.json', file: new File([JSON.stringify(handIn(CHINESE[0]))], 'a.json') },
+    ];
+    let inputs = NO_INPUTS;
+    for (const drop of drops) {
+      const dropped = drop.map((at) => files[at]);
+      inputs = await withFiles(inputs, dropped, null);
+    }
+    expect(inputs.list.content.value.students.map(({ name }) => name)).toEqual(CHINESE);
   },
 );
 

@@ -78,7 +78,12 @@ export interface ClassListChoices {
   readonly encoding?: string | undefined;
 }
 
-export function readClassList(file: ClassFile, choices: ClassListChoices = {}): Checked<ClassList> {
+/** @param typed the words of the submissions' names, which help to tell the encoding */
+export function readClassList(
+  file: ClassFile,
+  choices: ClassListChoices = {},
+  typed: ReadonlySet<string> = new Set(),
+): Checked<ClassList> {
   if (!(file instanceof Uint8Array)) {
     const lists = file.map((sheet) => ofSheet(sheet, choices));
     return (
@@ -89,7 +94,7 @@ export function readClassList(file: ClassFile, choices: ClassListChoices = {}): 
       refuse(NO_STUDENTS)
     );
   }
-  const encoding = choices.encoding ?? guessEncoding(file);
+  const encoding = choices.encoding ?? guessEncoding(file, typed);
   const text = legacyHookDecode(file, encoding);
   const other = otherKind(file, text);
   if (other !== null) return refuse(`expected ${READABLE_EXPORT}, found ${other}`);
