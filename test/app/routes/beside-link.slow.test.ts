@@ -148,7 +148,7 @@ describe('a link to two branches', () => {
     ['with a seat that nobody has', 'seat=R9', 'asks for the seat of R9, which does not exist here'],
     ['of a fault that is not there', 'beside=without-1', 'a fault that this run does not have'],
     ['nonsense', 'beside=(*)', 'expected "beside=" and a folded branch'],
-    ['an unknown tool', 'tool=saw', 'expected "tool=" and one of why, search, branches'],
+    ['an unknown tool', 'tool=saw', 'expected "tool=" and one of search, branches'],
   ])('that is %s says so, and the session opens', async (_name, query, words) => {
     const there = await page();
     await openAddress(there, `#/pbft/first-light?at=9&${query}`);
