@@ -95,7 +95,6 @@ test(
     },
     'two clicks spend the same money twice': async (page) => {
       await openPage(page);
-      await button(page, 'Pay').hover();
       await button(page, 'More ways to pay').click();
       await button(page, 'Spend the same money twice').click();
       await pollFrame(page, 'rivals').toMatchObject({ isNews: true });

@@ -28,7 +28,7 @@ test(
         expect((await stillBox(areas(page, 'header'))).height).toBeLessThanOrEqual(52);
         // The tools and the panel are always in sight, and count as one control each.
         const controls = page.locator(`${CONTROLS}:not(.fault-tools *, .side *)`);
-        expect(2 + (await controls.count())).toBeLessThanOrEqual(27);
+        expect(2 + (await controls.count())).toBeLessThanOrEqual(28);
       }
     },
     'too few replicas can be chosen, and the warning stays': async (page) => {

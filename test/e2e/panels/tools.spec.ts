@@ -78,7 +78,6 @@ test(
     'typing in a panel that is open does not act on the run': async (page) => {
       await openPage(page, '#/pbft/first-light?at=6&select=R1');
       const over = page.locator('[role=dialog], [role=menu]');
-      await button(page, 'Pay').hover();
       for (const name of [/^Protocol:/, 'More ways to pay', /^Settings/, 'More moves']) {
         await page.getByRole('main').getByRole('button', { name }).click();
         await expect(over).toBeVisible();

@@ -212,7 +212,6 @@ test(
     'a transfer that waits for its turn says so, until one goes on': async (page) => {
       await openPage(page);
       await round(page);
-      await button(page, 'Pay').hover();
       await button(page, 'More ways to pay').click();
       await page.getByRole('button', { name: 'Send the transfer' }).click();
       const said = page.locator('.ctl-notice').filter({ hasText: /^Alice has taken it and sends it later/ });

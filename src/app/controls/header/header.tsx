@@ -111,9 +111,6 @@ function CoverButtons() {
 function PayButtons() {
   const canPay = useUi(({ info }) => (info?.accounts.length ?? 0) > 0);
   const keepsPaying = useUi((state) => state.keepsPaying);
-  const hasActed = useUi(({ info }) => info?.canUndo === true);
-  // A new run shows few controls, so the menu's arrow appears when the user turns to Pay, or has acted.
-  const [isNoticed, setNoticed] = useState(false);
   const { store } = usePage();
   const { intervene, play, setKeepsPaying } = useActions();
   const pay = async (): Promise<void> => {
@@ -128,15 +125,13 @@ function PayButtons() {
         look="quiet hdr-pay"
         aria-label={label}
         disabled={!canPay}
-        onPointerEnter={() => setNoticed(true)}
-        onFocus={() => setNoticed(true)}
         onClick={() => (keepsPaying ? setKeepsPaying(false) : void pay())}
       >
         <Icon size={16} /> <span className="hdr-word">{label}</span>
       </Button>
       <DropDown
         button={{ label: 'More ways to pay', face: <ChevronDown size={16} /> }}
-        look={isNoticed || hasActed ? 'quiet hdr-pay-more' : 'quiet hdr-pay-more is-tucked'}
+        look="quiet hdr-pay-more"
         label="More ways to pay"
         align="start"
         disabled={!canPay}
