@@ -3,7 +3,7 @@
  * page into dist, and the command and `simulate()` with all their imports into lib. npm also runs it after
  * installing the project's own dependencies; it then does nothing.
  */
-import { copyFileSync, cpSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, sep } from 'node:path';
 import { ensureDependencies } from './ensure.mjs';
 import { readFlags } from './flags.mjs';
@@ -18,7 +18,6 @@ const SEPARATE_DEPENDENCIES = [
   'hashes',
   'curves',
   'fflate',
-  'jschardet',
   'jsonc-parser',
   'read-excel-file',
   'ses',
@@ -35,13 +34,15 @@ if (!isOwnInstallation) {
   await ensureDependencies();
   // The caller's own setting would put the development builds of libraries into the package.
   process.env['NODE_ENV'] = 'production';
+  const pageFailed = await run(process.execPath, ['scripts/build.mjs', '--logLevel', 'warn']);
+  if (pageFailed !== 0) process.exit(pageFailed);
   await buildLibrary(fromRoot('lib'));
   const failed = await run(process.execPath, ['scripts/run-ts.mjs', 'scripts/write-types.ts']);
   if (failed !== 0) process.exit(failed);
   copyFileSync(fromRoot('scripts/template/protocol.ts'), fromRoot('lib/template.ts'));
   copyProtocols(fromRoot('src/protocols'), fromRoot('lib/protocols'));
   writeFileSync(fromRoot('lib/version.txt'), readVersion());
-  process.exit(await run(process.execPath, ['scripts/build.mjs', '--logLevel', 'warn']));
+  process.exit(0);
 }
 
 /**
@@ -80,6 +81,27 @@ async function minifier() {
   };
 }
 
+/**
+ * Makes the bundle import the built page's copy of jschardet, which takes over a megabyte. The exports of
+ * that file have minified names.
+ * @param {string} folder of the page's assets, as seen from the bundle
+ * @returns {import('vite').Plugin}
+ */
+function sharedDetector(folder) {
+  const name = readdirSync(fromRoot('dist/assets')).find((file) => /^decoders-.*\.js$/.test(file));
+  const code = `import * as decoders from 'page-decoders';
+    export const chardet = Object.values(decoders).find((exported) => 'detect' in exported);`;
+  return {
+    name: 'shared-detector',
+    resolveId: {
+      order: 'pre',
+      filter: { id: /^(jschardet|page-decoders)$/ },
+      handler: (id) => (id === 'jschardet' ? '\0detector' : { id: `${folder}/${name}`, external: true }),
+    },
+    load: (id) => (id === '\0detector' ? code : null),
+  };
+}
+
 /** @param {string} folder */
 async function buildLibrary(folder) {
   const { build } = await import('vite');
@@ -89,7 +111,12 @@ async function buildLibrary(folder) {
     root: ROOT,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [sharedTypeScript('../dist/assets'), licencesPlugin(), await minifier()],
+    plugins: [
+      sharedTypeScript('../dist/assets'),
+      sharedDetector('../dist/assets'),
+      licencesPlugin(),
+      await minifier(),
+    ],
     ssr: { noExternal: true },
     build: {
       ssr: true,

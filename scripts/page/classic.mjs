@@ -96,7 +96,8 @@ async function bundlePage(modules, sheets, decoders) {
 
 /**
  * The decoders of text files are half as large as the rest of the page. So they get a script of their own,
- * which is fetched before the first part that needs it. The modules use it too, so a build has them once.
+ * which is fetched before the first part that needs it. The modules and the installed command use it too,
+ * so a package has the detector once.
  * @param {string} dir
  * @param {import('rolldown').OutputBundle} bundle
  * @returns {Promise<import('rolldown').Plugin>}
@@ -108,8 +109,8 @@ async function decodersOnDemand(dir, bundle) {
   const name = basename(decoders.fileName);
   const code = await classic({ input: join(dir, decoders.fileName) }, { name: 'decoders' });
   const script = `script-${name}`;
-  const exported = `export const { ${decoders.exports} } = self.decoders;`;
-  writeFileSync(join(dir, dirname(decoders.fileName), script), `${code}self.decoders=decoders;`);
+  const exported = `export const { ${decoders.exports} } = globalThis.decoders;`;
+  writeFileSync(join(dir, dirname(decoders.fileName), script), `${code}globalThis.decoders=decoders;`);
   writeFileSync(join(dir, decoders.fileName), `import './${script}';${exported}`);
   const users = new Set([decoders.fileName]);
   for (const used of users)

@@ -19,6 +19,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
+import { createMultibyteEncoder } from '@exodus/bytes/multi-byte.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
 import { isInDeletedPack, withoutFences } from '../architecture/docs/markdown.ts';
@@ -113,6 +114,17 @@ describe('installed from its tarball', { timeout: LONGEST_MS }, () => {
       'const = 1;',
     );
     expect([score, tests[0].score, tests[0].max_score]).toEqual([0, 0, 20]);
+  });
+
+  it('guesses the encoding of a class list with the detector of the page', () => {
+    const { handIn } = findReleased(released, 'pay-twice', 4);
+    writeFileSync(join(project, 'hand-in.json'), JSON.stringify(handIn));
+    writeFileSync(
+      join(project, 'class.csv'),
+      createMultibyteEncoder('gbk')('姓名,学号\n张伟,7001\n李娜,7002'),
+    );
+    const args = ['grade', 'hand-in.json', '--challenge', 'pay-twice', '--class', 'class.csv', '--csv'];
+    expect(spawnSync(command, args, { cwd: project, encoding: 'utf8' }).stdout).toContain('李娜');
   });
 
   it('says how to add Z3, which it does not hold', () => {
