@@ -133,11 +133,15 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       return false;
     }
     const what = () => get().info?.[`${of}es`] ?? null;
-    const told = what();
+    let told: string | null = null;
     store.setState({ activeTool: null });
     const done = await controller.jump(
       'undo',
-      () => engine[of](),
+      () => {
+        // An earlier call, such as a switch of branches, may have changed the history since the press.
+        told = what();
+        return engine[of]();
+      },
       () => ({ spoken: `${words}: ${told}.` }),
     );
     // An empty history is not an error, so the notice is a hint that disappears by itself.
