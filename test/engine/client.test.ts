@@ -87,7 +87,7 @@ describe('an engine in a worker', () => {
   it('goes on after a call that failed, and rejects what waits when it breaks', async () => {
     const { engine, worker } = inWorker();
     await expect(engine.traceHash(1)).rejects.toThrow('expected an open run');
-    await expect(engine.feature('no-such-lab', 'runs', [])).rejects.toThrow('no-such-lab');
+    await expect(engine.feature('proofs', 'no-such-call', [])).rejects.toThrow('no-such-call');
     expect(await engine.open(source, 'inline')).toHaveProperty('frame');
     const waiting = engine.traceHash(2);
     worker.fail('gone');

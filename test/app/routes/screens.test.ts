@@ -45,7 +45,8 @@ it.each([
 
 it('a protocol with any setting of a place opens in the sandbox', () => {
   const place = { ...Object.fromEntries(Object.keys(NOWHERE).map((key) => [key, 1])), panels: ['algorithm'] };
-  const settings = placeText({ ...place, selection: { kind: 'replica', replica: 1 } }).split('&');
+  const selection = { kind: 'replica', replica: 1 };
+  const settings = placeText({ ...place, selection, follow: { replica: 1 } }).split('&');
   expect(settings.map((setting) => screenForHash(`#/pbft?${setting}`))).toEqual(
     Object.keys(NOWHERE).map(() => 'sandbox'),
   );

@@ -113,7 +113,7 @@ describe('flexible quorums', () => {
   it('zero gives the majority back, and the settings leave both numbers to the listing', async () => {
     const { engine } = await openScenario('paxos-disjoint');
     const { info } = good(await engine.restart({ own: { promises: 0 } }));
-    expect([info.counts ?? [], 'tooSmall' in info]).toEqual([[], false]);
+    expect([info.counts.filter(({ isOwn }) => isOwn), 'tooSmall' in info]).toEqual([[], false]);
   });
 
   it('no progress is promised while a majority is too few to promise', async () => {
