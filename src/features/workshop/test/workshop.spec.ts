@@ -211,7 +211,7 @@ test(
       await expect(page.locator('h1')).toContainText('changed');
     },
 
-    'a teacher assigns a changed stage, whose hints end with the solution': async (page) => {
+    'a teacher assigns a changed stage, whose hints end without the solution': async (page) => {
       await visit(page, '#/teach');
       await link(page, 'Let students write a protocol').click();
       await expect(link(page, 'Open it as a student')).toHaveAttribute('href', '#/workshop/1');
@@ -226,9 +226,8 @@ test(
       );
       await page.getByRole('tab', { name: 'Hints' }).click();
       for (const _ of first.hints.slice(1)) await button(page, 'Next hint').click();
-      await button(page, 'Show the solution').click();
-      await button(page, 'Put it in the editor').click();
-      await expect(editor(page)).toContainText('me.broadcast');
+      await expect(button(page, 'Next hint')).toHaveCount(0);
+      await expect(button(page, 'Show the solution')).toHaveCount(0);
     },
 
     'attacked code survives a slip and a corrected title': async (page) => {
@@ -246,6 +245,17 @@ test(
       await button(page, 'File').click();
       await page.getByRole('button', { name: 'Earlier draft 1' }).click();
       await expect(editor(page)).toHaveText('// draft');
+    },
+
+    'the hints of a built-in stage end with its solution': async (page) => {
+      await visit(page, '#/workshop/1');
+      await expect(page.locator('h1')).toHaveText(first.headline);
+      await write(page, '// stuck');
+      await page.getByRole('tab', { name: 'Hints' }).click();
+      for (const _ of first.hints.slice(1)) await button(page, 'Next hint').click();
+      await button(page, 'Show the solution').click();
+      await button(page, 'Put it in the editor').click();
+      await expect(editor(page)).toContainText('me.broadcast');
     },
   }),
 );
