@@ -32,7 +32,8 @@ export function frameAt(
   const shown = view === null && choices !== null ? choices.withChoices(run, plain) : plain;
   // If the viewer is the hidden liar, what it sends would reveal that.
   const isSilent = narration === null || view?.hidesLiar || cursor === 0;
-  const narrated = isSilent || !isNarrated ? shown : { ...shown, narration: narration.narrate(run, shown) };
+  const narrated =
+    isSilent || !isNarrated ? shown : { ...shown, narration: narration.narrate(run, shown, told?.cursors()) };
   const whole = corruption?.withCorruption(run, narrated) ?? narrated;
   return withSubject(run, whole);
 }

@@ -51,7 +51,14 @@ import { carriedPaymentWords, dividedVotesWords } from './sentences/graph.ts';
 import { alreadyDecidedWords, keptValueWords } from './sentences/kept-value.ts';
 import { lastEventWords } from './sentences/last-event.ts';
 import { lieCause, tellFailedLie } from './sentences/lies.ts';
-import { caughtUpWords, filledGapWords, missedCheckpointWords, passedWords } from './sentences/log.ts';
+import {
+  caughtUpWords,
+  filledGapWords,
+  missedCheckpointWords,
+  otherAnswersWords,
+  passedWords,
+  replacedEntryWords,
+} from './sentences/log.ts';
 import { returnedPaymentWords } from './sentences/lost-payments.ts';
 import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
 import { formerLeaderWords } from './sentences/recovery.ts';
@@ -76,9 +83,12 @@ type Candidate = Fact | string | false | undefined;
 /** A sentence that is not essential is added only while the caption stays within these limits. */
 const ROOM = { sentences: 3, characters: 200 };
 
-/** @param frame the frame on display, with its board */
-export function narrate(run: PageRun, frame: Frame): Narration {
-  const telling = createTelling(run, frame);
+/**
+ * @param frame the frame on display, with its board
+ * @param turningPoints the cursors at which the scenario has a caption of its own
+ */
+export function narrate(run: PageRun, frame: Frame, turningPoints: readonly number[] = []): Narration {
+  const telling = withoutToldCommands(createTelling(run, frame), turningPoints);
   const [top] = telling.ranked;
   const told = top === undefined ? tellWaiting(telling) : tell(top, telling);
   const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
@@ -116,8 +126,12 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const isPastShortage = (fact: Fact): boolean =>
     fact.kind === 'replies' && replyWords(fact, frame).length === 0;
   const isPastRepair = ({ repair }: Fact): boolean => repair !== undefined && !isOnItsWay(repair, frame);
+  const isOldCheckpoint = ({ kind, code, event, slot = 0 }: Fact): boolean =>
+    kind === 'checkpoint' &&
+    current.some((other) => other.code === code && other.event === event && (other.slot ?? 0) > slot);
   const lasting = current.filter(
     (fact) =>
+      !isOldCheckpoint(fact) &&
       !isClosedGap(fact) &&
       !isPastShortage(fact) &&
       !isPartOfPastAct(fact, run, frame) &&
@@ -130,6 +144,17 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const ranked = withoutOpenChoices(rankFacts(lasting, run.assembly.manifest, absent, earlier), frame);
   const { followed } = frame;
   return { run, frame, start, ranked: followed ? withFollowedFirst(ranked, followed, run) : ranked, earlier };
+}
+
+/** Deliver stops at a scenario's caption about a crash, so the rest of the delivery need not announce it. */
+function withoutToldCommands(telling: Telling, turningPoints: readonly number[]): Telling {
+  const { run, frame, ranked } = telling;
+  const last = turningPoints.findLast((cursor) => cursor < frame.cursor);
+  if (last === undefined) return telling;
+  const { index } = run.recording.log;
+  const isTold = ({ kind, event }: Fact): boolean =>
+    kind === 'command' && event < last && index.timeOf(event) === index.timeOf(last - 1);
+  return { ...telling, ranked: ranked.filter((fact) => !isTold(fact)) };
 }
 
 /** A lie may bring its own payments. They are sent with the user's act, and are no news after it. */
@@ -179,7 +204,10 @@ function tell(top: Fact, telling: Telling): Narration {
         (fact) => facts.includes(fact) && factWords(fact, telling) === sentence,
       );
     if (isFact) facts.push(said);
-    if (!isShared && !sentences.includes(sentence)) sentences.push(sentence);
+    const isRepeated = sentences.some(
+      (earlier) => earlier === sentence || earlier.startsWith(sentence.replace(/\.$/, ', so ')),
+    );
+    if (!isShared && !isRepeated) sentences.push(sentence);
   };
   // A new lie may begin in the delivery that decides an earlier one.
   const ending = (top.kind === 'equivocation' && ranked.find(({ kind }) => kind === 'decision')) || top;
@@ -217,6 +245,7 @@ function tell(top: Fact, telling: Telling): Narration {
   add(repeatedPaymentWords(facts, telling), true);
   add(carriedPaymentWords(telling), true);
   add(filledGapWords(top, telling), true);
+  add(replacedEntryWords(telling), true);
   add(caughtUpWords(telling), true);
   for (const sentence of passedSlotsWords(telling)) add(sentence, true);
   add(unstableWords(telling), top.kind === 'timeout');
@@ -231,6 +260,7 @@ function tell(top: Fact, telling: Telling): Narration {
   sentences.splice(headline, 0, ...sentences.splice(essential));
   add(missedCheckpointWords(telling), true);
   if (['quorum', 'decision', 'answer'].includes(top.kind)) add(unfollowedWords(telling));
+  add(otherAnswersWords(top, telling));
   add(minorityWords(top, telling));
   if (outcome === undefined) add(findExplainedRefusal(top, telling));
   if (outcome === undefined) add(absenceWords(top, telling) || missingBlockWords(top, telling));
@@ -291,7 +321,12 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     kind === top.kind &&
     code === top.code &&
     message?.type === top.message?.type &&
-    weight !== 'routine';
+    weight !== 'routine' &&
+    // The headline stands for all messages of this type that its replicas have received.
+    !(kind === 'received' && who.some((id) => top.who.includes(id)));
+  // A refusal is not explained by what its sender waits for.
+  const isRefused =
+    top.message?.answer === 'no' && !top.who.some((id) => telling.frame.replicas[Number(id)]?.waiting);
   // What a standing rule loses does not explain why the others succeed.
   const isSuccess = top.kind === 'quorum' || top.kind === 'answer';
   const isLoss = ({ kind, code }: Fact): boolean =>
@@ -320,7 +355,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     factCause(top, telling),
     news.find(({ who }) => top.kind === 'quorum' || `${who}` !== `${top.who}`),
     news.find(({ kind, code }) => kind === 'step' && code !== top.code),
-    isStalled && waitingWords(telling, top.who),
+    isStalled && !isRefused && waitingWords(telling, top.who),
   ];
 }
 

@@ -31,6 +31,12 @@ describe('at rest', () => {
     expect([spoken(), spoken()]).toEqual([expect.stringMatching(/^Undone.*R2/), '']);
   });
 
+  it('an undo names an act that the page had not shown yet', async () => {
+    const { actions, store } = await page('first-light');
+    await Promise.all([actions.intervene({ do: 'crash', replica: 2 }), actions.undo()]);
+    expect(store.getState().spoken).toMatch(/^Undone.*R2/);
+  });
+
   it('while a lesson asks, a move is announced without its caption', async () => {
     const { actions, round, spoken, store } = await page('first-light');
     actions.showLessonStep({ isAsking: true, focus: null, pinnedSlot: null });

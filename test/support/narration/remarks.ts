@@ -48,10 +48,17 @@ const REMARKS: readonly Remark[] = [
   },
   {
     name: 'message still missing',
-    pattern: new RegExp(`^R(?<to>\\d+) still lacks ${MESSAGE}, because it was (?<fault>dropped|delayed)`),
+    pattern: new RegExp(
+      `^(?<group>${GROUP}) still lacks? ${MESSAGE}, because it was (?<fault>dropped|delayed)`,
+    ),
     isTrue: (words, delivery) =>
-      delivery.run.recording.stateAt(Number(words.to), delivery.frame.cursor) !== null &&
-      listMeant(words, delivery).some((fate) => hasFault(fate, words.fault) && !hasReached(fate, delivery)),
+      readGroup(words.group, delivery.run).every(
+        (to) =>
+          delivery.run.recording.stateAt(to, delivery.frame.cursor) !== null &&
+          listMeant({ ...words, to }, delivery).some(
+            (fate) => hasFault(fate, words.fault) && !hasReached(fate, delivery),
+          ),
+      ),
   },
   {
     name: 'message never needed',

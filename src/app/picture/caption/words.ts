@@ -126,7 +126,12 @@ function startWords(frame: Frame, info: RunInfo): readonly string[] {
       ? `${plural(replicas, 'it', 'they')} cannot tolerate a single ${FAULT[cluster.model]}`
       : `${plural(replicas, 'it tolerates', 'they tolerate')} ${few}`;
   const asked = client?.request?.operation?.short;
-  const more = (load?.count ?? 0) > 1 ? `This run has ${formatCount(load?.count ?? 0, 'request')}.` : '';
+  // Pay adds requests to those of the workload.
+  const count = Math.max(
+    load?.count ?? 0,
+    frame.clients.filter(({ request }) => request?.state === 'waiting').length,
+  );
+  const more = count > 1 ? `This run has ${formatCount(count, 'request')}.` : '';
   const { faulty } = frame;
   // With weights, f counts votes, so it is no number of replicas.
   const hasOneLimit =

@@ -20,7 +20,8 @@ import { narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName, isAbsent, needsElection } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
 import { carriedCertificateWords } from './blocks.ts';
-import { fillFact, letterOf, type Telling, valueNames } from './facts.ts';
+import { listConcurrent } from './concurrent.ts';
+import { fillFact, hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 import { replyWords } from './replies.ts';
 
 /** A rule's own sentence serves as a cause only up to this many characters. */
@@ -33,7 +34,7 @@ export function factCause(fact: Fact, telling: Telling): string {
   const { kind, code = '', because = {}, message } = fact;
   const own = narrationOf(manifest, code, because);
   // A protocol's reasons assume all of its rules.
-  if (own !== undefined) return hasChangedRules(run.assembly) ? '' : fillFact(own.why ?? '', fact, telling);
+  if (own !== undefined) return hasChangedRules(run.assembly) ? '' : ownCause(own.why ?? '', fact, telling);
   switch (kind) {
     case 'refusal': {
       const refusal = { kind: 'refuse', why: code, because } as const;
@@ -70,7 +71,7 @@ export function factCause(fact: Fact, telling: Telling): string {
     case 'repair':
       return repairCause(fact);
     case 'retry':
-      return fact.others ? 'An answer is guaranteed only to a client that asks all replicas.' : '';
+      return fact.others ? loneRequestWords(fact.others, telling) : '';
     case 'received':
     case 'missed':
     case 'late':
@@ -79,6 +80,26 @@ export function factCause(fact: Fact, telling: Telling): string {
     default:
       return sendingCause(fact, telling);
   }
+}
+
+/** A cause that names one value does not explain a sentence about several slots. */
+function ownCause(why: string, fact: Fact, telling: Telling): string {
+  const isOneOfSeveral = hasSlots(telling.frame) && listConcurrent(fact, telling.ranked).length > 1;
+  return isOneOfSeveral && why.includes('{value}') ? '' : fillFact(why, fact, telling);
+}
+
+/** Why a client that asks only one replica may wait for ever. The replicas of a chain forward no requests. */
+function loneRequestWords([asked]: readonly Endpoint[], { frame: { board, replicas } }: Telling): string {
+  const replica = replicas[Number(asked)];
+  const takesTurns = board?.kind === 'tree' && board.turns?.leaders !== undefined;
+  const isWaitingForTurn =
+    takesTurns &&
+    replica?.behaviour === 'honest' &&
+    !isAbsent(replica) &&
+    !replica.glyph?.leaders.includes(replica.id);
+  return isWaitingForTurn
+    ? `R${asked} does not pass requests on, and cannot put one in a block before its own turn comes.`
+    : 'An answer is guaranteed only to a client that asks all replicas.';
 }
 
 function sendingCause(fact: Fact, telling: Telling): string {
@@ -164,7 +185,7 @@ export function minorityWords({ kind, who }: Fact, { run, frame }: Telling): str
   const members = membersAtCursor(run, frame.cursor).now;
   const needed = votesTo('decide', members);
   if (weightOf(members, side) >= needed) return '';
-  return about(who, `A decision takes ${needed} votes, and {its|their} side of the partition has too few.`);
+  return about(who, `A decision takes ${needed} votes, and the side of {who} has too few.`);
 }
 
 /** Why the replicas of the headline do not hear their leader. */

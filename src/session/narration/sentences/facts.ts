@@ -1,5 +1,5 @@
 /** One sentence for each fact: in the protocol's words if it has some, and otherwise in general ones. */
-import { type Digest, isClient } from '../../../core/kernel/ids.ts';
+import { type Digest, type Endpoint, isClient } from '../../../core/kernel/ids.ts';
 import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { fill } from '../../../core/text/fill.ts';
@@ -10,8 +10,9 @@ import type { Fact, Narration } from '../../frames/narration.ts';
 import { explainEvent } from '../../frames/text/explain.ts';
 import { blockNameIn } from '../../history/block-names.ts';
 import type { PageRun } from '../../run/page-run.ts';
+import { listStillMissed } from '../missed-messages.ts';
 import { repairWords } from '../repairs/words.ts';
-import { isOrdering, narrationOf, styleOf } from '../replica-facts.ts';
+import { isOrdering, messageKey, narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
 import { listConcurrent, listSlots, nameSlots } from './concurrent.ts';
@@ -286,7 +287,22 @@ function missedWords(fact: Fact, telling: Telling): string {
     telling.frame.replicas.some(({ id, glyph }) => fact.who.includes(id) && glyph?.change);
   if (fact.kind === 'spared' && hasGivenUp) return `{who} never got ${message}, which was ${fact.code}.`;
   if (fact.kind === 'spared') return `{who} goes on without ${message}, which was ${fact.code}.`;
-  return `{who} still lacks ${message}, because it was ${fact.code}.`;
+  return about(
+    listLacking(fact, telling),
+    `{who} still {lacks|lack} ${message}, because it was ${fact.code}.`,
+  );
+}
+
+/** The receiver of a missing message, and the replicas that are as far as it is and miss their copy too. */
+function listLacking(missed: Fact, { earlier, frame }: Telling): readonly Endpoint[] {
+  const keyOf = ({ who: [receiver], message, others, code }: Fact): string => {
+    const { status, glyph } = frame.replicas[Number(receiver)] ?? {};
+    return [message && messageKey(message), others, code, status, glyph?.view, glyph?.executedSlot].join(' ');
+  };
+  const alike = listStillMissed(earlier).filter(
+    (other) => !other.who.some(isClient) && keyOf(other) === keyOf(missed),
+  );
+  return [...new Set([missed, ...alike].flatMap(({ who }) => who))];
 }
 
 /** Empty unless several blocks of a graph have arrived. One sentence then stands for all of them. */

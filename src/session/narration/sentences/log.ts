@@ -7,6 +7,8 @@ import type { Fact } from '../../frames/narration.ts';
 import type { Delivery } from '../deliveries.ts';
 import { narrationOf } from '../replica-facts.ts';
 import { about, isAbsent } from '../text/replicas.ts';
+import { markValue } from '../text/values.ts';
+import { factCause } from './causes.ts';
 import { listSlots, nameSlots } from './concurrent.ts';
 import { hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 
@@ -33,6 +35,45 @@ export function filledGapWords(fact: Fact, telling: Telling): string {
     telling.earlier.some(({ kind, because }) => kind === 'gap' && because?.open === slot);
   const filled = listSlots(fact).find(({ slot, value }) => letterOf(value, telling) === null && wasGap(slot));
   return filled ? `A no-op has filled the gap in slot ${filled.slot}, so the log can go on.` : '';
+}
+
+/** Empty unless a replica has just replaced an entry, and no key event of the protocol tells that. */
+export function replacedEntryWords(telling: Telling): string {
+  const { run, frame, start, ranked } = telling;
+  const { board } = frame;
+  if (board?.kind !== 'logs' || frame.viewer !== undefined || frame.broken) return '';
+  const replacements = run.recording.log.lost
+    .recentAt(frame.cursor)
+    .filter(({ cursor }) => cursor > start)
+    .filter(({ replica }) => !ranked.some(({ isKey, who }) => isKey && who.includes(replica)))
+    .flatMap(({ replica, slot }) => {
+      const row = board.rows.find(({ replicas }) => replicas.includes(replica));
+      const { lost, letter } = row?.cells[board.columns.findIndex((column) => column.slot === slot)] ?? {};
+      return lost && letter && !row?.lies ? { replica, slot, lost, letter } : [];
+    });
+  const [first] = replacements;
+  if (first === undefined) return '';
+  const { slot, lost, letter } = first;
+  const who = replacements
+    .filter((other) => other.slot === slot && other.lost === lost && other.letter === letter)
+    .map(({ replica }) => replica);
+  const name = (text: string): string => (text === 'no-op' ? 'a no-op' : markValue(text));
+  return about(
+    [...new Set(who)],
+    `{who} {replaces|replace} ${name(lost)} with ${name(letter)} in slot ${slot}.`,
+  );
+}
+
+/** Empty unless further clients have the same result as the one in the headline. */
+export function otherAnswersWords(top: Fact, telling: Telling): string {
+  if (top.kind !== 'answer') return '';
+  const result = factCause(top, telling);
+  const who = telling.ranked
+    .filter((fact) => fact.kind === 'answer' && `${fact.who}` !== `${top.who}`)
+    .flatMap((fact) => (factCause(fact, telling) === result ? fact.who : []));
+  return who.length === 0
+    ? ''
+    : about([...new Set(who)], '{Client|Clients} {who} {has|have} the same result.');
 }
 
 /** Empty unless a fault has kept a replica behind a new checkpoint. */

@@ -74,7 +74,7 @@ export const partitions: Commentaries = {
       },
       {
         on: 'leader',
-        say: 'R0 wins again, in term 5. R2 got no votes, because its log lacks a committed payment.',
+        say: 'R0 wins again, in term 5. Nobody else voted for R2, because its log lacks a committed payment.',
       },
     ],
     conclusion:

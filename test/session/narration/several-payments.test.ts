@@ -1,0 +1,86 @@
+/** With several payments, a caption names all that the board shows, and says nothing twice. */
+import { expect, it } from 'vitest';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { concurrent, cutOff } from '../../support/narration/log-runs.ts';
+
+async function act(page: Sandbox, ...commands) {
+  for (const command of commands) await page.act([command]);
+}
+
+async function deliver(page: Sandbox, presses: number) {
+  const captions = [];
+  while (captions.length < presses && (await page.play(1)) === 1)
+    captions.push({ ...page.now().frame.narration, ...page.caption() });
+  return captions;
+}
+
+const headedBy = (captions, kind: string) => captions.filter(({ facts }) => facts[0]?.kind === kind);
+
+it('counts the payments that are sent before the first delivery', async () => {
+  const page = await sandbox('pbft-log');
+  await act(page, ...concurrent(2));
+  expect(page.caption().words).toContain('3 requests');
+});
+
+it('tells a prepared fault once, and names all who lack the lost proposal', async () => {
+  const captions = await deliver(await sandbox('pbft-gap'), 7);
+  const narrated = captions.filter(({ said }) => said.kind === 'narrated');
+  expect(headedBy(narrated, 'command')).toEqual([]);
+  expect(headedBy(narrated, 'quorum')[0].sentences.at(-1)).toMatch(/^R1, R2 and R3 /);
+});
+
+it('does not explain a quorum for several slots by the first one', async () => {
+  const page = await sandbox('pbft-log');
+  await act(page, ...concurrent(2));
+  const [quorum] = headedBy(await deliver(page, 3), 'quorum');
+  expect(quorum.words.match(/\bA\b(?! [a-z]+ )/g)).toHaveLength(1);
+});
+
+it('tells only the later of two snapshots, and every client that is answered', async () => {
+  const page = await sandbox('raft-log');
+  await page.play();
+  await act(page, ...concurrent(5));
+  await page.play(1);
+  await page.use('crash', 2);
+  const captions = await deliver(page, 9);
+  const [{ facts }] = headedBy(captions, 'decision');
+  expect(facts.filter(({ kind }) => kind === 'checkpoint').map(({ slot }) => slot)).toEqual([8]);
+  expect(new Set(headedBy(captions, 'answer')[0].words.match(/c\d/g)).size).toBe(5);
+});
+
+it('tells the entry that Paxos replaces', async () => {
+  const page = await sandbox('paxos-log');
+  await page.play();
+  await act(page, cutOff(0, 3), { do: 'pay', to: 0 }, { do: 'pay', to: 1 });
+  await page.play(7);
+  await act(page, { do: 'heal' });
+  const [decision] = headedBy(await deliver(page, 3), 'decision');
+  expect(page.now().frame.board.rows[0].cells[2]).toMatchObject({ lost: 'B', letter: 'C' });
+  expect(decision.words).toMatch(/R0 \w+ B with C in slot 2/);
+});
+
+it.each(['hotstuff-log', 'jolteon-log'])(
+  'says why one replica of %s leaves a payment waiting',
+  async (id) => {
+    const page = await sandbox(id);
+    await page.play();
+    await act(page, { do: 'pay', to: 0 });
+    const [retry] = headedBy(await deliver(page, 4), 'retry');
+    expect(retry.sentences[1]).toMatch(/^R0 .* turn/);
+  },
+);
+
+it('does not repeat the certificate that a lock rests on', async () => {
+  const { sentences } = (await deliver(await sandbox('hotstuff-full-pipeline'), 5)).at(-1);
+  expect(sentences.filter((sentence) => sentence.includes('certificate'))).toHaveLength(1);
+});
+
+it('tells mixed votes once', async () => {
+  const { facts } = (await deliver(await sandbox('tendermint-hidden-polka'), 13)).at(-1);
+  expect(facts.map(({ kind }) => kind)).toEqual(['received']);
+});
+
+it('does not say that a deposed leader waits for the entry that it is about to lose', async () => {
+  const { facts, sentences } = (await deliver(await sandbox('raft-both-sides'), 24)).at(-1);
+  expect([facts[0].message.answer, sentences.length]).toEqual(['no', 1]);
+});
