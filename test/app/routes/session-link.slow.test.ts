@@ -202,6 +202,7 @@ const places: fc.Arbitrary<LinkedView> = fc.record({
   panels: fc.constantFrom(null, ['feed'], ['inspector', 'timeline', 'table']),
   drawer: fc.constantFrom(null, 'branches', 'search'),
   seat: fc.constantFrom(null, 0, 12),
+  follow: fc.constantFrom(null, { replica: 3 }, { client: 'c1', timestamp: 2 }),
   question: fc.constantFrom(null, 1, 2),
   beside: fc.constantFrom(null, '2.AbC_-9', 'R3'),
   selection: fc.oneof(

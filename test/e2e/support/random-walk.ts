@@ -300,6 +300,7 @@ async function recent(walk: Walk): Promise<string | null> {
 /** The sessions of earlier walks would change what a seed does. */
 async function deleteSessions(walk: Walk): Promise<void> {
   const { length } = await listSessions(walk);
+  if (length > 1) walk.page.once('dialog', (question) => question.accept());
   await pressAny(walk, length > 1 ? '.menu-part > button' : '.menu-sessions [title=Delete]');
   await until(walk, '.menu-sessions li', false);
   await pressAny(walk, '.top-menu');
