@@ -244,6 +244,7 @@ function tell(top: Fact, telling: Telling): Narration {
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
   add(repeatedPaymentWords(facts, telling), true);
   add(carriedPaymentWords(telling), true);
+  add(top.kind === 'decision' && ranked.find(({ kind }) => kind === 'gap'), true);
   add(filledGapWords(top, telling), true);
   add(replacedEntryWords(telling), true);
   add(caughtUpWords(telling), true);

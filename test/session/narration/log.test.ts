@@ -79,6 +79,14 @@ it('tells the no-op that fills a gap', async () => {
   expectTrueClaims(log, await deliverAll(log), ['held-up slot', 'filled gap']);
 });
 
+it('tells a held-up slot beside an earlier one that is executed', async () => {
+  const log = await openLog('pbft-log', concurrent(2));
+  await log.move(DELIVER);
+  const second = log.now().frame.inFlight.filter(({ summary }) => summary.slot === 2);
+  await log.act(...second.map(({ id }) => ({ do: 'drop', message: id })), { do: 'crash', replica: 0 });
+  expectTrueClaims(log, await deliverAll(log, 3), ['held-up slot']);
+});
+
 it('no longer calls a sender out of reach once the network has healed', async () => {
   const log = await openLog('pbft-log', [cutOff(3), ...queued(1)]);
   await deliverAll(log, 2);
