@@ -161,9 +161,10 @@ export function describeLoss(before: RaftState, after: RaftState, first: Slot): 
   const conflict = findConflict(before, after, first);
   if (conflict === undefined) return lastLogIndex(after) < lastLogIndex(before) ? { case: 'cut' } : {};
   const { slot, old, fresh } = conflict;
-  const behind = findLostRequest(before, conflict);
-  if (behind !== undefined) return { case: 'deleted', conflict: slot, lost: digestOf(behind) };
-  return { case: 'overwritten', conflict: slot, lost: digestOf(old), oldTerm: old.term, newTerm: fresh.term };
+  const lost = digestOf(findLostRequest(before, conflict) ?? old);
+  const later = entriesFrom(before, slot + 1).flatMap((entry) => (entry.request ? digestOf(entry) : []));
+  if (later.length > 0) return { case: 'deleted', conflict: slot, lost, oldEntry: digestOf(old), later };
+  return { case: 'overwritten', conflict: slot, lost, oldTerm: old.term, newTerm: fresh.term };
 }
 
 interface Conflict {

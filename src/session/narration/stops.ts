@@ -6,6 +6,7 @@ import type { Fact, Followed } from '../frames/narration.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type Delivery, deliveriesBefore } from './deliveries.ts';
 import { concerns, isTrouble } from './following.ts';
+import { findRepeatedMismatches } from './repeated-mismatches.ts';
 import { findRepetitions } from './repeated-slots.ts';
 
 export interface Approach {
@@ -21,10 +22,12 @@ export interface Approach {
 export function approachTo(run: PageRun, cursor: number, followed?: Followed): Approach {
   const deliveries = deliveriesBefore(run, cursor);
   const repetitions = findRepetitions(run, deliveries);
+  const mismatches = findRepeatedMismatches(deliveries);
   const replacements = findReplacements(deliveries.flatMap(({ facts }) => facts));
   const isStop = (delivery: Delivery): boolean => {
     const { facts, isBeforeBreak } = delivery;
     if (isBeforeBreak) return true;
+    if (mismatches.has(delivery)) return false;
     if (followed === undefined) return !repetitions.has(delivery);
     if (facts.some((fact) => isTrouble(fact) || replacements.has(fact))) return true;
     // A payment that the user follows is told even if its slot is like any other.

@@ -84,3 +84,15 @@ it('does not say that a deposed leader waits for the entry that it is about to l
   const { facts, sentences } = (await deliver(await sandbox('raft-both-sides'), 24)).at(-1);
   expect([facts[0].message.answer, sentences.length]).toEqual(['no', 1]);
 });
+
+it('tells the repair of a Raft log as one mismatch and one replacement', async () => {
+  const page = await sandbox('raft-log');
+  await act(page, ...concurrent(2));
+  await page.play(4);
+  await page.use('partition', 2);
+  await page.play(8);
+  await act(page, { do: 'heal' });
+  const captions = await deliver(page, 3);
+  expect(captions.map(({ facts }) => facts[0].code)).toEqual(['raft/deposed', 'log-gap', 'raft/store']);
+  expect(captions[2].words).toMatch(/no-op in slot 1 .*A, B and C/);
+});

@@ -54,7 +54,9 @@ export const replicationRules = {
         },
         deleted: {
           kind: 'step',
-          says: '{who} {deletes its|delete their} old entry for {lost} and {takes|take} the log of R{from}.',
+          says:
+            '{who} {replaces|replace} {oldEntry} in slot {conflict} and everything after it ({later}) ' +
+            'with the entries of R{from}.',
           why: 'The logs conflict at slot {conflict}, so every old entry from that slot on has to go.',
           isKey: true,
         },
@@ -69,7 +71,7 @@ export const replicationRules = {
           says: '{who} {tells|tell} {sender} that {its log does|their logs do} not match at slot {slot}.',
           why:
             'A follower takes new entries only if it has the entry before them, ' +
-            'so the leader must go back.',
+            'so the leader steps back until the logs match.',
         },
       },
     },

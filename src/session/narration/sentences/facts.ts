@@ -1,4 +1,5 @@
 /** One sentence for each fact: in the protocol's words if it has some, and otherwise in general ones. */
+import { isDigest } from '../../../core/kernel/form.ts';
 import { type Digest, type Endpoint, isClient } from '../../../core/kernel/ids.ts';
 import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
@@ -112,6 +113,7 @@ export function fillFact(sentence: string, fact: Fact, telling: Telling): string
   const sends = message ? about(who, ` and {sends|send} ${message.type}${forValue(message, telling)}`) : '';
   const blanks = Object.entries(because ?? {}).map(([name, blank]) => {
     if (Array.isArray(blank) && blank.every(Number.isInteger)) return [name, groupName(blank)];
+    if (Array.isArray(blank) && blank.every(isDigest)) return [name, valueNames(blank, telling)];
     const isInput = typeof blank === 'string' && telling.frame.task?.values.includes(blank);
     return [name, isInput ? markValue(blank) : blank];
   });
