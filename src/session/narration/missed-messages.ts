@@ -145,8 +145,11 @@ export class MissedMessages {
  * that steers many messages by hand tells its own story.
  */
 function isFollowed(messageId: string, { session }: PageRun): boolean {
-  const own = session.interventions.findLast((act) => 'message' in act && act.message === messageId);
-  if (own !== undefined) return own.joins !== true;
+  const { interventions } = session;
+  const own = interventions.findLastIndex((act) => 'message' in act && act.message === messageId);
+  // Several uses of one tool at the same moment are parts of one act.
+  const first = interventions.findLast(({ joins }, index) => index <= own && joins !== true);
+  if (own >= 0) return first?.do === 'drop' || first?.do === 'delay';
   return (
     session.scenario.commands.filter((command) => 'message' in command).length <= limits.followedMessages
   );

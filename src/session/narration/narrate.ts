@@ -67,6 +67,7 @@ import { findSlotStart, newEpochWords, passedSlotsWords } from './sentences/slot
 import {
   cutOffCandidateWords,
   earlyTimeoutWords,
+  furtherReportWords,
   loneTimeoutWords,
   longerTimeoutWords,
   unfollowedWords,
@@ -224,7 +225,7 @@ function tell(top: Fact, telling: Telling): Narration {
   if (outcome === undefined || top.isKey || ending !== top) add(top, true);
   if (top.kind === 'decision') add(returnedPaymentWords(telling, top), true);
   add(refusedBlockWords(top, telling), true);
-  if (top.isKey || top.kind === 'replies' || top.kind === 'repair') add(factCause(top, telling), true);
+  if (top.isKey || ['replies', 'repair', 'gap'].includes(top.kind)) add(factCause(top, telling), true);
   // A false leader makes its claim with a proposal.
   if (top.code === PRETENCE_RULE)
     add(
@@ -274,6 +275,7 @@ function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
   if (loneLock) return [factCause(top, telling), loneLock];
   const forced = top.kind === 'timeout' && earlyTimeoutWords(telling);
   return [
+    ...furtherReportWords(top, telling),
     forced && telling.ranked.find((fact) => fact.kind === 'timeout' && fact !== top),
     forced || longerTimeoutWords(top, telling),
     cutOffCandidateWords(top, telling),
@@ -337,7 +339,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
   return [
     refusedPaymentWords(top, telling),
-    ['refusal', 'gap', 'checkpoint', 'transfer', 'restored'].includes(top.kind) && factCause(top, telling),
+    ['refusal', 'checkpoint', 'transfer', 'restored'].includes(top.kind) && factCause(top, telling),
     first('gap'),
     first('equivocation', 'lie', 'refusal'),
     (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),

@@ -29,6 +29,18 @@ it('tells a prepared fault once, and names all who lack the lost proposal', asyn
   expect(headedBy(narrated, 'quorum')[0].sentences.at(-1)).toMatch(/^R1, R2 and R3 /);
 });
 
+it('tells all who lack a proposal, why the next slot waits, and every value that is reported', async () => {
+  const page = await sandbox('pbft-log');
+  await act(page, ...concurrent(1));
+  await page.play(1);
+  for (const id of ['r0>2#1', 'r0>3#1']) await page.use('drop', id);
+  const captions = await deliver(page, 6);
+  const [gap] = headedBy(captions, 'gap');
+  expect(gap.sentences[1]).toMatch(/in order.* slot 1/);
+  expect(gap.sentences[2]).toMatch(/^R2 and R3 .*PRE-PREPARE/);
+  expect(headedBy(captions, 'timeout')[0].words).toMatch(/prepared B\. R2 and R3 also report A\./);
+});
+
 it('does not explain a quorum for several slots by the first one', async () => {
   const page = await sandbox('pbft-log');
   await act(page, ...concurrent(2));

@@ -1,15 +1,17 @@
 /** What is special about a timeout: it was forced, it has grown, or the others do not follow. */
 import type { ReplicaId, TimerName, TimeUs } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
+import { sameKey } from '../rank.ts';
 import { recordedParts } from '../reasons/recorded.ts';
 import { narrationOf } from '../replica-facts.ts';
 import { about, isAbsent } from '../text/replicas.ts';
-import type { Telling } from './facts.ts';
+import { hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 
 /** Replicas that have timed out, and are too few to make the others follow. */
 interface LoneTimeout {
@@ -27,6 +29,26 @@ export function earlyTimeoutWords({ run, earlier, start }: Telling): string {
   const early = new Set(timeouts.filter(isForced).flatMap(({ who }) => who));
   if (early.size === 0) return '';
   return about([...early], 'The {timer|timers} of {who} {was|were} made to run out early.');
+}
+
+/** The headline of a timeout names one reported value. These sentences name the other undecided ones. */
+export function furtherReportWords(top: Fact, telling: Telling): readonly string[] {
+  const { run, frame, earlier, start } = telling;
+  const named = top.because?.digest;
+  if (top.kind !== 'timeout' || !named || !hasSlots(frame) || frame.viewer !== undefined) return [];
+  const { manifest } = run.assembly;
+  const decided = earlier.flatMap(({ kind, values = [] }) => (kind === 'decision' ? values : []));
+  const reports = earlier
+    .filter((fact) => fact.event >= start && sameKey(fact, manifest) === sameKey(top, manifest))
+    .flatMap(({ who, message }) => {
+      const further = (message?.carried ?? []).filter(
+        (digest) => digest !== named && !decided.includes(digest) && letterOf(digest, telling) !== null,
+      );
+      return further.length === 0 ? [] : { who, values: valueNames(further, telling) };
+    });
+  return [...groupBy(reports, ({ values }) => values)].map(([values, alike]) =>
+    about([...new Set(alike.flatMap(({ who }) => who))], `{who} also {reports|report} ${values}.`),
+  );
 }
 
 /** Compares a timeout with the last one of the same replicas and timer in an earlier view. */
