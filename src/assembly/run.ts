@@ -126,7 +126,7 @@ export async function beginRun(
         ...(rowsNotice === null ? [] : [{ event: 0, atMs: 0, text: rowsNotice }]),
         ...listNameWarnings(scenario).map((text) => ({ event: 0, atMs: 0, text })),
         ...refusals.warnings,
-        ...unused.withoutEffect(assembly),
+        ...unused.withoutEffect(assembly, commands),
         ...unpaid.warnings(assembly, engine.state.monitor.world),
       ];
       const report = lateRules.correct({

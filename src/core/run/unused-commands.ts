@@ -2,6 +2,7 @@
 import { patternId } from '../kernel/commands/standing-rules.ts';
 import type { SimCommand } from '../kernel/commands/types.ts';
 import type { CommandEvent, TraceEvent } from '../kernel/trace.ts';
+import type { ScenarioCommand } from '../scenario/types.ts';
 import type { RunPlan } from '../sim/plan.ts';
 import type { RefusedCommand, UnreachedCommand } from '../sim/report-types.ts';
 import { createLinks, isCut, type Links, linksAfter } from '../sim/world/links.ts';
@@ -39,14 +40,18 @@ export class UnusedCommands {
     return shorten(left.map((command) => ({ atMs: command.at / 1000, text: describe(command, run) })));
   }
 
-  withoutEffect(run: RunParts): readonly RefusedCommand[] {
+  /** One act on the page may be several commands, and it is enough that one of them has an effect. */
+  withoutEffect(run: RunParts, written: readonly ScenarioCommand[]): readonly RefusedCommand[] {
     const warnings: RefusedCommand[] = [];
+    const joinedTimes = new Set(written.flatMap(({ joins, atMs }) => (joins ? atMs : [])));
+    const effectiveTimes = new Set<number>();
     const liars = new Set<number>();
     let links = createLinks(run.plan.network);
     for (const event of this.events.filter(({ refused }) => refused === null)) {
       const { command, index, at } = event;
       const why = this.whyNoEffect(event, links, liars);
-      if (why !== null)
+      if (why === null) effectiveTimes.add(at / 1000);
+      else
         warnings.push({
           event: index,
           atMs: at / 1000,
@@ -55,7 +60,7 @@ export class UnusedCommands {
       links = linksAfter(links, command);
       if (command.do === 'behave') liars[command.as === 'honest' ? 'delete' : 'add'](command.replica);
     }
-    return shorten(warnings);
+    return shorten(warnings.filter(({ atMs }) => !joinedTimes.has(atMs) || !effectiveTimes.has(atMs)));
   }
 
   private whyNoEffect(event: CommandEvent, links: Links, liars: ReadonlySet<number>): string | null {

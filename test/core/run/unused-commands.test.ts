@@ -49,3 +49,15 @@ it.each([
   const { report } = await runWritten({ commands: commands.map((command, atMs) => ({ atMs, ...command })) });
   expect(report.warnings.map(({ atMs }) => atMs)).toEqual(times);
 });
+
+it.each([
+  [{ from: [0], to: [3] }, 0],
+  [{ view: 8 }, 2],
+])('an act of two rules, one of them for %j, gets %d warnings', async (pattern, count) => {
+  const commands = [
+    { atMs: 0, do: 'drop-all', view: 7 },
+    { atMs: 0, joins: true, do: 'drop-all', ...pattern },
+  ];
+  const { report } = await runWritten({ commands });
+  expect(report.warnings ?? []).toHaveLength(count);
+});
