@@ -17,6 +17,8 @@ export interface Solver<S = unknown> {
   readonly notation: Notation;
   /** The planted bugs that its arguments allow for. A situation with any other gets no answer. */
   readonly supportedBugs: readonly string[];
+  /** The quorum that its arguments assume. A situation that states another one gets no answer. */
+  quorumOf(replicas: number): number;
   /** For an outcome that can hold although no replica knows it: do the cells make it true, or may they? */
   implies?(situation: Situation, outcome: StatedOutcome): Explanation['answer'];
   /** True if `solve` reads this one of the situation's sentences itself, although it is no outcome. */

@@ -9,7 +9,9 @@ import { accept, type Checked, refuse, show } from '../../../core/scenario/probl
 import { joinWithAnd } from '../../../core/text/names.ts';
 import { maxReplicasOf, nameOfRow, numberColumns, openEmptyCells } from '../model/cells.ts';
 import { readSituationLink } from '../model/link.ts';
-import { findProtocol, listThresholds } from '../model/reader/lines.ts';
+import { quoteSentences } from '../model/outcomes.ts';
+import { findProtocol } from '../model/reader/lines.ts';
+import { changesQuorum } from '../model/reader/quorums.ts';
 import {
   type Fate,
   type Reading,
@@ -82,7 +84,8 @@ export async function askSituation(
   const problem = findProblem(situation, solver.value);
   if (problem !== null) return refuse(problem);
   const declined = declineChanges(situation, solver.value);
-  if (situation.sentences === undefined) return askSolver(situation, solver.value, declined, onProgress);
+  if (situation.sentences === undefined || declined !== null)
+    return askSolver(situation, solver.value, declined, onProgress);
   const { binding, unchecked } = classifySentences(situation, solver.value);
   const asked = await askSolver({ ...situation, sentences: binding }, solver.value, declined, onProgress);
   return asked.ok ? accept({ ...asked.value, report: nameUnchecked(asked.value.report, unchecked) }) : asked;
@@ -140,16 +143,19 @@ async function askAmended(
 
 /** The answer to a change that the solver does not support. Null if there is no such change. */
 function declineChanges(
-  { protocol, bugs, sentences = [] }: Situation,
+  { protocol, rows, bugs, sentences = [] }: Situation,
   solver: Solver,
 ): Solution<unknown> | null {
   const unsupported = bugs.find((bug) => !solver.supportedBugs.includes(bug));
   if (unsupported !== undefined) return declineBug(protocol, unsupported, solver);
-  if (sentences.flatMap(listThresholds).length === 0) return null;
+  const quorums = sentences.filter((sentence) => changesQuorum(sentence, rows.length, solver));
+  if (quorums.length === 0) return null;
   return withoutQuestions({
     answer: 'unknown',
     headline: 'We cannot tell with a changed threshold.',
-    reason: 'Situations support only the paper’s numbers. Remove the threshold, or set it in the sandbox.',
+    reason:
+      `Situations support only the paper’s quorum, which is ${solver.quorumOf(rows.length)} of ` +
+      `${rows.length} here. Remove ${quoteSentences(quorums)}, or set the threshold in the sandbox.`,
   });
 }
 

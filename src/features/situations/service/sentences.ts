@@ -1,6 +1,7 @@
 /** Separates the stated outcomes from the sentences that we cannot check, which the answer then quotes. */
 import { nameOfRow, numberColumns } from '../model/cells.ts';
 import { listOutcomes, quoteSentences, type StatedOutcome } from '../model/outcomes.ts';
+import { QUORUM_SETTING } from '../model/reader/quorums.ts';
 import type { Situation, SituationAnswer, SituationForm, SituationReport } from '../model/situation.ts';
 import type { Solver } from '../model/solver.ts';
 import { findConflict } from './outcomes.ts';
@@ -23,7 +24,9 @@ export function classifySentences(situation: Situation, solver: Solver): Classif
   const hasConflict = findConflict(outcomes, situation, form) !== undefined;
   const { sentences = [] } = situation;
   const binding = sentences.filter((sentence) => usesSentence?.(situation, sentence));
-  const unchecked = new Set(sentences.filter((sentence) => !binding.includes(sentence)));
+  // A setting that gets this far repeats the paper's quorum.
+  const facts = sentences.filter((sentence) => sentence.replace(QUORUM_SETTING, '') !== '');
+  const unchecked = new Set(facts.filter((sentence) => !binding.includes(sentence)));
   for (const outcome of outcomes) {
     const implied = hasConflict || implies === undefined ? 'no' : implies(situation, outcome);
     if (implied === 'no') binding.push(outcome.text);

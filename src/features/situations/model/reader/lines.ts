@@ -1,6 +1,7 @@
 /** Splits a text into lines, and takes out its settings, its comments and the borders of its tables. */
 import { type Phrase, TextMistake } from '../notation.ts';
 import { SITUATION_LIMITS } from '../situation.ts';
+import { QUORUM_SETTING } from './quorums.ts';
 
 export interface SituationLines {
   readonly bugs: readonly string[];
@@ -15,10 +16,6 @@ export interface Line extends Phrase {
 
 const MAX_LINE = 1000;
 const SETTING = /^\s*"?(protocol|bugs)"?\s*[:=,;\t ]\s*(.*?)[,;\s]*$/i;
-/**
- * "commitQuorum = 2", or any number after "options:". It is kept as a sentence, so that no answer ignores it.
- */
-const THRESHOLD = /"?\b[a-z]\w*(?:Quorum|Threshold)"?\s*[:=]\s*\d+|^\s*"?options?"?\s*:\s*\w+\s*=\s*\d.*/g;
 const SENTENCE = /^\s*also stated:/i;
 const COMMENT = /(?:^|\s)(?:#+(?![\d#]|\s*[|\t])|\/\/)(.*)$/;
 /** A code fence, a lone bracket, an empty row, or a border of a table. */
@@ -41,21 +38,17 @@ export function splitLines(text: string): SituationLines {
     }
     if (written.length > MAX_LINE && comment === '')
       throw new TextMistake(`a line of at most ${MAX_LINE} characters`, { line, text: written });
-    sentences.push(...listThresholds(text));
+    sentences.push(...(text.match(QUORUM_SETTING) ?? []));
     const [, key = '', value = ''] = SETTING.exec(text) ?? [];
     const words = value.match(/[^\s,"]+/g) ?? [];
     if (key.toLowerCase() === 'bugs') for (const bug of words) bugs.add(bug.toLowerCase());
     else if (key !== '' && hasProtocol) throw new TextMistake('one protocol', { line, text });
     else if (key !== '') hasProtocol = true;
-    const rest = text.replace(THRESHOLD, '');
+    const rest = text.replace(QUORUM_SETTING, '');
     const content = key !== '' || DECORATION.test(rest.trim()) ? '' : rest;
     if (content !== '' || comment !== '') lines.push({ line, text: content, comment });
   }
   return { bugs: [...bugs], sentences, lines };
-}
-
-export function listThresholds(text: string): readonly string[] {
-  return text.match(THRESHOLD) ?? [];
 }
 
 /** The protocol that a text names, even if it has a mistake elsewhere. */

@@ -21,6 +21,7 @@ import { checkLooseFact, statesFact, toSentence } from './loose-facts.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { checkKinds } from './names.ts';
 import { findPlainRows } from './plain-rows.ts';
+import { changesQuorum } from './quorums.ts';
 import { collectReplicas } from './replicas.ts';
 import { readSentences } from './sentences.ts';
 import { checkSize, findSize, listSizes } from './size.ts';
@@ -94,7 +95,8 @@ function catchMistake(read: () => Reading): Reading | TextMistake {
   }
 }
 
-function readLines(text: SituationLines, protocol: string, { notation, form }: Solver): Reading {
+function readLines(text: SituationLines, protocol: string, solver: Solver): Reading {
+  const { notation, form } = solver;
   const { lines, bugs } = text;
   const skipped: Phrase[] = [];
   const kept: Phrase[] = [];
@@ -143,7 +145,11 @@ function readLines(text: SituationLines, protocol: string, { notation, form }: S
     return isOpen && !form.isList ? openRow.map((unknown, at) => written[at] || unknown) : written;
   });
   const down = replicas.flatMap(({ isDown, lies }, row) => (isDown && !lies ? row : []));
-  const unused = [...asides.filter((aside) => !used.has(aside)), ...besideSize];
+  // Even a comment or a question may state a quorum.
+  const quorums = [...asides, ...skipped].filter(({ text }) => changesQuorum(text, replicas.length, solver));
+  const isOutsideQuorums = ({ line, text }: Phrase): boolean =>
+    !quorums.some((quorum) => quorum.line === line && quorum.text.includes(text));
+  const unused = [...asides.filter((aside) => !used.has(aside)), ...besideSize].filter(isOutsideQuorums);
   const facts = unused.filter((aside) => !comments.includes(aside) && statesFact(aside, notation));
   const situation = {
     protocol,
@@ -159,9 +165,9 @@ function readLines(text: SituationLines, protocol: string, { notation, form }: S
         ...(role && { [ROLE]: role }),
       })),
     ),
-    ...collectSentences(text.sentences, [...facts, ...kept]),
+    ...collectSentences(text.sentences, [...facts, ...kept, ...quorums]),
   };
-  const ignored = [...unused.filter((aside) => !facts.includes(aside)), ...skipped];
+  const ignored = [...unused.filter((aside) => !facts.includes(aside)), ...skipped.filter(isOutsideQuorums)];
   return {
     situation,
     remarks: [...warnings, ...explained, ...describeSkipped(ignored)],

@@ -1,6 +1,7 @@
 /** Situations for Paxos: each acceptor's promise, and the ballot and value that it accepted for one slot. */
 
 import { numberWord, plural } from '../../../../core/text/names.ts';
+import { majority } from '../../../../protocols/kit/index.ts';
 import type { PaxosState } from '../../../../protocols/paxos/state.ts';
 import { LEADS } from '../../model/leaders.ts';
 import { type SituationForm, UNKNOWN } from '../../model/situation.ts';
@@ -65,6 +66,7 @@ const form: SituationForm = {
 export const solver: Solver<PaxosState> = {
   form,
   notation,
+  quorumOf: majority,
   supportedBugs: [
     'promise-forgotten',
     'reports-ignored',

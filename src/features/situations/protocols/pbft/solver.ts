@@ -3,6 +3,7 @@
  */
 
 import { numberWord, plural } from '../../../../core/text/names.ts';
+import { byzantineCluster } from '../../../../protocols/kit/index.ts';
 import type { PbftState } from '../../../../protocols/pbft/state.ts';
 import { ROLE } from '../../model/leaders.ts';
 import type { StatedOutcome } from '../../model/outcomes.ts';
@@ -48,6 +49,7 @@ import { refuteTable } from './view-arguments.ts';
 export const solver: Solver<PbftState> = {
   form,
   notation,
+  quorumOf: (replicas) => byzantineCluster.quorum(replicas, byzantineCluster.faultsOf(replicas)),
   implies,
   usesSentence,
   solve,

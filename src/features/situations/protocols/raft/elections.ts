@@ -1,6 +1,6 @@
 /** The questions about the next election: who can win it with the log that it has? */
 
-import { plural } from '../../../../core/text/names.ts';
+import { joinWithAnd, plural } from '../../../../core/text/names.ts';
 import type { ReplicaId } from '../../../../protocols/kit/index.ts';
 import type { RaftState } from '../../../../protocols/raft/state.ts';
 import type { Explanation, RowNote } from '../../model/situation.ts';
@@ -16,10 +16,12 @@ import {
   hasUnknownCells,
   inWords,
   listElections,
+  NOBODY,
   otherReplicas,
   possibleHolders,
   type Table,
   upReplicas,
+  voteOf,
 } from './table.ts';
 
 export function canBeElected({ logs, voting }: Table, row: ReplicaId): boolean {
@@ -134,8 +136,13 @@ function holdElection(
     ...(history && { script: createScript(`Watch it ${wins ? 'win' : 'try'}`, table, history, goal) }),
   };
   if (wins) {
-    const reason = explainWin(table, leader) + explainTerm({ ...table, terms: stated.terms }, leader, voters);
-    return { answer: 'yes', headline: `Yes, ${votes}.`, reason, ...shown };
+    const { when = '', why = '' } = explainTerm({ ...table, terms: stated.terms }, leader, voters);
+    return {
+      answer: 'yes',
+      headline: `Yes, ${votes}${when}.`,
+      reason: explainWin(table, leader) + why,
+      ...shown,
+    };
   }
   const reason = plural(
     refusing.length,
@@ -153,20 +160,42 @@ function holdElection(
   };
 }
 
-/** A lower limit for the term of the election. A voter may not have voted yet in its current term. */
-function explainTerm(table: Table, leader: ReplicaId, voters: readonly ReplicaId[]): string {
+/** A lower limit for the term of the election, and the term from which all these voters can agree. */
+function explainTerm(
+  table: Table,
+  leader: ReplicaId,
+  voters: readonly ReplicaId[],
+): { readonly when?: string; readonly why?: string } {
   const { logs, terms, voting, name } = table;
   const own = terms[leader] ?? null;
-  if (own === null || findDroppedRule(table, 'election-safety') !== undefined) return '';
-  const others = voters.filter((id) => id !== leader).map((id) => terms[id] ?? 0);
-  const lowest = others.sort((a, b) => a - b).slice(0, voting.needed - 1);
+  if (own === null || findDroppedRule(table, 'election-safety') !== undefined) return {};
+  // A voter may not have voted yet in its current term.
+  const hasVoted = (id: ReplicaId): boolean => (voteOf(table, id) ?? NOBODY) !== NOBODY;
+  const firstTermOf = (id: ReplicaId): number => (terms[id] ?? 0) + (hasVoted(id) ? 1 : 0);
+  const others = voters.filter((id) => id !== leader);
+  const firstTerms = others.map(firstTermOf).sort((a, b) => a - b);
   const afterLeaders = listElections(table).map(({ term }) => term + 1);
-  const earliest = Math.max(own + 1, highestTerm(logs) + 1, ...afterLeaders, ...lowest);
-  if (earliest === own + 1) return ` Its current term is ${own}, so it needs at least term ${earliest}.`;
-  return (
-    ` But ${name(leader)} is still in term ${own}, and the others have moved on. ` +
-    `It cannot win a term below ${earliest}.`
+  const earliest = Math.max(
+    own + 1,
+    highestTerm(logs) + 1,
+    ...afterLeaders,
+    ...firstTerms.slice(0, voting.needed - 1),
   );
+  const limit =
+    earliest === own + 1
+      ? ` Its current term is ${own}, so it needs at least term ${earliest}.`
+      : ` But ${name(leader)} is still in term ${own}, and the others have moved on. ` +
+        `It cannot win a term below ${earliest}.`;
+  const ahead = others.filter((id) => firstTermOf(id) > earliest);
+  if (ahead.length === 0) return { why: limit };
+  const refusals = ahead.map(
+    (id) => `${name(id)} ${hasVoted(id) ? 'has voted' : 'is already'} in term ${terms[id]}`,
+  );
+  const votes = inWords(voters.length - ahead.length, 'vote');
+  return {
+    when: ` once it reaches term ${Math.max(...firstTerms)}`,
+    why: `${limit} In that term it can get only ${votes}, because ${joinWithAnd(refusals)}.`,
+  };
 }
 
 export function explainWin({ logs, voting, name }: Table, leader: ReplicaId): string {

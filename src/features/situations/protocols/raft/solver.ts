@@ -1,5 +1,6 @@
 /** Answers questions about Raft logs that the user sets up. `history.ts` explains the method. */
 
+import { majority } from '../../../../protocols/kit/index.ts';
 import type { RaftState } from '../../../../protocols/raft/state.ts';
 import { listOutcomes } from '../../model/outcomes.ts';
 import type { Situation } from '../../model/situation.ts';
@@ -21,6 +22,7 @@ import { hasDetails, hasRoles, hasUnknownCells, inWords, type Table } from './ta
 export const solver: Solver<RaftState> = {
   form,
   notation,
+  quorumOf: majority,
   supportedBugs: [
     'equal-timeouts',
     'any-candidate',

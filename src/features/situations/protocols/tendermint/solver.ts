@@ -3,6 +3,7 @@
  * the table. A "yes" plays one of them, and a "no" names the rule that excludes them all.
  */
 
+import { moreThanTwoThirds } from '../../../../protocols/kit/index.ts';
 import type { TendermintState } from '../../../../protocols/tendermint/state.ts';
 import {
   addCondition,
@@ -47,6 +48,7 @@ import { CANNOT_TELL } from './wording.ts';
 export const solver: Solver<TendermintState> = {
   form,
   notation,
+  quorumOf: moreThanTwoThirds,
   solve,
   supportedBugs: [
     'new-value-always',

@@ -83,3 +83,14 @@ test.each([
   const submitted = commands.filter((command) => command.do === 'submit');
   expect(submitted.map(({ client }) => workload.names[client]).join(' ')).toBe(names);
 });
+
+test.each([
+  ['1, term 5', ['5'], ['2', '3', 'S3', '5']],
+  ['1, term 3, voted for S3', ['4'], ['2', '3', 'S3', '3']],
+  ['1, term 3', null, ['2', '3']],
+])('the votes belong to the term that the answer names, if S3 has "%s"', async (row, headline, reason) => {
+  const { answer } = await askText(toText(`1 2 2, leader, term 2; 1 2 2, term 2; ${row}`));
+  const elected = await answer('elect-0');
+  expect(elected.headline.match(/\d+/g)).toEqual(headline);
+  expect(elected.reason.match(/S?\d/g).slice(-reason.length)).toEqual(reason);
+});
