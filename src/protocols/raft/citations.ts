@@ -1,7 +1,7 @@
 /** Tells the page which rule fired, with the values for its words. Nothing here affects a decision. */
 
 import type { Done, ReplicaId, Slot } from '../kit/index.ts';
-import { entryAt, lastLogIndex } from './log.ts';
+import { entriesFrom, entryAt, lastLogIndex, termAt } from './log.ts';
 import { majoritySets, quorumFor } from './majority.ts';
 import { type AppendEntries, digestOf, type Entry, type RequestVote } from './messages.ts';
 import {
@@ -79,7 +79,15 @@ export function citeCommitted(turn: Turn, slot: Slot, holders: readonly ReplicaI
   const explain = () => explainCommitRule({ state, ctx }, slot, holders, true);
   const { needed } = quorumFor(turn, 'replicationQuorum', holders);
   const joint = majoritySets(turn, 'replicationQuorum').length === 2 && { case: 'joint' };
-  cite(turn, 'committed', { self: ctx.self, slot, needed, ...joint }, explain);
+  const inherited = commitsOldRequest(state, slot) && { case: 'inherited' };
+  cite(turn, 'committed', { self: ctx.self, slot, needed, ...inherited, ...joint }, explain);
+}
+
+/** True if the leader's own entry in this slot takes along a request of an earlier term. */
+function commitsOldRequest(state: RaftState, slot: Slot): boolean {
+  if (termAt(state, slot) !== state.currentTerm) return false;
+  const uncommitted = entriesFrom(state, state.commitIndex + 1);
+  return uncommitted.some(({ term, request }) => request !== null && term < state.currentTerm);
 }
 
 /** Every answer to a heartbeat repeats this test, so the caption tells it only the first time. */

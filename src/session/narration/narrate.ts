@@ -61,7 +61,7 @@ import {
 } from './sentences/log.ts';
 import { returnedPaymentWords } from './sentences/lost-payments.ts';
 import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
-import { formerLeaderWords } from './sentences/recovery.ts';
+import { formerLeaderWords, lostStateWords } from './sentences/recovery.ts';
 import { chooseRequest, replyWords } from './sentences/replies.ts';
 import { findSlotStart, newEpochWords, passedSlotsWords } from './sentences/slots.ts';
 import {
@@ -95,7 +95,8 @@ export function narrate(run: PageRun, frame: Frame, turningPoints: readonly numb
   const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
   const reason = violationReason(told.facts, telling) ?? mainReason(told.facts, telling);
   const lastEvent = lastEventWords(telling);
-  const consequence = formerLeaderWords(telling) || (top && survivingCommitWords(top, telling));
+  const consequence =
+    formerLeaderWords(telling) || (top && survivingCommitWords(top, telling)) || lostStateWords(telling);
   const request = chooseRequest(told.facts, frame, telling.start);
   const repairs = repairsInFlight(telling.earlier, frame);
   const passed =
@@ -330,10 +331,10 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   // A refusal is not explained by what its sender waits for.
   const isRefused =
     top.message?.answer === 'no' && !top.who.some((id) => telling.frame.replicas[Number(id)]?.waiting);
-  // What a standing rule loses does not explain why the others succeed.
+  // What a standing rule or a partition loses does not explain why the others succeed.
   const isSuccess = top.kind === 'quorum' || top.kind === 'answer';
   const isLoss = ({ kind, code }: Fact): boolean =>
-    kind === 'lost' && code !== 'crashed' && !(code === 'rule' && isSuccess);
+    kind === 'lost' && code !== 'crashed' && !((code === 'rule' || code === 'cut') && isSuccess);
   const isAbsentLeader = ({ kind, who }: Fact): boolean =>
     kind === 'leader' &&
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));

@@ -108,3 +108,43 @@ it('tells the repair of a Raft log as one mismatch and one replacement', async (
   expect(captions.map(({ facts }) => facts[0].code)).toEqual(['raft/deposed', 'log-gap', 'raft/store']);
   expect(captions[2].words).toMatch(/no-op in slot 1 .*A, B and C/);
 });
+
+it('says why the hash of a crashed replica goes back, unless its disk has the state', async () => {
+  const consequences = [];
+  for (const further of [2, 3]) {
+    const page = await sandbox('pbft-log');
+    await act(page, ...concurrent(further));
+    await page.play();
+    await page.use('crash', 3);
+    consequences.push(page.now().frame.narration.consequence);
+  }
+  expect(consequences).toEqual([expect.stringContaining('slot 3'), undefined]);
+});
+
+it('names every payment whose commit only the crashed leader knew', async () => {
+  const page = await sandbox('paxos-log');
+  await act(page, ...concurrent(2));
+  await page.play(5);
+  await page.use('crash', 0);
+  expect(page.caption().words).toContain('A, B and C');
+});
+
+it('says why a new leader of Raft may commit the entries of its predecessor', async () => {
+  const page = await sandbox('raft-log');
+  await page.play(4);
+  await page.use('crash', 2);
+  const [commit] = headedBy(await deliver(page, 10), 'decision');
+  expect(commit.facts[0].because).toMatchObject({ case: 'inherited', slot: 3 });
+  expect(commit.sentences[1]).toContain('Slot 3');
+});
+
+it('explains a quorum without the losses of a partition, and names who helps a replica to catch up', async () => {
+  const page = await sandbox('tendermint-log');
+  await act(page, cutOff(3), ...concurrent(1));
+  const quorums = headedBy(await deliver(page, 9), 'quorum');
+  expect(quorums.length).toBeGreaterThan(0);
+  expect(quorums.flatMap(({ facts }) => facts).filter(({ code }) => code === 'cut')).toEqual([]);
+  await act(page, { do: 'heal' });
+  const [caughtUp] = headedBy(await deliver(page, 6), 'decision');
+  expect(caughtUp.words).toMatch(/R3 has now caught up .*R[012]\./);
+});

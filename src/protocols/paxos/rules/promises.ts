@@ -64,7 +64,7 @@ export const promiseRules = {
         reports: {
           kind: 'step',
           says: '{who} {promises|promise} ballot {ballot} and {reports|report} having accepted {digest}.',
-          why: 'The new leader must know this, because {digest} may already be chosen.',
+          why: 'The new leader must know this, because it cannot tell whether {digest} is chosen.',
         },
       },
     },
@@ -101,7 +101,7 @@ export const promiseRules = {
         carries: {
           kind: 'takeover',
           says: `${leadsWithReport}, so {who} must propose it again.`,
-          why: 'No promise reports a later value, so this one may already be chosen.',
+          why: 'No promise reports a later value, so for all it knows, this one is chosen.',
           isKey: true,
         },
         several: {

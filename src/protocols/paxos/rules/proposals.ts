@@ -19,7 +19,7 @@ export const proposalRules = {
     caption: {
       kind: 'proposal',
       says: '{who} must propose {value} again for slot {slot}.',
-      why: 'It was accepted in ballot {found}, so it may already be chosen.',
+      why: 'It was accepted in ballot {found}, so for all the leader knows, it is chosen.',
     },
     bugs: {
       'reports-ignored': {

@@ -138,6 +138,12 @@ export const replicationRules = {
       says: '{who} {commits|commit} {value}.',
       why: 'That part of the log is now stored by {needed:replica}, which is enough.',
       cases: {
+        inherited: {
+          kind: 'decision',
+          says: '{who} {commits|commit} {value}.',
+          why: 'Slot {slot} is from its own term, so committing it also commits the entries of earlier terms.',
+          isKey: true,
+        },
         joint: {
           kind: 'decision',
           says: '{who} {commits|commit} {value}.',

@@ -122,14 +122,19 @@ export function survivingCommitWords(top: Fact, telling: Telling): string {
   if (hasChangedRules(run.assembly) || safety.broken.length > 0 || frame.broken) return '';
   const event = run.recording.glance(top.event);
   if (event?.kind !== 'command' || event.command.do !== 'crash' || event.refused !== null) return '';
-  const commit = run.recording.log.work
+  const crashed = event.command.replica;
+  const known = Math.max(...frame.replicas.map(({ glyph }) => glyph?.executedSlot ?? 0));
+  const digests = run.recording.log.work
     .recentExecutions(frame.cursor, frame.replicas.length)
-    .findLast(({ commands }) => commands.length > 0);
-  if (!commit?.digest || commit.replica !== event.command.replica) return '';
-  if (frame.replicas.some(({ glyph }) => glyph && glyph.executedSlot >= commit.slot)) return '';
+    .filter(({ replica, slot, commands }) => replica === crashed && slot > known && commands.length > 0)
+    .flatMap(({ digest }) => digest ?? []);
+  const values = [...new Set(digests)];
+  if (values.length === 0) return '';
   const holders = 2 * quorum > total ? 'majority' : 'quorum';
-  const value = valueNames([commit.digest], telling);
-  return `${value} was committed on a ${holders}, so it is safe: any next leader will have it.`;
+  const names = valueNames(values, telling);
+  return values.length === 1
+    ? `${names} was committed on a ${holders}, so it is safe: any next leader will have it.`
+    : `${names} were committed on a ${holders}, so they are safe: any next leader will have them.`;
 }
 
 /** What a replica that is down, paused, cut off or behind means for a quorum or a decision of the others. */

@@ -107,7 +107,25 @@ export function caughtUpWords(telling: Telling): string {
     .filter(({ id, glyph }) => glyph?.executedSlot === furthest && executesMissed(id))
     .filter(({ id }) => wasKeptOut(id, lastDecision.event + 1, telling))
     .map(({ id }) => id);
-  return who.length === 0 ? '' : about(who, '{who} {has|have} now caught up with the others.');
+  if (who.length === 0) return '';
+  const sender = findOnlySender(
+    current.filter((fact) => fact.kind === 'decision' && who.some((id) => fact.who.includes(id))),
+    telling,
+  );
+  const source = sender === undefined ? 'with the others' : `with the help of R${sender}`;
+  return about(who, `{who} {has|have} now caught up ${source}.`);
+}
+
+/** The replica whose messages have led to all these facts, if there is just one. */
+function findOnlySender(facts: readonly Fact[], { run }: Telling): ReplicaId | undefined {
+  const senders = facts.map((fact) => {
+    const event = run.recording.glance(fact.event);
+    return event?.kind === 'replica' && event.input.kind === 'message'
+      ? event.input.envelope.from
+      : undefined;
+  });
+  const [first] = senders;
+  return typeof first === 'number' && senders.every((sender) => sender === first) ? first : undefined;
 }
 
 /** True if a crash or a cut has cost the replica a message, and it has executed nothing since. */

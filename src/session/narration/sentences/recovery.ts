@@ -1,9 +1,9 @@
-/** Tells what a restart means for a leader that has lost its office by it. */
+/** Tells what a replica loses by a crash: its office, or the state that was only in its memory. */
 
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { viewName } from '../../frames/text/glyphs.ts';
-import type { Telling } from './facts.ts';
+import { hasSlots, type Telling } from './facts.ts';
 
 /** Empty unless the last event is the recovery of a leader that is now a follower. */
 export function formerLeaderWords(telling: Telling): string {
@@ -31,4 +31,19 @@ function wasLeaderAtCrash(id: ReplicaId, { run, earlier }: Telling): boolean {
   const crash = earlier.findLast(isCrash);
   const state = crash && run.recording.stateAt(id, crash.event);
   return !!state && run.assembly.manifest.glyph(state.protocol, run.contextOf(id)).leaders.includes(id);
+}
+
+/** Empty unless the last event is a crash that takes a replica's state back to an earlier slot. */
+export function lostStateWords({ run, frame }: Telling): string {
+  if (frame.line === null || frame.viewer !== undefined || !hasSlots(frame)) return '';
+  const event = run.recording.glance(frame.line.event);
+  if (event?.kind !== 'command' || event.command.do !== 'crash' || event.refused !== null) return '';
+  const id = event.command.replica;
+  const kept = frame.replicas[id]?.onDisk?.executedSlot;
+  const before = run.recording.stateAt(id, frame.line.event);
+  if (kept === undefined || !before) return '';
+  const { executedSlot } = run.assembly.manifest.glyph(before.protocol, run.contextOf(id));
+  if (executedSlot <= kept) return '';
+  const earlier = kept === 0 ? 'the start' : `slot ${kept}`;
+  return `The state after slot ${executedSlot} was only in its memory, so its hash goes back to ${earlier}.`;
 }

@@ -4,10 +4,16 @@ import { narrated } from '../../../../../test/support/app/narrated.ts';
 import { findSource } from '../../../../assembly/catalogue/catalogue.ts';
 import { known } from '../../../../assembly/known.ts';
 
-it('Figure 8 tells the refused vote, the old entry on a majority, and the overwritten entry', async () => {
+it('Figure 8 tells the refused vote, and how an old entry on a majority is overwritten', async () => {
   const { captions } = await narrated(findSource('raft-figure-8', known), 70);
   const keys = captions.flatMap(({ facts }) => facts.filter(({ isKey }) => isKey).map(({ code }) => code));
-  expect([...new Set(keys)]).toEqual(['log-behind', 'raft/old-term', 'raft/deposed', 'raft/store']);
+  expect([...new Set(keys)]).toEqual([
+    'log-behind',
+    'raft/old-term',
+    'raft/deposed',
+    'raft/store',
+    'raft/committed',
+  ]);
 });
 
 it('a commit during joint consensus counts the old members and the new ones', async () => {
