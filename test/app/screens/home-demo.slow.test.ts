@@ -41,7 +41,7 @@ async function openHome(deliveries = 0) {
   /** Executed payments are in capitals. */
   const ledgers = () =>
     [0, 1, 2, 3].map((id) =>
-      latestSlots(store.getState().frame, id)
+      latestSlots(store.getState().frame, id, demo.state.getState().beforeCrash)
         .map(({ letter = '', isExecuted }) => (isExecuted ? letter : letter.toLowerCase()))
         .join(''),
     );
@@ -56,6 +56,25 @@ it('one liar misleads R3, but all replicas end with the same ledger', async () =
   expect([outcome(), ...ledgers()]).toEqual(['lying', 'ab', 'ab', 'ab', 'ba']);
   expect(await playOut()).toEqual({ view: 0, ledgers: 1, unanswered: 0 });
   expect([outcome(), ...ledgers()]).toEqual(['lie-failed', 'AB', 'AB', 'AB', 'AB']);
+});
+
+it('a misled replica that crashes keeps the order that it has executed', async () => {
+  const { demo, playOut, ledgers } = await openHome();
+  await demo.chooseLiars(1);
+  await playOut();
+  await demo.toggle(3);
+  await playOut();
+  expect(ledgers().slice(2)).toEqual(['ABC', 'AB']);
+});
+
+it('a liar that crashes at once is down, and neither lies nor fails', async () => {
+  const { store, demo, playOut, outcome } = await openHome();
+  await demo.chooseLiars(1);
+  await demo.toggle(0);
+  expect(outcome()).toBe('working');
+  await playOut();
+  expect(outcome()).toBe('working');
+  expect(describeStatus(store.getState().frame, store.getState().info).text).toContain('R0');
 });
 
 it('two liars fork the ledger, and the run rests there until Play starts it again', async () => {
@@ -81,12 +100,12 @@ it('two liars fail if one of them crashes before it has lied', async () => {
   expect(outcome()).toBe('lie-failed');
 });
 
-it('a crashed replica shows the payments on its disk, and its name stays short', async () => {
+it('a crashed replica keeps the payments that it has executed, and its name stays short', async () => {
   const { store, demo, playOut, ledgers } = await openHome(5);
   expect(ledgers()[1]).toBe('A');
   await demo.toggle(1);
   await playOut();
-  expect(ledgers().slice(0, 2)).toEqual([expect.stringMatching(/^AB/), 'a']);
+  expect(ledgers().slice(0, 2)).toEqual([expect.stringMatching(/^AB/), 'A']);
   for (const replica of store.getState().frame.replicas)
     expect(nameReplica(replica).split(' ').length).toBeLessThan(10);
   for (let turn = 0; turn < 3; turn++) {

@@ -53,7 +53,7 @@ export function DemoPanel({ demo, onStart }: DemoPanelProps): ReactNode {
 function DemoControls({ demo }: { readonly demo: Demo }): ReactNode {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
-  const { isOn, liars } = useSyncExternalStore(demo.state.subscribe, demo.state.getState);
+  const { isOn, liars, beforeCrash } = useSyncExternalStore(demo.state.subscribe, demo.state.getState);
   if (frame === null || info === null) return null;
   const status = describeStatus(frame, info);
   return (
@@ -74,7 +74,7 @@ function DemoControls({ demo }: { readonly demo: Demo }): ReactNode {
           ))}
         </div>
       </header>
-      <Ledgers frame={frame} onToggle={(replica) => void demo.toggle(replica)} />
+      <Ledgers frame={frame} beforeCrash={beforeCrash} onToggle={(replica) => void demo.toggle(replica)} />
       <p {...LIVE_TEXT} data-outcome={status.outcome}>
         {status.text}
       </p>

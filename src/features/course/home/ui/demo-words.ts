@@ -16,7 +16,9 @@ export function describeStatus(frame: Frame, info: RunInfo): DemoStatus {
   const { quorum } = info.cluster;
   const all = frame.replicas.length;
   const running = countRunning(frame);
-  const liars = frame.replicas.filter(isLiar).map(({ id }) => id);
+  const liars = frame.replicas
+    .filter((replica) => isLiar(replica) && replica.status === 'up')
+    .map(({ id }) => id);
   if (hasForked(frame)) {
     const honest = endpointNames(frame.broken?.replicas.toSorted() ?? []);
     return {
@@ -28,20 +30,20 @@ export function describeStatus(frame: Frame, info: RunInfo): DemoStatus {
     const text = `With ${all - running} replicas down, no new payment can get ${quorum} votes.`;
     return { outcome: 'stuck', text };
   }
-  if (liars.length > 0 && isAllDone(frame, info))
-    return { outcome: 'lie-failed', text: 'The lie has failed. The honest replicas have the same ledger.' };
+  const down = frame.replicas.filter(({ status }) => status === 'crashed').map(({ id }) => id);
+  const isDown = down.length > 0 ? `${endpointNames(down)} is down. ` : '';
+  if (liars.length > 0 && isAllDone(frame, info)) {
+    const who = down.length > 0 ? 'others' : 'honest replicas';
+    return { outcome: 'lie-failed', text: `${isDown}The lie has failed. The ${who} have the same ledger.` };
+  }
   if (liars.length > 0) {
     const lying = `${endpointNames(liars)} ${liars.length === 1 ? 'is' : 'are'} lying.`;
-    return { outcome: 'lying', text: `${lying} Will the honest replicas still agree?` };
+    return { outcome: 'lying', text: `${isDown}${lying} Will the honest replicas still agree?` };
   }
   if (running === all)
     return { outcome: 'working', text: `All ${all} replicas are running. A payment needs ${quorum} votes.` };
-  const down = frame.replicas.filter(({ status }) => status === 'crashed').map(({ id }) => id);
   const others = frame.replicas.some(actsAsLeader) ? 'still have enough votes' : 'need a new leader';
-  return {
-    outcome: 'working',
-    text: `${endpointNames(down)} keeps its payments on disk. The others ${others}.`,
-  };
+  return { outcome: 'working', text: `${isDown}The others ${others}.` };
 }
 
 /** For screen readers and the tooltip: "R0, the leader, is running. Press to crash it." */

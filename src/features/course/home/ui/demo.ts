@@ -9,6 +9,7 @@ import { isAllDone } from '../../../../session/frames/all-done.ts';
 import type { Frame } from '../../../../session/frames/frame.ts';
 import type { SessionSource } from '../../../../session/run/sources.ts';
 import { HOME_SCENARIOS, type LiarCount } from '../../path/model/home-run.ts';
+import type { FramesBeforeCrash } from './latest-slots.ts';
 
 /** Slow enough to read the captions. */
 const SPEED = 0.7;
@@ -34,10 +35,11 @@ interface DemoState {
   /** It stays true while the run only waits for its reader, or to be seen again. */
   readonly isOn: boolean;
   readonly liars: LiarCount;
+  readonly beforeCrash: FramesBeforeCrash;
 }
 
 export class Demo {
-  readonly state = createStore<DemoState>(() => ({ isOn: false, liars: 0 }));
+  readonly state = createStore<DemoState>(() => ({ isOn: false, liars: 0, beforeCrash: {} }));
   private readonly store: UiStore;
   private readonly unsubscribe: () => void;
   private isSeen = false;
@@ -80,6 +82,8 @@ export class Demo {
     return this.change(async () => {
       const { frame, info, actions } = this.store.getState();
       const command = frame?.replicas[replica]?.status === 'crashed' ? 'recover' : 'crash';
+      if (frame && command === 'crash')
+        this.state.setState(({ beforeCrash }) => ({ beforeCrash: { ...beforeCrash, [replica]: frame } }));
       const submitted = frame?.clients.reduce((sum, client) => sum + client.submitted, 0);
       const areAllSent = submitted === (info?.load?.count ?? 0) + this.addedPayments;
       if (areAllSent && (await actions.intervene({ do: 'submit' }))) this.addedPayments += 1;

@@ -8,14 +8,19 @@ import { CURE_ICONS, TOOL_ICONS } from '../../../../app/widgets/fault-icons.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { shortDigest } from '../../../../core/text/names.ts';
 import type { Frame, ReplicaFrame } from '../../../../session/frames/frame.ts';
-import { latestSlots, type ShownSlot } from './latest-slots.ts';
+import { type FramesBeforeCrash, latestSlots, type ShownSlot } from './latest-slots.ts';
 
 interface LedgersProps {
   readonly frame: Frame;
+  readonly beforeCrash: FramesBeforeCrash;
   readonly onToggle: (replica: ReplicaId) => void;
 }
 
-export function Ledgers({ frame, onToggle }: LedgersProps): ReactNode {
+interface RowProps extends LedgersProps {
+  readonly replica: ReplicaFrame;
+}
+
+export function Ledgers({ frame, beforeCrash, onToggle }: LedgersProps): ReactNode {
   return (
     <div className="demo-ledgers">
       <p className="hint" aria-hidden>
@@ -23,14 +28,20 @@ export function Ledgers({ frame, onToggle }: LedgersProps): ReactNode {
       </p>
       <ul>
         {frame.replicas.map((replica) => (
-          <Row key={replica.id} replica={replica} frame={frame} onToggle={onToggle} />
+          <Row
+            key={replica.id}
+            replica={replica}
+            frame={frame}
+            beforeCrash={beforeCrash}
+            onToggle={onToggle}
+          />
         ))}
       </ul>
     </div>
   );
 }
 
-function Row({ replica, frame, onToggle }: LedgersProps & { readonly replica: ReplicaFrame }): ReactNode {
+function Row({ replica, frame, beforeCrash, onToggle }: RowProps): ReactNode {
   const { id, status, root } = replica;
   const isDown = status === 'crashed';
   const action = isDown ? 'Recover' : 'Crash';
@@ -42,12 +53,12 @@ function Row({ replica, frame, onToggle }: LedgersProps & { readonly replica: Re
         {isLiar(replica) && <TOOL_ICONS.lie size={16} role="img" aria-label="lies" />}
       </b>
       <span className="demo-log">
-        {latestSlots(frame, id).map((shown) => (
+        {latestSlots(frame, id, beforeCrash).map((shown) => (
           <SlotBox key={shown.slot} {...shown} />
         ))}
       </span>
       {isDown ? (
-        <span className="hint">on disk</span>
+        <span className="hint">down</span>
       ) : (
         <code>
           <span className="visually-hidden">State hash </span>
