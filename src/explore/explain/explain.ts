@@ -7,7 +7,6 @@
 import { invariant } from '../../core/kernel/assert.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { templateText } from '../../core/kernel/message-template.ts';
-import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import { commitsIn } from '../../core/kernel/verdicts/facts.ts';
 import { isHarm } from '../../core/kernel/verdicts/harm.ts';
@@ -19,6 +18,7 @@ import { replicaWaits } from '../../core/text/waiting.ts';
 import { isSmallProtocol } from '../../protocols/kit/small/protocol.ts';
 import { brokenWords } from '../../session/frames/text/verdicts.ts';
 import { alarmHeadline } from '../../session/history/text/alarms.ts';
+import { explainFork } from '../../session/narration/reasons/fork.ts';
 import { PageRun } from '../../session/run/page-run.ts';
 import { readSession } from '../../session/run/page-session.ts';
 import { describeAdversary, inputWords, isFault } from './adversary-acts.ts';
@@ -31,7 +31,7 @@ import { blameChanges } from './original/blame-changes.ts';
 import { type Deviation, findDeviation } from './original/deviation.ts';
 import { listChanges, restoreRules } from './original/shadow.ts';
 import { describeDeviation } from './original/words.ts';
-import { isVote, listActions, type ReplicaAction } from './replica-actions.ts';
+import { listActions, type ReplicaAction } from './replica-actions.ts';
 import { isLiar, lockAfter, viewAt } from './replica-state.ts';
 import { blameSmallProtocol, type LineOf, locateSourceLines, replayWithSource } from './source-lines.ts';
 import { describeStall } from './stall.ts';
@@ -70,8 +70,11 @@ export async function explainAttack(
   const lineOf = locateSourceLines(replay, actions);
   const isBlamable = isByAction && !isSmall;
   const duplicate = isBlamable ? findCountedTwice(honest, manifest, lineOf) : null;
+  const lyingSender = (event: number) => findLyingSender(run, all[event]);
   const blamed =
-    isBlamable && !duplicate ? findFatalStep({ ...violated, slot, actions, trustsProposers }) : null;
+    isBlamable && !duplicate
+      ? findFatalStep({ ...violated, slot, actions, trustsProposers, lyingSender })
+      : null;
   const traced = isSmall && replay ? blameSmallProtocol(run, replay, isByAction) : null;
   const guessedMark = blamed?.action ?? traced ?? (duplicate && { event: duplicate.event, effect: INPUT });
   const guessedActions = [
@@ -106,7 +109,8 @@ export async function explainAttack(
   const inputs = inputWords(run);
   const opening = inputs === null ? [] : [{ event: -1, text: inputs }];
   const lines = withRemarks([...opening, ...listSteps(tableRun, built, marked)], [...acts, ...remarks]);
-  const guessed = blamed && keepsGuess ? toFatalStep(blamed, run, namer, all, lineOf) : (traced ?? duplicate);
+  const guessed =
+    blamed && keepsGuess ? toFatalStep(blamed, run, namer, violated, lineOf) : (traced ?? duplicate);
   const kept = keepsGuess ? guessed : null;
   const named = listChanges(run.assembly).length > 1 ? culprits : null;
   const untested = kept && !isSmall ? markUntested(kept) : kept;
@@ -127,6 +131,11 @@ export async function explainAttack(
     steps: lines.map(({ event, text, origin }) => ({ event, text, source: origin ? lineOf(origin) : null })),
   };
   return { told, fatal };
+}
+
+function findLyingSender(run: PageRun, step: TraceEvent | undefined): ReplicaId | undefined {
+  const sender = step && getReceived(step)?.from;
+  return step && typeof sender === 'number' && isLiar(run, sender, step.index) ? sender : undefined;
 }
 
 /** Without original rules that prevent the violation, no experiment establishes a cause. */
@@ -161,16 +170,11 @@ function toFatalStep(
   blamed: Blamed,
   run: PageRun,
   namer: Namer,
-  all: readonly TraceEvent[],
+  violated: Verdict,
   lineOf: LineOf,
 ): FatalStep {
   const { kind, action, against } = blamed;
-  const why = whyFatal(
-    blamed,
-    namer,
-    (step) => findSupport(step, all, run.assembly.manifest),
-    (id) => isLiar(run, id, all.length - 1),
-  );
+  const why = whyFatal(blamed, namer) + (kind === 'threshold' ? describeQuorums(run, namer, violated) : '');
   const earlier =
     against?.replica === action.replica ? { event: against.event, source: lineOf(against) } : null;
   return { event: action.event, replica: action.replica, kind, why, source: lineOf(action), earlier };
@@ -203,44 +207,24 @@ function limitActs(acts: readonly ExplanationLine[]): readonly ExplanationLine[]
   return acts.toSpliced(limits.adversaryActs - 2, omitted.length, count);
 }
 
-/** The votes of one type that a replica has for a value, its own among them. */
-interface Support {
-  readonly type: string;
-  readonly from: readonly ReplicaId[];
-}
-
-/** It takes the type of the last vote for the value that the replica got. Null if it got none. */
-function findSupport(
-  action: ReplicaAction,
-  events: readonly TraceEvent[],
-  manifest: Manifest,
-): Support | null {
-  const own = events
-    .slice(0, action.event + 1)
-    .filter((event) => event.kind === 'replica' && event.replica === action.replica);
-  const votes = own
-    .flatMap((event) => [...event.sent, getReceived(event) ?? []].flat())
-    .map(({ from, message }) => ({ from, ...manifest.summary(message) }))
-    .filter(({ digest, slot }) => digest === action.value && (slot ?? action.slot) === action.slot)
-    .filter(({ type }) => type !== action.type && isVote(manifest, type));
-  const last = votes.findLast(({ from }) => from !== action.replica);
-  if (last === undefined) return null;
-  const from = votes.flatMap((vote) =>
-    vote.type === last.type && vote.view === last.view ? Number(vote.from) : [],
-  );
-  return { type: last.type, from: [...new Set(from)].sort((a, b) => a - b) };
+/** The voters behind both values of a fork, as the picture draws them. Empty if it draws none. */
+function describeQuorums(run: PageRun, namer: Namer, violated: Verdict): string {
+  const fork = explainFork(run, violated);
+  if (fork === undefined) return '';
+  const { first, second } = fork.part;
+  const groups = [first, second].map(({ label, value, members }) => {
+    const backed = value === undefined ? '' : ` for ${namer.value(value)}`;
+    return `the ${label}${backed} come from ${endpointNames(members)}`;
+  });
+  return ` ${wholeSentence(groups.join(', and '))} ${wholeSentence(fork.outcome)}`;
 }
 
 /** Says why a step is fatal: what the replica does, and what that contradicts. */
-function whyFatal(
-  { kind, action, against }: Blamed,
-  namer: Namer,
-  support: (action: ReplicaAction) => Support | null,
-  isLiar: (replica: ReplicaId) => boolean,
-): string {
+function whyFatal({ kind, action, against, liar }: Blamed, namer: Namer): string {
   const words = ({ message, value }: ReplicaAction, send: string, decide: string): string =>
     message ? `${send} ${namer.message(message)}` : `${decide} ${namer.value(value)}`;
   const does = `R${action.replica} ${words(action, 'sends', 'decides')}`;
+  if (liar !== undefined) return `${does} on the word of the liar R${liar}, whom it has to trust.`;
   if (kind === 'unfounded') return `${does}. It is the first honest replica to back this value.`;
   if (against === undefined) return `${does}. This step breaks the promise.`;
   const isLater = against.event > action.event;
@@ -248,16 +232,8 @@ function whyFatal(
   const wins = `${namer.value(against.value)} gets decided`;
   if (kind === 'proposal') return `${does}. But R${against.replica} ${did}, and ${wins}.`;
   if (kind === 'both-sides') return `${does}. But it has also ${did}, and ${wins}.`;
-  if (kind !== 'threshold') return `${does}. But it has already ${did}.`;
-  const [ours, theirs] = [support(action), support(against)];
-  const on = (votes: Support | null): string =>
-    votes === null ? '' : `, on ${votes.type} from ${endpointNames(votes.from)}`;
-  const shared = ours?.from.filter((id) => theirs?.from.includes(id)) ?? [];
-  const overlap =
-    ours && theirs
-      ? ` ${shared.every(isLiar) ? 'No honest replica is' : `${endpointNames(shared)} voted`} in both sets.`
-      : '';
-  return `${does}${on(ours)}. But R${against.replica} ${did}${on(theirs)}.${overlap}`;
+  if (kind === 'threshold') return `${does}. But R${against.replica} ${did}.`;
+  return `${does}. But it has already ${did}.`;
 }
 
 /** A reason of safety names values by their requests, but a story needs their digests to find the letters. */

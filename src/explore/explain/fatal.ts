@@ -11,6 +11,8 @@ export interface Blamed {
   readonly action: ReplicaAction;
   /** The earlier action that it contradicts. */
   readonly against?: ReplicaAction | undefined;
+  /** The liar on whose word alone the replica acts. */
+  readonly liar?: ReplicaId;
 }
 
 export interface FatalStepInput {
@@ -24,6 +26,8 @@ export interface FatalStepInput {
   readonly slot: number | null;
   /** The protocol need not withstand liars, so it may rely on those who propose. */
   readonly trustsProposers: boolean;
+  /** The liar whose message caused this event, if any. */
+  readonly lyingSender: (event: number) => ReplicaId | undefined;
 }
 
 export function findFatalStep(evidence: FatalStepInput): Blamed | null {
@@ -32,7 +36,10 @@ export function findFatalStep(evidence: FatalStepInput): Blamed | null {
   const decisions = actions.filter((action) => action.type === null && replicas.includes(action.replica));
   const second = decisions.findLast((action) => action.event === event);
   const first = second && decisions.find(({ slot, value }) => slot === second.slot && value !== second.value);
-  if (first && second) return inFork(actions, first, second, evidence.trustsProposers);
+  if (first && second) {
+    const misled = evidence.trustsProposers ? findMisled([first, second], evidence) : null;
+    return misled ?? inFork(actions, first, second, evidence.trustsProposers);
+  }
   const last = evidence.actions.filter((action) => action.event === event);
   const twice = last.map((action) => votedTwice(evidence.actions, action)).find((found) => found !== null);
   if (twice && property === 'no-equivocation') return twice;
@@ -43,6 +50,19 @@ export function findFatalStep(evidence: FatalStepInput): Blamed | null {
   const named = last.find(({ type }) => type !== null && words.includes(type));
   const action = second ?? named ?? last.at(-1);
   return action ? { kind: 'last', action } : null;
+}
+
+/** The decision that a liar has announced before any honest replica backed its value. */
+function findMisled(decisions: readonly ReplicaAction[], evidence: FatalStepInput): Blamed | null {
+  for (const action of decisions) {
+    const liar = evidence.lyingSender(action.event);
+    const isBacked = evidence.actions.some(
+      ({ type, value, event }) =>
+        type !== null && value !== null && value === action.value && event < action.event,
+    );
+    if (liar !== undefined && !isBacked) return { kind: 'unfounded', action, liar };
+  }
+  return null;
 }
 
 /** Two replicas have decided different values. The first rule that fits chooses. */

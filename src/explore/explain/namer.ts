@@ -9,6 +9,7 @@ import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { formatText } from '../../core/text/fill.ts';
 import { joinWithAnd } from '../../core/text/names.ts';
 import { isSmallProtocol } from '../../protocols/kit/small/protocol.ts';
+import { NO_OP } from '../../session/frames/letters.ts';
 import { valueNameAt } from '../../session/history/block-names.ts';
 import type { PageRun } from '../../session/run/page-run.ts';
 import type { Explanation } from './text/explanation.ts';
@@ -38,17 +39,16 @@ export class Namer {
   letter(digest: Digest | null): string | null {
     if (digest === null) return null;
     return getOrInsert(this.letters, digest, () => {
-      const [named] = this.keyOf([digest]);
+      const [named] = this.keyOf(this.isBlock(digest) ? this.findWorn(digest) : [digest]);
       if (named !== undefined) this.used.add(named.digest);
       return named?.letter ?? null;
     });
   }
 
   value(digest: Digest | null, noun = 'value'): string {
-    if (digest === null) return this.hasInputs ? 'no value' : 'a no-op';
+    if (digest === null || digest === NO_OP) return this.hasInputs ? 'no value' : 'a no-op';
     const letter = this.letter(digest);
-    if (this.run.recording.log.blocks.find(digest, this.cursor))
-      return valueNameAt(this.run, digest, this.cursor) ?? '';
+    if (this.isBlock(digest)) return valueNameAt(this.run, digest, this.cursor) ?? '';
     return letter ?? this.number(digest.slice(0, 4), noun);
   }
 
@@ -84,6 +84,7 @@ export class Namer {
     return text.replace(short, (found, noun: string | undefined, digits: string, dots: string) => {
       const digest = this.digests.get(digits);
       if (digest === undefined) return dots === '' ? found : this.number(digits, noun ?? 'hash');
+      if (this.isBlock(digest)) return this.value(digest);
       const { words } = key.find((entry) => entry.digest === digest) ?? {};
       return `${this.value(digest, noun)}${words ? ` (${words})` : ''}`;
     });
@@ -94,6 +95,16 @@ export class Namer {
     return this.keyOf([...this.used])
       .flatMap(({ letter, words }) => (words ? [{ letter, words }] : []))
       .sort((a, b) => (a.letter < b.letter ? -1 : 1));
+  }
+
+  private isBlock(digest: Digest): boolean {
+    return this.run.recording.log.blocks.find(digest, this.cursor) !== undefined;
+  }
+
+  /** In the picture, a block wears the letter of its payment, and an empty one has none. */
+  private findWorn(block: Digest): readonly Digest[] {
+    const worn = this.run.recording.log.wornValue(block);
+    return worn?.requests?.length ? [worn.digest] : [];
   }
 
   private get hasInputs(): boolean {

@@ -63,6 +63,6 @@ export function listActions(steps: readonly ReplicaEvent[], manifest: Manifest):
 }
 
 /** Of the messages that name a value, all but proposals count as votes. */
-export function isVote({ messages, variants = [] }: Manifest, type: string): boolean {
+function isVote({ messages, variants = [] }: Manifest, type: string): boolean {
   return [...messages, ...variants].find((style) => style.type === type)?.hue !== 'proposal';
 }

@@ -83,7 +83,15 @@ function listBlamed(trustsProposers: boolean, ...lines: readonly string[]) {
   });
   const replicas = actions.flatMap(({ type, replica }) => (type === null ? replica : []));
   const event = lines.length - 1;
-  const blamed = findFatalStep({ actions, property: 'agreement', event, replicas, slot: 1, trustsProposers });
+  const blamed = findFatalStep({
+    actions,
+    property: 'agreement',
+    event,
+    replicas,
+    slot: 1,
+    trustsProposers,
+    lyingSender: () => undefined,
+  });
   return [blamed?.kind, lines[blamed?.action.event ?? -1]];
 }
 

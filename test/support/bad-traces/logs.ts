@@ -16,7 +16,7 @@ export const logs: readonly BadTrace[] = [
     title: 'a request and the null request in one slot',
     trace: begun().decide(1, 1, a).decide(3, 1, null, { view: 1 }),
     replicas: [1, 3],
-    because: /^R1 executed c\d's .+ at slot 1, R3 executed the null request there\.$/,
+    because: /^R1 executed c\d's .+ at slot 1, R3 executed a no-op there\.$/,
   },
   {
     property: 'prefix',

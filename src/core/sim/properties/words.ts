@@ -6,9 +6,9 @@ import { balanceIn, isRead, readAccount } from '../../kernel/reads.ts';
 import type { Accepted } from '../../kernel/trace.ts';
 
 /** The null request has no digest. */
-export const nullRequest = 'the null request';
+export const nullRequest = 'a no-op';
 
-/** `a3f1…`, or `the null request`. */
+/** `a3f1…`, or `a no-op`. */
 export function shortDigest(digest: Digest | null): string {
   return digest === null ? nullRequest : `${digest.slice(0, 4)}…`;
 }

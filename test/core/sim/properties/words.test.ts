@@ -30,7 +30,7 @@ describe('words', () => {
 
   it('are short for digests and whole for times', () => {
     expect(shortDigest('a3f1'.repeat(16))).toBe('a3f1…');
-    expect(shortDigest(null)).toBe('the null request');
+    expect(shortDigest(null)).toBe('a no-op');
     expect(inMs(12_345)).toBe('12.345 ms');
   });
 });
