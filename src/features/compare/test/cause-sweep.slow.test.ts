@@ -42,9 +42,13 @@ async function findFalseClaims({ protocol: { id }, load, throughput }, maxEvents
     ((await rateWith(id, { ...load, ...changes }, network, maxEvents)) ?? Number.NaN) / throughput.rate;
   const claims = {};
   const withoutSending = await gainWith({ uplinkMbps: loadRanges.uplinkMbps.max });
-  if (kind === 'delays' || kind === 'both')
+  if (kind === 'queue') {
+    const alone = good(await measureLoad(id, { ...load, clients: 1 }, MAX_EVENTS)).throughput;
+    claims['a single client waits less'] = throughput.meanLatency > NOTICEABLE * alone.meanLatency;
+  }
+  if (['delays', 'queue', 'both'].includes(kind))
     claims['travel costs time'] = (await gainWith({ delayMs: { min: 1, max: 1 } })) > NOTICEABLE;
-  if (kind === 'delays') claims['sending costs less than half'] = withoutSending < 2;
+  if (kind === 'delays' || kind === 'queue') claims['sending costs less than half'] = withoutSending < 2;
   else claims['sending costs time'] = withoutSending > NOTICEABLE;
   if (kind === 'votes' && load.requestBytes > 0)
     claims['requests cost less than half'] = (await gainWith({}, { requestBytes: 0 })) < 2;

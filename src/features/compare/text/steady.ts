@@ -124,7 +124,7 @@ export function limitWords(point: Point): string {
 }
 
 function bottleneckWords({ shares, bottleneck }: Throughput): string {
-  const { kind, busiest, copies, senders, idle } = bottleneck;
+  const { kind, busiest, copies, senders, idle, queued } = bottleneck;
   const busy = `${percentText(shares[busiest] ?? 0)} of the time`;
   const needed = shares.length - 1;
   const often = copies === needed ? `to all ${copies} others` : formatCount(copies, 'time');
@@ -145,6 +145,8 @@ function bottleneckWords({ shares, bottleneck }: Throughput): string {
       return `The replicas share the sending, but even so R${busiest} is busy ${busy}.`;
     case 'rounds':
       return 'The replicas share the sending, but each round waits for the slower ones to finish theirs.';
+    case 'queue':
+      return `Clients spend ${percentText(queued)} of their wait in a queue, until their request is proposed.`;
     case 'delays':
       return `Clients mainly wait for messages to travel, and no connection is busy more than ${busy}.`;
     case 'both':

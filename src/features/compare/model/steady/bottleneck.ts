@@ -12,6 +12,7 @@ export interface RequestTraffic {
   readonly busy: Activity['busy'];
   /** By replica: the part of its bytes that are requests. */
   readonly parts: readonly number[];
+  readonly queued: Bottleneck['queued'];
 }
 
 /** A connection that is busy for this part of the time counts as full. */
@@ -29,7 +30,7 @@ export function findBottleneck(activity: Activity, requests: RequestTraffic, pat
   const shares = busy.map((periods) => shareOf(periods, span));
   const highest = Math.max(...shares);
   const busiest = shares.indexOf(highest);
-  const { copies, senders } = requests;
+  const { copies, senders, queued } = requests;
   const isFull = highest >= FULL;
   const travel = path.travel / (span.to - span.from);
   const requestPart = Math.max(requests.parts[busiest] ?? 0, path.requests / (path.sending || 1));
@@ -37,11 +38,15 @@ export function findBottleneck(activity: Activity, requests: RequestTraffic, pat
     if (isFull && travel > NEARLY_ALL) return 'unknown';
     // Slow sending makes others step in, and so it costs more than its own time.
     const othersStepIn = senders > 1 && senders < busy.length;
-    if (!isFull && !othersStepIn && travel >= HALF.min) return travel > HALF.max ? 'delays' : 'both';
+    if (!isFull && !othersStepIn && travel >= HALF.min) {
+      if (travel <= HALF.max) return 'both';
+      return queued > HALF.min ? 'queue' : 'delays';
+    }
     if (requestPart < HALF.min) return 'votes';
     return senders > 1 ? 'repeats' : classifySending(requests, span, isFull);
   };
-  return { kind: classify(), busiest, copies, senders, idle: 1 - shareOf(mergeSpans(busy.flat()), span) };
+  const idle = 1 - shareOf(mergeSpans(busy.flat()), span);
+  return { kind: classify(), busiest, copies, senders, idle, queued };
 }
 
 /** Who sends the requests, if each has one sender. */

@@ -1,6 +1,7 @@
 /** Measures a run under a steady load event by event, by the same rules for every protocol. */
 import { sizeOf } from '../../../../core/kernel/crypto/hash.ts';
 import type { ReplicaId, TimeUs } from '../../../../core/kernel/ids.ts';
+import { getOrInsert } from '../../../../core/kernel/maps/remembered.ts';
 import type { Message } from '../../../../core/kernel/message.ts';
 import type { Manifest } from '../../../../core/kernel/protocol.ts';
 import type { Envelope, TraceEvent, Upload } from '../../../../core/kernel/trace.ts';
@@ -27,6 +28,10 @@ export class LoadMeter {
   private readonly requestUploads: TimeSpan[][];
   /** By request: the sender of each copy that has passed between replicas. */
   private readonly senders = new Map<string, ReplicaId[]>();
+  /** By request: when a replica first got it. */
+  private readonly arrivals = new Map<string, TimeUs>();
+  /** How long each request then waited until a replica passed it on. */
+  private readonly queueTimes: TimeUs[] = [];
   private readonly requests = new WeakMap<Message, readonly string[]>();
   private readonly leaderChanges: readonly string[];
   private readonly load: Load;
@@ -55,6 +60,7 @@ export class LoadMeter {
     this.last = { at: event.at, cursor: event.index + 1 };
     this.first ??= this.last;
     const times = this.path.observe(event);
+    if (event.kind === 'replica' && event.input.kind === 'message') this.noteArrival(event.input.envelope);
     for (const envelope of event.sent) this.count(envelope);
     if (event.kind === 'client' && event.action.kind === 'received' && event.action.accepted !== null)
       this.answers.push({ ...this.last, latency: event.action.accepted.latency, times });
@@ -79,7 +85,7 @@ export class LoadMeter {
       sending: after.sending - before.sending,
       requests: after.requests - before.requests,
     };
-    const bottleneck = findBottleneck(activity, this.requestTraffic(activity.span), path);
+    const bottleneck = findBottleneck(activity, this.requestTraffic(activity.span, meanLatency), path);
     return { outcome: 'steady', activity, throughput: { rate, meanLatency, shares, bottleneck } };
   }
 
@@ -88,6 +94,11 @@ export class LoadMeter {
     const ends = this.uploads.map((uploads) => uploads.at(-1)?.to ?? 0);
     const activity = this.activityBetween(this.first ?? this.last, Math.max(this.last.at, ...ends));
     return { outcome, activity, throughput: null };
+  }
+
+  private noteArrival({ from, message }: Envelope): void {
+    if (typeof from === 'number') return;
+    for (const request of listRequests(message)) getOrInsert(this.arrivals, request, () => this.last.at);
   }
 
   private count({ from, to, message, upload, lost, resend }: Envelope): void {
@@ -102,6 +113,8 @@ export class LoadMeter {
     if (requests.length > 0) addUpload(this.requestUploads[from], upload);
     for (const request of requests) {
       const senders = this.senders.get(request) ?? [];
+      if (senders.length === 0)
+        this.queueTimes.push(this.last.at - (this.arrivals.get(request) ?? this.last.at));
       senders.push(from);
       this.senders.set(request, senders);
     }
@@ -120,7 +133,7 @@ export class LoadMeter {
   }
 
   /** The latest requests are still on their way, so the median stands for a typical one. */
-  private requestTraffic(span: TimeSpan): RequestTraffic {
+  private requestTraffic(span: TimeSpan, meanLatency: TimeUs): RequestTraffic {
     const all = [...this.senders.values()].sort((a, b) => a.length - b.length);
     const typical = all[Math.floor(all.length / 2)] ?? [];
     const timePerCopy = (8 * (this.requestSize + this.load.requestBytes)) / this.load.uplinkMbps;
@@ -130,7 +143,9 @@ export class LoadMeter {
       return (copies * timePerCopy) / (uploads.reduce((sum, { from, to }) => sum + to - from, 0) || 1);
     });
     const busy = this.requestUploads.map((uploads) => clipSpans(mergeSpans(uploads), span));
-    return { copies: typical.length, senders: new Set(typical).size, busy, parts };
+    const queueTime = this.queueTimes.toSorted((a, b) => a - b)[this.queueTimes.length >> 1] ?? 0;
+    const queued = Math.min(1, queueTime / meanLatency);
+    return { copies: typical.length, senders: new Set(typical).size, busy, parts, queued };
   }
 }
 

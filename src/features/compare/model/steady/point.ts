@@ -9,18 +9,29 @@ export type Failure = 'overflow' | 'timeout' | 'unsteady' | 'too-long' | 'broken
 
 export interface Bottleneck {
   /**
-   * With all but the last three kinds, sending limits the rate.
+   * With all but the last four kinds, sending limits the rate.
    * - `leader`: one replica sends the requests.
    * - `turns`: the replicas take turns, so one connection works at a time.
    * - `repeats`: several replicas send each request.
    * - `votes`: the busiest replica mostly sends other things than requests.
    * - `all`: the replicas share the requests, and a connection is full all the same.
    * - `rounds`: they share the requests, and each round waits for its slower senders.
+   * - `queue`: a request mainly waits for its turn to be proposed.
    * - `delays`: the clients mainly wait for messages to travel.
    * - `both`: they wait about as long for sending as for travel.
    * - `unknown`: the run does not show which of the two matters.
    */
-  readonly kind: 'leader' | 'turns' | 'repeats' | 'votes' | 'all' | 'rounds' | 'delays' | 'both' | 'unknown';
+  readonly kind:
+    | 'leader'
+    | 'turns'
+    | 'repeats'
+    | 'votes'
+    | 'all'
+    | 'rounds'
+    | 'queue'
+    | 'delays'
+    | 'both'
+    | 'unknown';
   readonly busiest: ReplicaId;
   /** How often the replicas together send a typical request. */
   readonly copies: number;
@@ -28,6 +39,8 @@ export interface Bottleneck {
   readonly senders: number;
   /** The part of the time in which no connection is busy. */
   readonly idle: number;
+  /** The part of a client's wait in which its request has reached a replica, but none has passed it on. */
+  readonly queued: number;
 }
 
 export interface Throughput {
