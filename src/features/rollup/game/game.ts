@@ -123,7 +123,8 @@ export function bestChoice({ choices: [first = 'next'] }: DecisionPoint): Rollup
 
 /** Who plays the sequencer of a validium decides whether it shows the payments. */
 function storyOf(lie: RollupLie, side: RollupSide): RollupScript {
-  const story = stories[lie] ?? {};
+  const told = stories[lie] ?? {};
+  const story = told.steals ? { ...told, hasOneWrongStep: true } : told;
   return side === 'sequencer' && story.type === 'validium' ? { ...story, hidesData: 'until-asked' } : story;
 }
 

@@ -66,6 +66,24 @@ it('each answer halves the stretch, until the unsigned payment is left', () => {
   expect(reached).toEqual({ receipt: 0 });
 });
 
+it.each([0, 1, 2, 3, 4, 5])('a challenger whose answer %i is wrong loses, and is told so', (mistaken) => {
+  const game = startGame('false-root', 'watcher', 64);
+  let mistake = null;
+  for (let answers = 0; game.moment.end === null; ) {
+    const { choices, searches } = game.moment;
+    if (choices[0] !== 'right') {
+      game.choose(choices[0]);
+      continue;
+    }
+    const { sequencer, watcher, step } = searches.at(-1).middle;
+    const isMistaken = answers++ === mistaken;
+    const answer = (sequencer === watcher) !== isMistaken ? 'right' : 'wrong';
+    if (isMistaken) mistake = { answer, step };
+    game.choose(answer);
+  }
+  expect(game.moment.end.moral).toEqual(mistake);
+});
+
 it('what an answer means is said once, also when several follow each other', () => {
   const game = startGame('false-root', 'watcher', 8);
   for (const choice of ['next', 'challenge', 'right'] as const) game.choose(choice);

@@ -27,6 +27,11 @@ export interface RollupScript {
   readonly judge?: 'outdated';
   /** The sequencer pays itself with money of Alice, without her signature. */
   readonly steals?: boolean;
+  /**
+   * Alice makes all her payments before the theft. The forgery uses up her nonce, so a later payment of hers
+   * would be a second wrong step, at which a challenger could win in spite of a wrong answer.
+   */
+  readonly hasOneWrongStep?: boolean;
   /** It shows the transactions to nobody, or only when somebody demands them. */
   readonly hidesData?: 'always' | 'until-asked';
   /** It posts the root after each step, so nobody has to search for the wrong one. */
@@ -223,11 +228,14 @@ export function entriesOf(
     if (story.steals || story.watcher === 'wrong') return pay(alice, sequencer, `${usd}`, sequencer);
     return story.skips ? leave(bob, '1') : leave(alice, '5000');
   };
-  const payment = (at: number) => {
-    if (at % 2 === 1) return pay(bob, alice, '1');
-    return at === size - 3 ? leave(bob, '1') : pay(alice, bob, '1');
-  };
   const place = step === undefined ? (((size - 2) * 2) / 3) | 0 : step - 1;
+  const paymentsOfEach = (size - 2) >> 1;
+  const alternating = story.hasOneWrongStep ? 2 * (place - paymentsOfEach) : size;
+  const payment = (at: number) => {
+    if (at === size - 3 && at % 2 === 0) return leave(bob, '1');
+    const isBobs = at < alternating ? at % 2 === 1 : at >= place;
+    return isBobs ? pay(bob, alice, '1') : pay(alice, bob, '1');
+  };
   return Array.from({ length: size }, (_, at) => {
     if (at === size - 1) return story.steals ? leave(sequencer, `${usd}`) : leave(bob, '5000');
     return at === place ? special() : payment(at < place ? at : at - 1);
