@@ -6,6 +6,7 @@ import { good } from '../../../../../test/support/pages.ts';
 import { buyer, members, seller, taker } from '../../model/day.ts';
 import { isFalse } from '../../model/proofs/folded-tree.ts';
 import { auditCollateral } from '../../service/day/audit.ts';
+import { describeVerdict } from '../../text/tree.ts';
 import { AuditResult } from '../../ui/collateral/audit-result.tsx';
 
 const usd = 1_000_000n;
@@ -42,7 +43,7 @@ it.each([
   const named = Object.values(noticed).flat();
   for (const trader of audit.proofs.traders) expect(trader.accepts).toBe(!named.includes(trader.account));
 
-  const html = renderToStaticMarkup(createElement(AuditResult, { audit, viewer: account }));
+  const html = renderToStaticMarkup(createElement(AuditResult, { audit, viewer: account, onView() {} }));
   const { line = [], ...others } = noticed;
   expect(html.match(/(?<=data-check=")\w+(?=" data-failed="true")/g) ?? []).toEqual(Object.keys(others));
   const verdicts = [...html.matchAll(/data-account="(\d+)".*?data-accepts="(\w+)"/g)];
@@ -50,6 +51,12 @@ it.each([
     Object.fromEntries(members.map((member) => [member, `${!named.includes(member)}`])),
   );
   expect(html.match(/\w+(?=<\/code>)/)[0]).toBe(audit.proofs.hash.slice(0, 4));
+
+  // A trader blames the totals only if they differ.
+  const said = audit.proofs.traders.map(describeVerdict);
+  const blame = (name) => describeVerdict({ failed: [name], hash: '' });
+  for (const name of ['custody', 'sides']) expect(said.includes(blame(name))).toBe(name in noticed);
+  expect(html.match(/aria-pressed/g)).toHaveLength(audit.proofs.traders.length);
 
   const { tree, signers, refusers } = audit.proofs;
   expect(tree.leaves.filter(isFalse).flatMap(({ accounts }) => accounts)).toEqual(line);

@@ -14,15 +14,21 @@ interface AuditProps {
 
 interface ViewerProps extends AuditProps {
   /** The trader whose proof is traced through the tree. */
-  readonly viewer: number | undefined;
+  readonly viewer: number;
+  readonly onView: (account: number) => void;
 }
 
-export function AuditResult({ audit, viewer }: ViewerProps): ReactNode {
+export function AuditResult({ audit, viewer, onView }: ViewerProps): ReactNode {
   const { proofs, signed, checks } = audit;
   const traced = proofs.traders.find(({ account }) => account === viewer);
   return (
     <div className="collateral-result">
-      <ProofTree proofs={proofs} traced={traced} nameOf={(account) => roleNames[account] ?? ''} />
+      <ProofTree
+        proofs={proofs}
+        traced={traced}
+        onTrace={onView}
+        nameOf={(account) => roleNames[account] ?? ''}
+      />
       <div className="collateral-custody flex-column">
         <Totals audit={audit} />
         <p className="small-text muted">{words.debts(signed.custody - proofs.total)}</p>

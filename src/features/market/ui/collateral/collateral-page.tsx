@@ -28,7 +28,7 @@ interface Settings extends Day {
   readonly account: number;
   /** In whole USD. */
   readonly balance: number;
-  /** The trader whose proof is traced. Without one, honest books trace the proof of `account`. */
+  /** The trader whose proof is traced. By default, it is the owner of `account`. */
   readonly viewer?: number | undefined;
 }
 
@@ -63,7 +63,8 @@ export function CollateralPage(): ReactNode {
         {audit ? (
           <AuditResult
             audit={audit}
-            viewer={viewer ?? (audit.falsification.kind === 'none' ? account : undefined)}
+            viewer={viewer ?? account}
+            onView={(trader) => change({ viewer: trader })}
           />
         ) : (
           <NoFigure problem={answer.problem} />

@@ -18,13 +18,15 @@ interface ProofTreeProps {
   /** The proof that is traced through the tree. */
   readonly traced: Proof | undefined;
   readonly nameOf: (account: number) => string;
+  /** Lets the visitor choose whose proof is traced. */
+  readonly onTrace?: (account: number) => void;
   /** Lets a lesson point at the totals and the accounts. */
   readonly markPart?: MarkPart;
 }
 
 type MarkPart = ReturnType<typeof useLabPart>;
 
-export function ProofTree({ proofs, traced, nameOf, markPart }: ProofTreeProps): ReactNode {
+export function ProofTree({ proofs, traced, nameOf, onTrace, markPart }: ProofTreeProps): ReactNode {
   const { root, leaves, emptyLeaves } = proofs.tree;
   const branches = placeBranches(proofs.tree);
   const isTraced = ({ accounts }: TreeNode): boolean => accounts.some((owner) => owner === traced?.account);
@@ -74,6 +76,10 @@ export function ProofTree({ proofs, traced, nameOf, markPart }: ProofTreeProps):
                 >
                   {account === undefined ? (
                     <span>{leaf.kind === 'invented' ? words.invented : words.others}</span>
+                  ) : onTrace && proof ? (
+                    <button type="button" aria-pressed={proof === traced} onClick={() => onTrace(account)}>
+                      {nameOf(account)}
+                    </button>
                   ) : (
                     <span>{nameOf(account)}</span>
                   )}
