@@ -178,26 +178,19 @@ function requireJoining(calls: Amount, setting: ConditionSetting, silent: number
   const { replicas, liars = setting.faults } = setting;
   // Only the calls of others count, so even without liars the replica that should join is missing.
   const served = replicas > 1 ? Math.max(1, liars) : 0;
-  const absent = [
-    ...Array<Seat>(served).fill('A'),
-    ...Array<Seat>(liars).fill('liar'),
-    ...Array<Seat>(silent - liars).fill('down'),
-  ];
-  const quiet = silent > liars ? 'a faulty replica' : 'a liar';
+  // A liar could do no worse than keep quiet, so a crash is enough.
+  const absent = [...Array<Seat>(served).fill('A'), ...Array<Seat>(silent).fill('down')];
   const calling = Math.max(0, replicas - absent.length);
   const holds = calls.size <= calling;
   const needed = { ...calls, label: `${calls.label} needed` };
   return {
     id: 'join-reached',
-    sentence:
-      liars > 0 && silent === liars
-        ? 'Liars cannot block a view change.'
-        : 'The others can make a replica change views.',
+    sentence: 'The others can make a replica change views.',
     holds,
     inequality: `${calls.size} ${holds ? '≤' : '>'} ${replicas} − ${absent.length}`,
     reason:
-      'A replica that has executed A sees no reason to leave' +
-      `${silent > 0 ? `, and ${quiet} keeps quiet` : ''}. ` +
+      'A replica that has proposed or executed A may see no reason to leave' +
+      `${silent > 0 ? ', and a crashed one keeps quiet' : ''}. ` +
       `The rest ${holds ? 'are enough' : 'may now be too few'} to make it join their view change.` +
       explainCrashes(setting, silent),
     thresholds: [calls.name],

@@ -63,6 +63,8 @@ function Row({ client, tally, frame, layout: { replyRow: row } }: PartProps): Re
   const seats = seatReplies(client, tally);
   const start = row.left + SIGN_WIDTH;
   const pitch = (row.right - start) / Math.max(SEAT.inRow, seats.length);
+  // While a card gives way to the stage, the stage is too narrow for any seat.
+  if (pitch < 2 * SEAT.padding + 4) return null;
   const count = `${nameClient(client, frame) ?? 'The client'} has ${countReplies(client, tally)[0]}`;
   const below = { ...row, left: start, top: row.top + SEAT.pitch };
   return (

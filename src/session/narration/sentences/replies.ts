@@ -75,7 +75,8 @@ function tellFooled({ client, name, tally }: Story, { faulty }: Frame): readonly
   const says = believed[0]?.says;
   const isClear = tally.truth !== undefined && tally.truth !== says && says !== NONSENSE;
   const wrong = isClear ? `“${says}” instead of “${tally.truth}”` : 'a wrong result';
-  const where = faulty.limit > 0 && client.request?.threshold === 1 ? `under ${faulty.protocol}` : 'here';
+  const isUsual = faulty.protocol !== undefined && faulty.limit > 0 && client.request?.threshold === 1;
+  const where = isUsual ? `under ${faulty.protocol}` : 'here';
   const reason =
     senders.length === 1 && client.request?.weights === undefined
       ? `It reports ${wrong}, and ${where} a client believes a single reply.`
