@@ -8,51 +8,54 @@ import { getManifest } from '../../assembly/loaded.ts';
 import { known } from '../../assembly/on-demand/known.ts';
 import { affects } from '../../core/kernel/commands/traits.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import { listQuorumOptions } from '../../core/run/changed-thresholds.ts';
 import { findCommandsError } from '../../core/scenario/checks/cross-check.ts';
 import { findChangeError, findWeightsError } from '../../core/scenario/checks/members-check.ts';
+import { offerIds } from '../../core/scenario/ids.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
+import { show } from '../../core/scenario/problem.ts';
 import { countClients } from '../../core/scenario/rows/clients.ts';
 import type { Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
-import type { ReplacedLie, Unplayed } from '../frames/unplayed.ts';
+import type { ReplacedLie } from '../frames/unplayed.ts';
 import type { Problem } from '../open/call.ts';
 import { inCurrentEdition, type PageSession, withInterventions } from '../run/page-session.ts';
 import { removedRules } from '../run/removed-rules.ts';
+import { settingsUnder } from './settings-under.ts';
 
-/**
- * Options, removed rules and expectations belong to the old protocol and are left out. A protocol that needs
- * more replicas gets them: three tolerate a crash, but only four tolerate a liar.
- */
+/** Removed rules and expectations belong to the old protocol and are left out. */
 export function underProtocol(open: PageSession, id: string): PageSession | Problem {
   const { scenario, rows, seed, interventions, notes, edition } = inCurrentEdition(open);
-  const { replicas, options, operators } = scenario.protocol;
-  const { own: { inputs } = {}, ...common } = options;
+  const { operators } = scenario.protocol;
+  if (!Object.hasOwn(known.protocols, id)) {
+    const offered = offerIds(Object.keys(known.protocols), id);
+    return { problem: `expected a protocol (${offered}), found ${show(id)}` };
+  }
   const [ours, theirs] = [scenario.protocol.id, id].map(
-    (protocolId) => known.protocols[protocolId]?.spec?.solves ?? 'log',
+    (either) => getManifest(either).spec?.solves ?? 'log',
   );
-  if (Object.hasOwn(known.protocols, id) && ours !== theirs)
+  if (ours !== theirs)
     return { problem: `expected another protocol for a ${ours}, found ${id}, which is one for a ${theirs}` };
   const { expect: _expect, commands: written, ...rest } = withoutCommentary(scenario);
   const commands = singleCommands(written, scenario.protocol);
-  const min = Object.hasOwn(known.protocols, id) ? (known.protocols[id]?.cluster.least ?? 0) : 0;
-  const sized = { ...scenario.protocol, id, replicas: Math.max(replicas, min) };
-  const weights = findWeightsError(sized, known.protocols[id]?.cluster?.members) === null && sized.weights;
+  const script = [...commands, ...interventions];
+  const { replicas, options, carried, ignored } = settingsUnder(scenario, id, script);
+  const sized = { ...scenario.protocol, id, replicas };
+  const weights = findWeightsError(sized, getManifest(id).cluster.members) === null && sized.weights;
   const protocol = {
     id,
-    replicas: sized.replicas,
-    options: { ...common, ...(inputs !== undefined && { own: { inputs } }) },
+    replicas,
+    options,
     ...(weights && { weights }),
     ...(operators && { operators }),
   };
   const empty = validateScenario({ ...rest, protocol, commands: [] }, known);
   if (!empty.ok) return { problem: empty.problem };
   // A lie may name a client that only a later command adds.
-  const clients = countClients(scenario, [...commands, ...interventions]);
+  const clients = countClients(scenario, script);
   const there = { ...empty.value, workload: { ...empty.value.workload, clients } };
-  const playableCommands = (script: readonly ScenarioCommand[]) =>
-    script.flatMap((command) => adaptCommand(there, command) ?? []);
+  const playableCommands = (some: readonly ScenarioCommand[]) =>
+    some.flatMap((command) => adaptCommand(there, command) ?? []);
   const session: PageSession = {
     scenario: { ...empty.value, commands: playableCommands(commands) },
     fromCatalogue: false,
@@ -61,19 +64,20 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
     interventions: [],
     notes,
     edition,
-    unplayed: findUnplayed(there, scenario, [...commands, ...interventions]),
+    unplayed: { ...findUnplayed(there, scenario, script), carried, ignored },
   };
   return withInterventions(session, playableCommands(interventions));
 }
 
 /** The command as the protocol of `scenario` plays it. Null if it has no counterpart there. */
 function adaptCommand(scenario: Scenario, command: ScenarioCommand): ScenarioCommand | null {
-  if (isOwn(scenario, command)) return null;
+  if (isOwn(scenario, command) || isHandMade(command)) return null;
   if (command.do === 'members')
     return findChangeError(command.set, scenario.protocol, getManifest(scenario.protocol.id).cluster.members)
       ? null
       : command;
-  if (command.do !== 'behave' || isPlayable(scenario, command)) return command;
+  if (isPlayable(scenario, command)) return command;
+  if (command.do !== 'behave') return null;
   // Only some protocols' equivocations are told whose payments to use. The others find their own.
   const { client: _client, firstClient: _firstClient, rival: _rival, ...plain } = command;
   if (command.as === 'equivocate' && isPlayable(scenario, plain)) return plain;
@@ -86,7 +90,7 @@ function isPlayable(scenario: Scenario, command: ScenarioCommand): boolean {
   return findCommandsError(scenario, known, [command], []) === null;
 }
 
-function findUnplayed(there: Scenario, here: Scenario, script: readonly ScenarioCommand[]): Unplayed {
+function findUnplayed(there: Scenario, here: Scenario, script: readonly ScenarioCommand[]) {
   const [ours, theirs] = [getManifest(here.protocol.id), getManifest(there.protocol.id)];
   const lies = new Map<string, ReplacedLie>();
   for (const command of script) {
@@ -102,16 +106,17 @@ function findUnplayed(there: Scenario, here: Scenario, script: readonly Scenario
     lies.set(key, { liars, lie, title, instead });
   }
   const losesWeights = here.protocol.weights !== undefined && there.protocol.weights === undefined;
-  const changes = script.filter(
-    (command) => command.do === 'members' && adaptCommand(there, command) === null,
-  ).length;
-  const thresholds = listQuorumOptions(ours, here.protocol.options.own);
+  const dropped = script.filter((command) => adaptCommand(there, command) === null);
+  const changes = dropped.filter((command) => command.do === 'members').length;
+  const messages = dropped.filter((command) => isOwn(there, command)).length;
+  const forgers = dropped.filter(isHandMade).map(({ replica }) => replica);
   return {
-    ...(thresholds.length > 0 && { thresholds }),
     ...(losesWeights && { losesWeights }),
     ...(changes > 0 && { changes }),
     lies: [...lies.values()],
-    messages: script.filter((command) => isOwn(there, command)).length,
+    messages,
+    forgers: [...new Set(forgers)],
+    others: dropped.length - changes - messages - forgers.length,
     rules: removedRules(here.protocol.bugs, ours).map(({ title }) => title),
   };
 }
@@ -123,5 +128,10 @@ function behaviourTitle({ behaviours }: Manifest, name: string): string {
 /** Each protocol has its own messages and timers. */
 function isOwn(there: Scenario, command: ScenarioCommand): boolean {
   if (affects(command, 'links') && 'type' in command) return !isPlayable(there, command);
-  return 'message' in command || command.do === 'expire' || command.do === 'choose';
+  return 'message' in command || command.do === 'expire';
+}
+
+/** A liar's message that somebody has written or chosen has the form of one protocol. */
+function isHandMade(command: ScenarioCommand) {
+  return command.do === 'say' || command.do === 'choose';
 }

@@ -1,5 +1,6 @@
-/** The parts of a script of faults that another protocol cannot play as they are written. */
+/** What another protocol takes over from a run, and what it cannot play as it is written. */
 import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { WrittenOption } from '../../core/kernel/options.ts';
 
 export interface Unplayed {
   readonly lies: readonly ReplacedLie[];
@@ -7,12 +8,24 @@ export interface Unplayed {
   readonly messages: number;
   /** The titles of removed rules, which belong to one protocol. */
   readonly rules: readonly string[];
-  /** The options that set thresholds, which belong to one protocol too. Absent: none. */
-  readonly thresholds?: readonly string[];
+  /** The liars whose written or chosen messages are left out. */
+  readonly forgers: readonly ReplicaId[];
+  /** The number of further commands that mean nothing there. */
+  readonly others: number;
+  /** The settings that replace the other protocol's defaults. */
+  readonly carried: readonly Setting[];
+  /** The changed options that it does not have. */
+  readonly ignored: readonly string[];
   /** The other protocol cannot begin with these weights, so each replica has one vote there. */
   readonly losesWeights?: true;
   /** The number of changes of members that it cannot make. Absent: none. */
   readonly changes?: number;
+}
+
+export interface Setting {
+  /** As in a scenario file. */
+  readonly name: string;
+  readonly value: WrittenOption;
 }
 
 /** A lie that the other protocol does not have, or that means something else there. */

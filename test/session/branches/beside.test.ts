@@ -5,7 +5,15 @@ import type { Unplayed } from '../../../src/session/frames/unplayed.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 
 const says = goldenWords();
-const nothing: Unplayed = { lies: [], messages: 0, rules: [] };
+const nothing: Unplayed = {
+  lies: [],
+  messages: 0,
+  forgers: [],
+  others: 0,
+  rules: [],
+  carried: [],
+  ignored: [],
+};
 
 it.each<readonly [string, Partial<Unplayed>]>([
   ['a missing lie', { lies: [{ liars: [2], lie: { as: 'bomb' }, title: 'stops everybody', instead: null }] }],
@@ -32,6 +40,19 @@ it.each<readonly [string, Partial<Unplayed>]>([
   ],
   ['one message', { messages: 1 }],
   ['more messages', { messages: 3 }],
+  ['written messages', { forgers: [0] }],
+  ['another action', { others: 1 }],
+  ['an option of its own', { ignored: ['epochMs', 'prepareQuorum'] }],
+  [
+    'changed settings',
+    {
+      carried: [
+        { name: 'replicas', value: 7 },
+        { name: 'requestTimeoutMs', value: 250 },
+        { name: 'tentative', value: true },
+      ],
+    },
+  ],
   ['a removed rule', { rules: ['RM1: old entries count'] }],
 ])('%s', (_name, parts) => {
   const words = unplayedWords({ ...nothing, ...parts }, 'PBFT');
