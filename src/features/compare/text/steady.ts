@@ -146,7 +146,7 @@ function bottleneckWords({ shares, bottleneck }: Throughput): string {
     case 'rounds':
       return 'The replicas share the sending, but each round waits for the slower ones to finish theirs.';
     case 'queue':
-      return `Clients spend ${percentText(queued)} of their wait in a queue, until their request is proposed.`;
+      return `Clients spend ${percentText(queued)} of their wait in a queue, before a request is proposed.`;
     case 'delays':
       return `Clients mainly wait for messages to travel, and no connection is busy more than ${busy}.`;
     case 'both':

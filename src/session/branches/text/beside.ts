@@ -27,9 +27,7 @@ export function unplayedWords(
     ...lies.map((lie) => replacedWords(lie, protocol)),
     ...(forgers.length === 0
       ? []
-      : [
-          `The messages that were made up for ${endpointNames(forgers)} have no counterpart in ${protocol}, and are left out.`,
-        ]),
+      : [`${protocol} has no counterpart for the made-up messages of ${endpointNames(forgers)}.`]),
     ...(messages === 0 ? [] : [`${protocol} sends other messages: ${acts} left out.`]),
     ...(losesWeights ? [`In ${protocol}, every replica begins with one vote.`] : []),
     ...(changes ? [`${protocol} cannot make ${formatCount(changes, 'change')} of members.`] : []),
