@@ -137,6 +137,11 @@ export function assembleAgain(
 function createEngine(parts: VerdictParts, host: InlineHost, onEvent?: (event: TraceEvent) => void): Engine {
   const { plan, manifest, application, authenticator, hashes, records, invariants } = parts;
   const { replicas, faults, options } = plan;
+  const keepsLeader = !manifest.spec?.values && !['tree', 'graph'].includes(manifest.board?.kind ?? '');
+  const placeOf: EngineSetup['placeOf'] = (self) => {
+    const state = host.memory(self);
+    return state && { view: manifest.view(state.protocol), slot: manifest.slotOfView?.(state.protocol) };
+  };
   return new Engine({
     plan,
     RoutedNetwork: parts.RoutedNetwork,
@@ -150,6 +155,7 @@ function createEngine(parts: VerdictParts, host: InlineHost, onEvent?: (event: T
       const state = host.memory(self);
       return state && manifest.glyph(state.protocol, { replicas, faults, options, self });
     },
+    placeOf: keepsLeader ? placeOf : undefined,
     summary: manifest.summary,
     bugs: new Set(plan.bugs),
     monitor: createMonitor({

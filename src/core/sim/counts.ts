@@ -21,10 +21,17 @@ export interface CommitCount {
 export interface AcceptedRequest {
   readonly client: ClientId;
   readonly timestamp: number;
+  /** When the client accepted it. */
+  readonly at: TimeUs;
   /** Measured from when it was sent. */
   readonly latency: TimeUs;
   /** Measured from when it was due. */
   readonly sinceDue: TimeUs;
+}
+
+interface FirstDecision {
+  readonly digest: Digest | null;
+  readonly at: TimeUs;
 }
 
 export class Counts {
@@ -50,6 +57,8 @@ export class Counts {
   /** By slot, and by number of the accepted result. Copies share what neither of them changes. */
   private slots: IntMap<readonly CommitCount[]> | undefined;
   private accepts: IntMap<AcceptedRequest> | undefined;
+  /** By replica. */
+  private firstDecisions: IntMap<FirstDecision> | undefined;
   private owner: Owner = {};
   private readonly requestBytes: number;
   private readonly work: WorkRules | undefined;
@@ -67,6 +76,10 @@ export class Counts {
   /** In the order of acceptance. */
   get acceptedRequests(): readonly AcceptedRequest[] {
     return valuesOf(this.accepts);
+  }
+
+  firstDecisionOf(replica: ReplicaId): FirstDecision | undefined {
+    return lookUp(this.firstDecisions, replica);
   }
 
   observe(event: TraceEvent, world: World): void {
@@ -130,9 +143,12 @@ export class Counts {
     if (this.work !== undefined) this.blocks = countMined(this.blocks, event, this.work);
     for (const effect of event.effects) {
       if (effect.kind === 'refuse') this.refused++;
-      else if (effect.kind === 'commit' && world.isCorrect(event.replica)) {
-        this.observeCommit(effect.slot, effect.digest, event.replica, event.at);
-      }
+      if (effect.kind !== 'commit') continue;
+      const { replica, at } = event;
+      const { slot, digest } = effect;
+      if (world.isCorrect(replica)) this.observeCommit(slot, digest, replica, at);
+      if (this.firstDecisionOf(replica) === undefined)
+        this.firstDecisions = withEntry(this.firstDecisions, replica, { digest, at }, this.owner);
     }
   }
 
@@ -157,7 +173,7 @@ export class Counts {
     if (action.accepted === null) return;
     const { timestamp } = action.envelope.message as Reply; // a client accepts well-formed replies only
     const { latency, sinceDue } = action.accepted;
-    const request = { client: event.client, timestamp, latency, sinceDue };
+    const request = { client: event.client, timestamp, at: event.at, latency, sinceDue };
     this.accepts = withEntry(this.accepts, this.accepted, request, this.owner);
     this.accepted++;
   }

@@ -14,6 +14,7 @@ import { awaitsView } from './elections.ts';
 import { refuseChange, refuseCommand, toHostControl, warnOfChange } from './faults.ts';
 import type { Control, ControlResult, HostOutcome, StepRequest, StepResult } from './host.ts';
 import { bare, Instant, isEnvelope, type Pending, toInput } from './instant.ts';
+import { followLeadership } from './leadership.ts';
 import { limits } from './limits.ts';
 import { endingViolation } from './monitor.ts';
 import { lieControl, loseAtReceiver, loseUnsent, passRelay, refuseMessage } from './network/mailbox.ts';
@@ -133,6 +134,7 @@ export class Engine implements Core {
     state.monitor.observe(event);
     state.counts.observe(event, state.monitor.world);
     state.loops.observe(event, state.monitor.world);
+    if (event.kind === 'replica') state.leadership = followLeadership(state.leadership, event, setup);
     setup.onEvent(event);
     const { until } = setup.plan;
     if (until.goesOn || endingViolation(state.monitor, until) === null) return;

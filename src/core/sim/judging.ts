@@ -36,6 +36,8 @@ export class Judging implements Judges {
   /** The properties that failed only because there are too many liars, and whether any other has. */
   outnumbered: readonly string[] = [];
   hasHarm = false;
+  /** The times of the events that violated a property, by their index. */
+  times: Readonly<Record<number, TimeUs>> = {};
   /** The faults at the last violation. */
   blame: FaultsAndMembers | null = null;
   /** The faults at the first violation of each guarantee. Later faults cannot excuse it. */
@@ -73,6 +75,7 @@ export class Judging implements Judges {
     copy.first = this.first;
     copy.outnumbered = this.outnumbered;
     copy.hasHarm = this.hasHarm;
+    copy.times = this.times;
     copy.blame = this.blame;
     copy.firstBlame = this.firstBlame;
     copy.wakesAfter = this.wakesAfter;
@@ -97,6 +100,7 @@ export class Judging implements Judges {
     const verdict = (shared ?? own ?? audit)?.verdict();
     if (verdict !== undefined) {
       this.first ??= verdict;
+      this.times = { ...this.times, [event.index]: event.at };
       this.blame = assignBlame(world, verdict.slot);
       this.sortViolations(event, this.blame);
       const guarantee = guaranteeOf(verdict);

@@ -5,7 +5,7 @@
 
 import type { Snapshot } from '../kernel/application.ts';
 import { createElectorate } from '../kernel/cluster.ts';
-import type { Digest, Endpoint } from '../kernel/ids.ts';
+import type { Digest, Endpoint, TimeUs } from '../kernel/ids.ts';
 import { firstMembers } from '../kernel/members.ts';
 import { withShortestTimes } from '../kernel/options.ts';
 import type { Manifest, PropertyConfig } from '../kernel/protocol.ts';
@@ -89,6 +89,8 @@ export interface Monitor {
   verdicts(explain?: Explainer): readonly Verdict[];
   /** The earliest violation. If one event caused several, the first in the order of `verdicts`. */
   firstViolation(): Verdict | null;
+  /** The time of an event that violated a property. */
+  timeOfViolation(event: number): TimeUs | undefined;
   /** True if this property counts honest votes, and failed only because there are too many liars. */
   isOutnumbered(property: string): boolean;
   /** True if any other property is violated. */
@@ -160,6 +162,7 @@ function buildMonitor(judging: Judging, waitPolicy: WaitPolicy): Monitor {
       ...audits.map((property) => property.verdict()),
     ],
     firstViolation: () => judging.first,
+    timeOfViolation: (event) => judging.times[event],
     isOutnumbered: (property) => judging.outnumbered.includes(property),
     hasHarm: () => judging.hasHarm,
     violationOf(name) {

@@ -8,7 +8,7 @@ import { invariant } from '../kernel/assert.ts';
 import type { ClusterRules } from '../kernel/cluster.ts';
 import type { StandingRule } from '../kernel/commands/standing-rules.ts';
 import type { Authenticator } from '../kernel/crypto/authenticator.ts';
-import type { Hex, ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
+import type { Hex, ReplicaId, Slot, TimerName, TimeUs, View } from '../kernel/ids.ts';
 import type { MessageSummary, ReplicaGlyph } from '../kernel/present.ts';
 import type { ClientRule } from '../kernel/protocol.ts';
 import type { Spec } from '../kernel/spec.ts';
@@ -18,6 +18,7 @@ import { type ClientState, createClient } from './clients.ts';
 import { Counts } from './counts.ts';
 import type { ReplicaStatus } from './faults.ts';
 import { type AgendaItem, type Instant, isEnvelope } from './instant.ts';
+import { type Leadership, noLeadership } from './leadership.ts';
 import { LoopFinder } from './loop.ts';
 import type { Monitor } from './monitor.ts';
 import type { HeardMessages } from './network/heard.ts';
@@ -39,6 +40,10 @@ export interface EngineSetup {
   readonly idleTimers: ReadonlySet<TimerName>;
   /** How a replica would be drawn now; null while it is down. Absent: the run waits for no election. */
   readonly glyphOf?: ((replica: ReplicaId) => ReplicaGlyph | null) | undefined;
+  /**
+   * A replica's view, and its slot if views begin again in each. Absent: leaders take turns, or nobody leads.
+   */
+  readonly placeOf?: ((replica: ReplicaId) => { view: View; slot: Slot | undefined } | null) | undefined;
   /** For standing rules and loops. Absent: no message has a view. */
   readonly summary?: (message: Envelope['message']) => MessageSummary;
   /** Only a plan with a topology or a bandwidth needs it, so it loads on demand. */
@@ -92,6 +97,7 @@ export interface EngineState {
   monitor: Monitor;
   counts: Counts;
   loops: LoopFinder;
+  leadership: Leadership;
   hash: TraceHash;
 }
 
@@ -137,6 +143,7 @@ export function initialState(setup: EngineSetup): EngineState {
     monitor,
     counts: new Counts(plan.network.requestBytes, cluster?.work),
     loops: new LoopFinder({ plan, spec, cluster, idleTypes, summary }),
+    leadership: noLeadership,
     hash: new TraceHash(plan.preface),
   };
 }

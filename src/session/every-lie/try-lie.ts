@@ -2,6 +2,7 @@
 import { insertCommands } from '../choices/insert.ts';
 import { planAnswer } from '../choices/service.ts';
 import type { ChoiceAnswer } from '../frames/liar-choice.ts';
+import { findHarm, listDecided } from '../frames/outcome.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { playToEnd } from '../outcome/play-to-end.ts';
 import { readOutcome } from '../outcome/read-outcome.ts';
@@ -28,10 +29,9 @@ export async function tryLie(
   const start = run.recording.log.index.instantStart(event.index);
   const played = await playToEnd(session, changed, { run, cursor: start });
   const outcome = readOutcome(played);
-  const alarm = played.run.recording.log.marks.find(({ broken }) => broken !== undefined);
-  const isUnsafe = alarm?.broken?.kind === 'always';
+  const isUnsafe = findHarm(outcome)?.kind === 'always';
   if (outcome.did === null) return { outcome, isUnsafe, ...readFirstPayment(played.run, start) };
-  const decided = outcome.values.flatMap(({ name }) => name ?? []);
+  const decided = listDecided(outcome);
   return { outcome, isUnsafe, decided, wait: null, leavesBehind: false };
 }
 

@@ -1,10 +1,9 @@
 /** What the engine answers to "How does it end?" */
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { WhatDiffers } from './difference.ts';
-import type { Outcome, OutcomeKind } from './outcome.ts';
+import type { Outcome } from './outcome.ts';
 
 export interface OutcomeReport {
-  readonly kind: OutcomeKind;
   readonly outcome: Outcome;
   /** Of the run without any fault. */
   readonly usual: Outcome;
@@ -20,6 +19,8 @@ export interface EffectOfFault {
   readonly without: Outcome;
   /** True for a delay that would matter, or would change the leader, only if it were longer. */
   readonly isTooShort: boolean;
+  /** True if it changes nothing only because another fault has the same effect. */
+  readonly isRedundant: boolean;
 }
 
 /** The first moment at which a replica acts differently than in the run without faults. */

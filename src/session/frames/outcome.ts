@@ -1,6 +1,6 @@
-/** How a run ends, as data, and how that compares with the end of another run. */
-import type { ClientId, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
-import type { Broken } from './frame.ts';
+/** The record of what came of a run. Every summary, on the page or in a report, is worded from it. */
+import type { ClientId, ReplicaId, Slot, TimeUs } from '../../core/kernel/ids.ts';
+import type { Leader } from '../../core/sim/leadership.ts';
 import type { InputTask } from './task.ts';
 
 /**
@@ -11,76 +11,120 @@ export type Ending = 'finished' | 'stuck' | 'unanswered' | 'violated' | 'limit';
 
 export interface Outcome {
   readonly ending: Ending;
-  /** The time of the violation, or else the time up to which the copy was played. */
+  /** The time of the harm if the ending is `violated`, or else the time up to which the run was played. */
   readonly at: TimeUs;
-  /** The first violation that raised an alarm. */
-  readonly violation: Pick<Broken, 'property' | 'headline'> | null;
-  /** The payments that were made, in order, or the values that honest replicas have decided. */
-  readonly values: readonly OutcomeValue[];
-  /** How long each answered request has waited. In a protocol with inputs: when each replica decided. */
-  readonly waits: readonly TimeUs[];
-  /** The number of requests that have no answer. */
-  readonly open: number;
-  /** The honest replicas that have not crashed, and lack a payment or a decision. */
-  readonly behind: readonly ReplicaId[];
-  readonly corrupted: readonly ReplicaId[];
-  /** Those that have led to a decision. It is 0 on a chain of blocks, where leaders take turns anyway. */
+  /** In the order in which they were sent, and then those that were not. Empty in a protocol with inputs. */
+  readonly requests: readonly RequestOutcome[];
+  readonly replicas: readonly ReplicaOutcome[];
+  /** The last few, in order. Empty on a chain of blocks, where leaders take turns anyway. */
+  readonly leaders: readonly Leader[];
+  /** How often a leader was replaced. */
   readonly leaderChanges: number;
-  /** A crashed replica that all others still take for their leader. Null on a chain of blocks. */
-  readonly crashedLeader: ReplicaId | null;
+  /** The main one comes first, and all harm comes before all invariants. */
+  readonly violations: readonly Violation[];
+  /** The liars against which honest replicas hold proof, ascending. */
+  readonly convicted: readonly ReplicaId[];
+  readonly next: NextRequest;
   /** The liars that the user plays. They were taken to send what the page offers. */
   readonly playedLiars: readonly ReplicaId[];
   /** True if a message is still held at the end. It was taken never to be released. */
   readonly isHolding: boolean;
-  /** True if more replicas are faulty at the end than the protocol's liveness tolerates. */
-  readonly hasLostLiveness: boolean;
-  /** Null unless all requests come from one client. */
-  readonly client: { readonly id: ClientId; readonly name: string | undefined } | null;
+  /** Null unless all requests come from one client. Only the page knows its name. */
+  readonly client: { readonly id: ClientId; readonly name?: string | undefined } | null;
   /** Null if the protocol takes requests. */
   readonly did: InputTask['did'] | null;
+  /** The protocol's word for a view. */
+  readonly viewWord: string;
 }
 
-export interface OutcomeValue {
-  /** The same in all runs, whichever block or slot holds the payment. */
+export interface RequestOutcome {
+  /** The same in all runs, whichever block or slot holds the request. */
   readonly key: string;
-  /** A letter, or the name of an input. Null for a payment whose letter is unknown. */
+  readonly client: ClientId;
+  readonly timestamp: number;
+  /** Its letter on the page, if it has one. */
   readonly name: string | null;
+  /** Null while it queues behind an earlier request of its client. */
+  readonly sentAt: TimeUs | null;
+  /** From sending to the answer. Null without an answer. */
+  readonly wait: TimeUs | null;
+  /** Where an honest replica has executed it, and what the ledger made of it. Null if none has. */
+  readonly slot: Slot | null;
+  readonly result: 'done' | 'refused' | null;
+  /** True if it was executed and answered, but no honest replica has it any more, not even on disk. */
+  readonly isLost: boolean;
 }
 
-export type OutcomeKind = Exclude<Ending, 'finished'> | 'on-time' | 'behind' | 'late';
-
-/** @param usual the outcome of the same run without faults */
-export function classifyOutcome(outcome: Outcome, usual: Outcome): OutcomeKind {
-  if (outcome.ending !== 'finished') return outcome.ending;
-  if (usual.ending === 'finished' && answerTime(outcome) > answerTime(usual)) return 'late';
-  return outcome.behind.length > 0 ? 'behind' : 'on-time';
+export interface ReplicaOutcome {
+  readonly id: ReplicaId;
+  readonly status: 'up' | 'crashed' | 'paused';
+  /** False if it has ever lied. */
+  readonly isHonest: boolean;
+  /** The requests that it has executed, in order, as indexes into `requests`. */
+  readonly log: readonly number[];
+  /** Its first decision, in a protocol with inputs. */
+  readonly decision: { readonly value: string; readonly at: TimeUs } | null;
+  /** True if it is honest and has not crashed, but lacks an executed request or its decision. */
+  readonly isBehind: boolean;
+  /**
+   * `corrupted`: its ledger differs from what its own log gives. `repaired`: it was corrupted, but does not
+   * differ any more. A liar and a replica that has crashed are not judged.
+   */
+  readonly state: 'sound' | 'corrupted' | 'repaired';
+  /** True if it runs, and others have a quorum that it cannot reach. */
+  readonly isCutOff: boolean;
 }
 
-/** The longest wait for an answer, or the time of the last decision. */
-export function answerTime({ waits }: Outcome): TimeUs {
-  return waits.reduce((longest, wait) => Math.max(longest, wait), 0);
+export interface Violation {
+  readonly property: string;
+  /** `always` for safety, and `eventually` for liveness. */
+  readonly kind: 'always' | 'eventually';
+  /** False for an invariant: a step of the protocol's proof, which no user would notice. */
+  readonly isHarm: boolean;
+  readonly at: TimeUs;
+  readonly event: number;
+  readonly replicas: readonly ReplicaId[];
+  readonly slot: Slot | null;
+  /** "Two honest replicas disagree about slot 3". Null if the property has no such words. */
+  readonly headline: string | null;
 }
 
-/** The values that the other outcome lacks. */
-export function listOwnValues({ values }: Outcome, other: Outcome): readonly OutcomeValue[] {
-  const keys = new Set(other.values.map(({ key }) => key));
-  return values.filter(({ key }) => !keys.has(key));
-}
+/**
+ * Whether a further request could be served. With `unsure`, a quorum runs, but the faults exceed those under
+ * which the protocol promises an answer. A protocol with inputs is always `ready`.
+ */
+export type NextRequest =
+  | { readonly kind: 'ready' | 'no-quorum' | 'unsure' }
+  | { readonly kind: 'needs-leader'; readonly leader: ReplicaId };
 
 export function hasKnownEnd({ ending }: Outcome): boolean {
   return ending !== 'limit' && ending !== 'unanswered';
 }
 
-/** False if the end of either run is unknown. */
-export function isSameOutcome(one: Outcome, other: Outcome): boolean {
-  return hasKnownEnd(one) && summarise(one) === summarise(other);
+/** The main violation, if a user of the system would notice it. */
+export function findHarm({ violations }: Outcome): Violation | null {
+  return violations.find(({ isHarm }) => isHarm) ?? null;
 }
 
-function summarise(outcome: Outcome): string {
-  const { ending, violation, values, waits, open, behind, corrupted, leaderChanges, did } = outcome;
-  if (violation !== null) return `${violation.property} ${outcome.at}`;
-  // A faulty replica makes no decision that counts, so the lists of decisions may differ in length.
-  const times = did === null ? waits.toSorted((a, b) => a - b) : answerTime(outcome);
-  const keys = values.map(({ key }) => key);
-  return JSON.stringify([ending, keys, times, open, behind, corrupted, leaderChanges]);
+/** The longest wait for an answer, or the time of the last decision of an honest replica. */
+export function answerTime({ requests, replicas }: Outcome): TimeUs {
+  const decisions = replicas.map(({ isHonest, decision }) => (isHonest && decision ? decision.at : 0));
+  return requests.reduce((longest, { wait }) => Math.max(longest, wait ?? 0), Math.max(0, ...decisions));
+}
+
+export function listUnanswered({ requests }: Outcome): readonly RequestOutcome[] {
+  return requests.filter(({ wait }) => wait === null);
+}
+
+/** The different values that honest replicas have decided, in a protocol with inputs. */
+export function listDecided({ replicas }: Outcome): readonly string[] {
+  return [...new Set(replicas.flatMap(({ isHonest, decision }) => (isHonest && decision?.value) || []))];
+}
+
+export function listBehind({ replicas }: Outcome): readonly ReplicaId[] {
+  return replicas.filter(({ isBehind }) => isBehind).map(({ id }) => id);
+}
+
+export function listInState({ replicas }: Outcome, wanted: ReplicaOutcome['state']): readonly ReplicaId[] {
+  return replicas.filter(({ state }) => state === wanted).map(({ id }) => id);
 }

@@ -62,7 +62,7 @@ function keepsOwnEnd({ session }: PageRun, frame: Frame): boolean {
 }
 
 /** When the last timer of an honest replica expires. Housekeeping timers do not count. */
-export function findLastTimer({ replicas }: Frame): TimeUs | undefined {
+function findLastTimer({ replicas }: Frame): TimeUs | undefined {
   const times = replicas
     .filter(({ status, behaviour }) => status === 'up' && behaviour === 'honest')
     .flatMap(({ timers, glyph }) => timers.filter(({ name, idle }) => !idle || glyph?.armed?.includes(name)))

@@ -1,10 +1,8 @@
 /** How far the copies of a run are played to find out how it ends. */
 export const outcomeLimits = {
-  /** The most events that one copy simulates, and what it may add for each pair of replicas. */
-  events: 6_000,
-  eventsPerPair: 20,
-  /** The most events for any number of replicas. */
-  mostEvents: 20_000,
+  /** The most events that one copy simulates without a new answer, and in all. */
+  eventsPerAnswer: { least: 6_000, perLink: 8 },
+  eventsInAll: { least: 20_000, perLink: 8 },
   /** A run without a quorum is stuck after this many request timeouts in which nothing was executed. */
   timeoutsToStall: 8,
   /** Any other wait is followed for this many. */

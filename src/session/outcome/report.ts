@@ -3,11 +3,12 @@ import { compareWithout } from '../branches/compare.ts';
 import { shareLetters } from '../branches/shared-letters.ts';
 import { listFaults, type RunFault } from '../branches/without/faults.ts';
 import { simulateWithout } from '../branches/without/run-without.ts';
-import { classifyOutcome, isSameOutcome, type Outcome } from '../frames/outcome.ts';
+import type { Outcome } from '../frames/outcome.ts';
 import type { EffectOfFault, OutcomePair, OutcomeReport } from '../frames/outcome-report.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { listDifferences } from './model/aspects.ts';
 import { combineFaults, lengthenDelay, pickFaults } from './other-faults.ts';
 import { type PlayedCopy, playToEnd } from './play-to-end.ts';
 import { readOutcome } from './read-outcome.ts';
@@ -34,12 +35,11 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     const longer = isMild ? lengthenDelay(original.run, fault) : null;
     const withLonger = longer && readOutcome(await playWithout(longer));
     const isTooShort = withLonger !== null && doesLengthMatter(outcome, without, withLonger);
-    effects.push({ id: fault.id, without, isTooShort });
+    effects.push({ id: fault.id, without, isTooShort, isRedundant: false });
   }
 
   const comparison = sound === played ? null : await compareWithout(played.run, sound.run, 0);
   return {
-    kind: classifyOutcome(outcome, usual),
     outcome,
     usual,
     effects,
@@ -70,6 +70,10 @@ export async function compareEnds(session: OpenSession, other: PageRun): Promise
   const here = await playOpenRun(session);
   const there = await playBeside(session, here, other);
   return { here: readOutcome(here), there: readOutcome(there) };
+}
+
+function isSameOutcome(one: Outcome, other: Outcome): boolean {
+  return listDifferences(one, other).length === 0;
 }
 
 function doesLengthMatter(outcome: Outcome, without: Outcome, withLonger: Outcome): boolean {

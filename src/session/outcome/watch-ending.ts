@@ -1,61 +1,121 @@
-/** Decides when a copy of a run has been played far enough to tell how it ends. */
+/** The one rule by which all summaries decide that a run has been played far enough to tell how it ends. */
+import type { Assembly } from '../../assembly/assemble.ts';
 import type { TimeUs } from '../../core/kernel/ids.ts';
+import { isHarm } from '../../core/kernel/verdicts/harm.ts';
+import { drive } from '../../core/run/drive.ts';
 import { isBusy } from '../../core/sim/clients.ts';
-import { isCatchingUp } from '../../core/sim/quiet.ts';
+import { ableReplicas, isCatchingUp } from '../../core/sim/quiet.ts';
 import type { Ending } from '../frames/outcome.ts';
-import { listUndecided } from '../frames/undecided.ts';
-import { findLastTimer } from '../narration/consequences.ts';
-import { findQuietSince, watchForEnd } from '../playback/outlook.ts';
-import type { PageRun } from '../run/page-run.ts';
-import { verdictsAt } from '../verdicts/verdicts-at.ts';
+import { findQuietSince, hasSettled, watchForSilence } from '../playback/outlook.ts';
+import { type HoldingRun, hasOnlyHeldMessages, usesHolding } from '../run/held-messages.ts';
 import { outcomeLimits } from './limits.ts';
+import { lacksQuorum } from './next-request.ts';
+import { isAnyoneWaiting, judgeRest, listViolations } from './record.ts';
+
+/**
+ * Plays a run without a page to its end. It must have been assembled as `openEnded`.
+ * @param start the number of events that do not count towards the limit
+ */
+export async function playOn(assembly: Assembly, start = 0): Promise<Ending> {
+  const findEnding = watchEnding({ assembly }, start);
+  let ending = findEnding();
+  if (ending !== null) return ending;
+  await drive(assembly.engine, assembly.host, () => {
+    ending = findEnding();
+    return ending === null;
+  });
+  return ending ?? findEnding() ?? 'limit';
+}
 
 /**
  * Call the result after every turn of the engine. It returns null while the run has to go on.
- * @param start the cursor from which the events count towards the limit
+ * @param start the number of events that do not count towards the limit
  */
-export function watchEnding(run: PageRun, start: number): () => Ending | null {
-  const { engine, plan } = run.assembly;
-  const { events, eventsPerPair, mostEvents } = outcomeLimits;
-  const limit = start + Math.min(mostEvents, events + eventsPerPair * plan.replicas * plan.replicas);
+export function watchEnding(run: HoldingRun, start: number): () => Ending | null {
+  const { assembly } = run;
+  const { engine, plan } = assembly;
+  const holds = usesHolding(run);
+  const isHarmed = watchHarm(assembly);
+  const isTooLong = watchLength(assembly, start);
   const isDone = watchAftermath(run);
   const findStall = watchStall(run);
+  const findEnding = (): Ending | null => {
+    if (engine.ended === 'quiet' || (holds && hasOnlyHeldMessages(run))) return judgeRest(assembly);
+    if (engine.ended !== null || isTooLong()) return 'limit';
+    const { events, nextCommand } = engine.state;
+    if (!engine.atRest || events < start || nextCommand < plan.commands.length) return null;
+    return isDone() ? judgeRest(assembly) : findStall();
+  };
   return () => {
-    if (hasAlarm(run)) return 'violated';
-    if (run.ended?.kind === 'nothing-left') return judgeRest(run);
-    if (run.ended !== null || run.length >= limit) return 'limit';
-    if (!engine.atRest || run.length < start || engine.state.nextCommand < plan.commands.length) return null;
-    return isDone() ? judgeRest(run) : findStall();
+    if (isHarmed()) return 'violated';
+    const ending = findEnding();
+    return ending !== null && judgeRest(assembly) === 'violated' ? 'violated' : ending;
   };
 }
 
-function judgeRest(run: PageRun): Ending {
-  return isAnyoneWaiting(run) ? 'stuck' : 'finished';
+/** A failed invariant ends nothing, and a scenario that is about one harm goes on until that happens. */
+function watchHarm(assembly: Assembly): () => boolean {
+  const { engine, plan } = assembly;
+  const { violated: awaited } = plan.until;
+  let seen: unknown = null;
+  let isHarmed = false;
+  return () => {
+    const { monitor } = engine.state;
+    // Each new violation brings a new object, and asking all verdicts after every turn would be slow.
+    if (monitor.firstViolation() === null || monitor.blame() === seen) return isHarmed;
+    seen = monitor.blame();
+    const harms = listViolations(assembly).filter((violation) => violation.isHarm);
+    const isAwaiting = awaited !== undefined && isHarm(awaited);
+    isHarmed = harms.some(({ property }) => !isAwaiting || property === awaited || property === 'agreement');
+    return isHarmed;
+  };
 }
 
-function hasAlarm({ assembly, recording }: PageRun): boolean {
-  if (assembly.engine.state.monitor.firstViolation() === null) return false;
-  return recording.log.marks.some(({ broken }) => broken !== undefined);
+/** Each answer earns the run further events, up to a total. Both grow with the number of links. */
+function watchLength({ engine, plan }: Assembly, start: number): () => boolean {
+  const { eventsPerAnswer, eventsInAll } = outcomeLimits;
+  const links = plan.replicas * plan.replicas;
+  const last = start + eventsInAll.least + eventsInAll.perLink * links;
+  let answers = 0;
+  let answeredAt = start;
+  return () => {
+    const { events, counts } = engine.state;
+    if (counts.accepted > answers) {
+      answers = counts.accepted;
+      answeredAt = Math.max(start, events);
+    }
+    return events >= Math.min(last, answeredAt + eventsPerAnswer.least + eventsPerAnswer.perLink * links);
+  };
 }
 
-/** When all work is done, Deliver still lets the running timers expire, as after the crash of a leader. */
-function watchAftermath(run: PageRun): () => boolean {
+/** When all work is done, the running timers may still expire, as after the crash of a leader. */
+function watchAftermath(run: HoldingRun): () => boolean {
   const { engine, plan } = run.assembly;
-  const isWorkDone = watchForEnd(run);
+  const isSilent = watchForSilence(run.assembly);
+  const hasFaults = plan.commands.some((command) => command.do !== 'submit');
   let until: TimeUs | null = null;
   return () => {
-    if (!isWorkDone()) return false;
-    if (until === null) {
-      const lastTimer = run.session.interventions.length > 0 && findLastTimer(run.frame(run.length));
-      until = lastTimer ? lastTimer + 2 * plan.network.delay.max : 0;
-    }
+    if (!(hasFaults && hasSettled(run)) && !isSilent()) return false;
+    until ??= hasFaults ? findLastTimeout(run.assembly) : 0;
     return engine.state.now >= until;
   };
 }
 
-/** Some faults keep the replicas busy for ever, so a long time without an execution also ends the copy. */
-function watchStall(run: PageRun): () => Ending | null {
-  const { engine, plan, manifest } = run.assembly;
+/** When the last timer of an honest replica has had its effect. Housekeeping timers do not count. */
+function findLastTimeout({ engine: { state, setup }, plan }: Assembly): TimeUs {
+  const times = ableReplicas(state).flatMap((id) => {
+    const armed = setup.glyphOf?.(id)?.armed ?? [];
+    const timers = [...(state.replicas[id]?.timers ?? [])];
+    const running = timers.filter(([name]) => !setup.idleTimers.has(name) || armed.includes(name));
+    return running.map(([, { dueAt }]) => dueAt + 2 * plan.network.delay.max);
+  });
+  return Math.max(0, ...times);
+}
+
+/** Some faults keep the replicas busy for ever, so a long time without an execution also ends the run. */
+function watchStall(run: HoldingRun): () => Ending | null {
+  const { assembly } = run;
+  const { engine, plan, manifest } = assembly;
   let examined = 0;
   return () => {
     const timeouts = Math.floor((engine.state.now - findLastChange(run)) / plan.options.requestTimeout);
@@ -63,8 +123,8 @@ function watchStall(run: PageRun): () => Ending | null {
     const isNewPeriod = periods > examined;
     examined = Math.max(0, periods);
     if (!isNewPeriod) return null;
-    const isWaiting = isAnyoneWaiting(run);
-    if (isWaiting && lacksQuorum(run)) return 'stuck';
+    const isWaiting = isAnyoneWaiting(assembly);
+    if (isWaiting && lacksQuorum(assembly)) return 'stuck';
     // Miners may need minutes for a block, and one that is cut off may still confirm a chain of its own.
     if (manifest.cluster.work !== undefined) return null;
     const isTimeUp = timeouts >= outcomeLimits.timeoutsToGiveUp;
@@ -74,19 +134,9 @@ function watchStall(run: PageRun): () => Ending | null {
 }
 
 /** A client that has yet to send its next request counts as a change that is still to come. */
-function findLastChange(run: PageRun): TimeUs {
+function findLastChange(run: HoldingRun): TimeUs {
   const { engine, plan } = run.assembly;
   const { clients, now } = engine.state;
   const requests = clients.filter(isBusy).map(({ outstanding }) => outstanding?.sentAt ?? now);
   return Math.max(findQuietSince(run), plan.network.gst?.at ?? 0, ...requests);
-}
-
-function isAnyoneWaiting(run: PageRun): boolean {
-  const { engine, manifest } = run.assembly;
-  if (!manifest.spec?.values) return engine.state.clients.some(isBusy);
-  return listUndecided(run.frame(run.length)).length > 0;
-}
-
-function lacksQuorum(run: PageRun): boolean {
-  return verdictsAt(run, run.length).some(({ obstacle }) => obstacle === 'no-quorum');
 }

@@ -1,5 +1,6 @@
 /** Tells when a forward move gives up: only routine events are left, or it has simulated enough. */
 
+import type { Assembly } from '../../assembly/assemble.ts';
 import { HOLD_TIME } from '../../core/kernel/commands/standing-rules.ts';
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
@@ -10,7 +11,7 @@ import { isCatchingUp, isIdle } from '../../core/sim/quiet.ts';
 import type { ReplicaWorld } from '../../core/sim/state.ts';
 import { isHeldBack } from '../frames/holding.ts';
 import { limits } from '../limits.ts';
-import { usesHolding } from '../run/held-messages.ts';
+import { type HoldingRun, usesHolding } from '../run/held-messages.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PlayheadMove } from './move.ts';
 
@@ -19,11 +20,15 @@ import type { PlayheadMove } from './move.ts';
  * @param waitsForSilence if true, the run is not done while any replica still sends messages
  */
 export function watchForEnd(run: PageRun, waitsForSilence = false): () => boolean {
-  const { engine } = run.assembly;
+  const isSilent = watchForSilence(run.assembly);
+  return () => (!waitsForSilence && isSettled(run)) || isSilent();
+}
+
+export function watchForSilence(assembly: Assembly): () => boolean {
+  const { engine } = assembly;
   let since: number | null = null;
   return () => {
-    if (!waitsForSilence && isSettled(run)) return true;
-    if (!isIdleForGood(run)) {
+    if (!isIdleForGood(assembly)) {
       since = null;
       return false;
     }
@@ -32,18 +37,21 @@ export function watchForEnd(run: PageRun, waitsForSilence = false): () => boolea
   };
 }
 
+/** For Deliver and Play, a scenario without acts of the user keeps its own end. */
+export function isSettled(run: PageRun): boolean {
+  return run.session.interventions.length > 0 && hasSettled(run);
+}
+
 /**
  * Some faults keep a run busy for ever: a replica that is cut off times out again and again, a paused one
  * keeps its messages, and the copies of a liar talk to each other. Such a run has settled when every client
- * has its answer, and nothing has been executed for some time. A scenario without acts of the user keeps its
- * own end.
+ * has its answer, and nothing has been executed for some time.
  */
-export function isSettled(run: PageRun): boolean {
-  const { assembly, session } = run;
-  const { engine, plan, manifest } = assembly;
+export function hasSettled(run: HoldingRun): boolean {
+  const { engine, plan, manifest } = run.assembly;
   const { now, nextCommand, clients, replicas, monitor, agenda } = engine.state;
   const { spec, cluster } = monitor.world;
-  if (session.interventions.length === 0 || spec.solves !== 'log' || !engine.atRest) return false;
+  if (spec.solves !== 'log' || !engine.atRest) return false;
   if (nextCommand < plan.commands.length || clients.some(isBusy)) return false;
   const running = replicas.filter(({ status }) => status === 'up');
   // A miner needs nobody else to decide, so even one that is cut off can still change the outcome.
@@ -63,12 +71,12 @@ export function isSettled(run: PageRun): boolean {
 }
 
 /** A replica behind a rule that holds its messages counts as connected, but it cannot catch up. */
-function isHolding({ assembly: { engine } }: PageRun): boolean {
+function isHolding({ assembly: { engine } }: HoldingRun): boolean {
   return engine.state.rules.some(({ by }) => by === HOLD_TIME);
 }
 
 /** The last change, or the time by which all delayed messages have arrived. Held ones never do. */
-export function findQuietSince(run: PageRun): TimeUs {
+export function findQuietSince(run: HoldingRun): TimeUs {
   const { changedAt, settledAt, lastCommandAt } = run.assembly.engine.state.monitor.world;
   const isHeld = settledAt > HOLD_TIME / 2 && usesHolding(run);
   return Math.max(changedAt, isHeld ? lastCommandAt() : settledAt);
@@ -78,8 +86,7 @@ export function findQuietSince(run: PageRun): TimeUs {
 const TWINS = ['twin', 'collude'];
 
 /** No request or command is left, no message that matters is in flight, and only idle timers run. */
-function isIdleForGood({ assembly }: PageRun): boolean {
-  const { engine, plan, manifest } = assembly;
+function isIdleForGood({ engine, plan, manifest }: Assembly): boolean {
   const { state } = engine;
   if (!engine.atRest || state.nextCommand < plan.commands.length || !isIdle(engine)) return false;
   // A liar's timers also count, because they may still cause something.

@@ -5,7 +5,7 @@
 
 import { type Assembly, assemble, assembleAgain, canExecute, loadSigning } from '../../assembly/assemble.ts';
 import type { EffectKind } from '../../core/kernel/effect.ts';
-import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { ClientId, Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { DescribeContext } from '../../core/kernel/present.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { noFaults } from '../../core/kernel/verdicts/tolerance.ts';
@@ -202,6 +202,13 @@ export class PageRun {
     };
   }
 
+  letterOfRequest(client: ClientId, timestamp: number, cursor: number): string | null {
+    const { values } = this.recording.log;
+    return ['tree', 'graph'].includes(this.assembly.manifest.board?.kind ?? '')
+      ? values.tagOfRequest(client, timestamp, cursor)
+      : values.letterOfRequest(client, timestamp, cursor);
+  }
+
   /** The trace hash of the events before the cursor. The engine knows only the hash of all events. */
   traceHashAt(cursor: number): Digest {
     const checkpoint = this.recording.checkpointBefore(cursor);
@@ -311,10 +318,7 @@ export class PageRun {
       stepOf: (event) => recording.log.index.stepOf(event),
       paymentOf: (slot, digest) =>
         recording.log.values.wordsFor(slot, digest, cursor, application.readOperation),
-      letterOfRequest: (client, timestamp) =>
-        ['tree', 'graph'].includes(assembly.manifest.board?.kind ?? '')
-          ? recording.log.values.tagOfRequest(client, timestamp, cursor)
-          : recording.log.values.letterOfRequest(client, timestamp, cursor),
+      letterOfRequest: (client, timestamp) => this.letterOfRequest(client, timestamp, cursor),
       trueResults: (client, timestamp) =>
         assembly.engine.state.monitor.world.resultsOf(client, timestamp).map(({ receipt }) => receipt),
       decisionOf: (replica) => decisionAt(this, replica, cursor)?.name,

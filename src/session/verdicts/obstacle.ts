@@ -31,15 +31,8 @@ export function findObstacle(
 ): Obstacle | null {
   if (wait.goal === 'catch-up') return null;
   if (hasAllRules && needsQuorum(world)) {
-    const up = everyone(world).filter(world.isUp);
-    if (!hasQuorum(up, world)) return 'no-quorum';
-    if (
-      !hasQuorum(
-        up.filter((id) => !world.hasLied(id)),
-        world,
-      )
-    )
-      return 'no-honest-quorum';
+    if (findQuorum(world) === null) return 'no-quorum';
+    if (findQuorum(world, (id) => !world.hasLied(id)) === null) return 'no-honest-quorum';
   }
   if (causes.some(({ kind }) => kind === 'heartbeats')) return 'leader-cut-off';
   const isGuaranteed = wait.limit === 'ahead' || wait.unmet?.kind === 'one-replica';
@@ -52,14 +45,17 @@ export function findObstacle(
 }
 
 /** Miners and rounds in lock-step go on without a quorum, and an inactivity leak makes a smaller one. */
-function needsQuorum(world: TraceWorld): boolean {
+export function needsQuorum(world: TraceWorld): boolean {
   return world.cluster.work === undefined && !isLockStep(world.spec) && !world.faultsNow().hasLeaked;
 }
 
-/** Any chain of links in either direction counts, because replicas may pass votes on. */
-function hasQuorum(replicas: ReplicaGroup, world: TraceWorld): boolean {
+/**
+ * A connected group of running replicas that has a quorum. Any chain of links in either direction counts,
+ * because replicas may pass votes on.
+ */
+export function findQuorum(world: TraceWorld, counts = (_: ReplicaId) => true): ReplicaGroup | null {
   const members = membersNow(world.membership);
-  const left = new Set<ReplicaId>(replicas);
+  const left = new Set(everyone(world).filter((id) => world.isUp(id) && counts(id)));
   for (const first of left) {
     const group = [first];
     left.delete(first);
@@ -70,7 +66,7 @@ function hasQuorum(replicas: ReplicaGroup, world: TraceWorld): boolean {
         left.delete(other);
         group.push(other);
       }
-    if (weightOf(members, group) >= members.quorum) return true;
+    if (weightOf(members, group) >= members.quorum) return group;
   }
-  return false;
+  return null;
 }

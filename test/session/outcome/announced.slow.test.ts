@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
 import * as registry from '../../../src/protocols/registry.ts';
+import { listBehind, listDecided } from '../../../src/session/frames/outcome.ts';
 import { listUndecided } from '../../../src/session/frames/undecided.ts';
-import { answerSentence, describeEffect } from '../../../src/session/outcome/text/report.ts';
+import { describeEffect, summariseReport } from '../../../src/session/outcome/text/report.ts';
 import { drawFault } from '../../support/app/mixed-faults.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { isSoak } from '../../support/suite.ts';
@@ -47,7 +48,10 @@ describe.each(openingScenarios)('%s', (id) => {
     await improvise(page, seed, openingScenarios.indexOf(id));
     const report = await page.engine.outcome();
     const { outcome } = report;
-    const words = [answerSentence(report), ...report.effects.map((one) => describeEffect(one, report))];
+    const words = [
+      ...Object.values(summariseReport(report)),
+      ...report.effects.map((one) => describeEffect(one, report)),
+    ];
     expect(words.join()).not.toMatch(/undefined|null|NaN/);
     // These two claim no end.
     if (outcome.ending === 'limit' || outcome.ending === 'unanswered') return;
@@ -56,20 +60,23 @@ describe.each(openingScenarios)('%s', (id) => {
     const { frame, info } = page.now();
     const marks = info.marks.filter(({ cursor }) => cursor <= frame.cursor);
     const alarm = marks.find(({ broken }) => broken !== undefined);
-    expect(alarm?.broken.property).toBe(outcome.violation?.property);
-    if (alarm !== undefined) return expect(alarm.at).toBe(outcome.at);
+    if (alarm !== undefined) {
+      const announced = { property: alarm.broken.property, at: alarm.at };
+      return expect(outcome.violations).toContainEqual(expect.objectContaining(announced));
+    }
+    expect(outcome.ending).not.toBe('violated');
 
     const honest = frame.replicas.filter(({ behaviour }) => behaviour === 'honest');
     if (frame.task !== undefined) {
       const decided = new Set(honest.flatMap((replica) => replica.decided ?? []));
-      expect([...decided]).toEqual(outcome.values.map(({ name }) => name));
-      expect(listUndecided(frame).map((replica) => replica.id)).toEqual(outcome.behind);
+      expect([...decided]).toEqual(listDecided(outcome));
+      expect(listUndecided(frame).map((replica) => replica.id)).toEqual(listBehind(outcome));
       return;
     }
     const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
     expect(isWaiting).toBe(outcome.ending === 'stuck');
     const answers = marks.filter(({ kind }) => kind === 'accepted');
-    expect(answers.length).toBe(outcome.waits.length);
+    expect(answers.length).toBe(outcome.requests.filter(({ wait }) => wait !== null).length);
     // Asked again, the engine reads the times from the events that Deliver has produced.
     const { at: _at, ...announced } = outcome;
     expect((await page.engine.outcome()).outcome).toMatchObject(announced);

@@ -2,12 +2,13 @@
 import { expect, it } from 'vitest';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { HOLD_MS } from '../../../src/session/frames/holding.ts';
-import { answerTime, isSameOutcome } from '../../../src/session/frames/outcome.ts';
+import { answerTime, listBehind, listDecided, listUnanswered } from '../../../src/session/frames/outcome.ts';
 import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
 import { withoutMarks } from '../../../src/session/narration/text/values.ts';
 import { outcomeLimits } from '../../../src/session/outcome/limits.ts';
+import { listDifferences } from '../../../src/session/outcome/model/aspects.ts';
 import { compareOutcomes } from '../../../src/session/outcome/text/comparison.ts';
-import { answerSentence, describeEffect, listCaveats } from '../../../src/session/outcome/text/report.ts';
+import { describeEffect, listCaveats, summariseReport } from '../../../src/session/outcome/text/report.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 import { good } from '../../support/pages.ts';
@@ -19,7 +20,8 @@ const inMs = (outcome) => answerTime(outcome) / 1000;
 async function ask(engine) {
   const report = await engine.outcome();
   const effects = report.effects.map((effect) => describeEffect(effect, report));
-  says(withoutMarks([answerSentence(report), ...listCaveats(report), ...effects].join(' | ')));
+  const { result, told, rest } = summariseReport(report);
+  says(withoutMarks([result, ...told, ...rest, ...listCaveats(report), ...effects].join(' | ')));
   return report;
 }
 
@@ -39,7 +41,7 @@ it('waits for the fork of a miner that is cut off, although the client has its a
   const page = await sandbox('nakamoto-payment');
   await page.use('partition', 2);
   const { outcome } = await page.engine.outcome();
-  expect([outcome.waits.length, outcome.violation?.property]).toEqual([1, 'agreement']);
+  expect([listUnanswered(outcome), outcome.violations[0].property]).toEqual([[], 'agreement']);
 });
 
 it('tells what the crash of the leader costs, and leaves the open run as it is', async () => {
@@ -48,8 +50,8 @@ it('tells what the crash of the leader costs, and leaves the open run as it is',
   const { cursor } = page.now().frame;
   const readOpenRun = async () => (await page.engine.move(cursor, { kind: 'event', target: cursor })).info;
   const before = await readOpenRun();
-  const { kind, outcome, usual, consequence } = await ask(page.engine);
-  expect([kind, inMs(outcome), outcome.leaderChanges]).toEqual(['late', 820, 1]);
+  const { outcome, usual, consequence } = await ask(page.engine);
+  expect([inMs(outcome), outcome.leaderChanges]).toEqual([820, 1]);
   expect([inMs(usual), usual.leaderChanges]).toEqual([100, 0]);
   expect(consequence).toMatchObject({ at: 20_000, what: { replica: 0 } });
   expect(await readOpenRun()).toEqual(before);
@@ -65,8 +67,8 @@ it('leaves out each of two faults that take the quorum away', async () => {
   await page.use('crash', 0);
   await page.play(1);
   await page.use('crash', 3);
-  const { kind, effects, usual } = await ask(page.engine);
-  expect([kind, inMs(usual), ...effects.map(({ without }) => inMs(without))]).toEqual([
+  const { outcome, effects, usual } = await ask(page.engine);
+  expect([outcome.ending, inMs(usual), ...effects.map(({ without }) => inMs(without))]).toEqual([
     'stuck',
     100,
     100,
@@ -78,8 +80,8 @@ it('names a replica that stays behind, and counts no change of leader for its ti
   const page = await sandbox('first-light');
   await page.play(2);
   await page.use('partition', 3);
-  const { kind, outcome } = await ask(page.engine);
-  expect([kind, outcome.behind, outcome.leaderChanges]).toEqual(['behind', [3], 0]);
+  const { outcome } = await ask(page.engine);
+  expect([listBehind(outcome), outcome.leaderChanges]).toEqual([[3], 0]);
 });
 
 it.each([
@@ -91,7 +93,7 @@ it.each([
   await page.play(1);
   await page.use('delay', wanted.replica);
   const { outcome, usual, effects } = await ask(page.engine);
-  expect(!isSameOutcome(outcome, usual)).toBe(wanted.makesDifference);
+  expect(listDifferences(outcome, usual).length > 0).toBe(wanted.makesDifference);
   expect(effects[0].isTooShort).toBe(wanted.isTooShort);
 });
 
@@ -103,26 +105,30 @@ it('foresees the fork that only the preselected choices of two liars bring about
   const { cursor, choices } = page.now().frame;
   const [{ liar, about }] = choices;
   await page.press(page.engine.choose(cursor, { liar, about, hears: { 2: 'a', 3: 'silence' } }));
-  const { kind, outcome } = await ask(page.engine);
+  const { outcome } = await ask(page.engine);
   await page.play();
-  expect([kind, outcome.at, outcome.playedLiars]).toEqual(['violated', page.now().frame.at, [0, 1]]);
+  expect([outcome.ending, outcome.at, outcome.playedLiars]).toEqual([
+    'violated',
+    page.now().frame.at,
+    [0, 1],
+  ]);
 });
 
 it.each([
-  { crashed: [3], hasLostLiveness: false },
-  { crashed: [2, 3], hasLostLiveness: true },
+  { crashed: [3], next: 'ready' },
+  { crashed: [2, 3], next: 'no-quorum' },
 ])('warns of the next request only if the late crashes of $crashed are too many', async (wanted) => {
   const commands = wanted.crashed.map((replica) => ({ atMs: 500, do: 'crash', replica }));
   const { outcome } = await reportOn({ commands });
-  expect(outcome).toMatchObject({ ending: 'finished', hasLostLiveness: wanted.hasLostLiveness });
+  expect(outcome).toMatchObject({ ending: 'finished', next: { kind: wanted.next } });
 });
 
 it.each([
-  { atMs: 0, crashedLeader: null },
-  { atMs: 500, crashedLeader: 0 },
+  { atMs: 0, next: { kind: 'ready' } },
+  { atMs: 500, next: { kind: 'needs-leader', leader: 0 } },
 ])('names a leader that crashes at $atMs ms only if nobody has replaced it', async (wanted) => {
   const { outcome } = await reportOn({ commands: [{ atMs: wanted.atMs, do: 'crash', replica: 0 }] });
-  expect(outcome.crashedLeader).toBe(wanted.crashedLeader);
+  expect(outcome.next).toEqual(wanted.next);
 });
 
 it.each([
@@ -136,11 +142,11 @@ it.each([
 });
 
 it('claims no end, and no lack of difference, for a run that is too long', async () => {
-  const { kind, outcome, usual, effects } = await reportOn({
-    workload: { count: 300 },
+  const { outcome, usual, effects } = await reportOn({
+    workload: { count: 1000 },
     commands: [{ atMs: 0, do: 'crash', replica: 3 }],
   });
-  expect([kind, effects, isSameOutcome(outcome, usual)]).toEqual(['limit', [], false]);
+  expect([outcome.ending, effects, listDifferences(outcome, usual)]).toEqual(['limit', [], ['unknown-end']]);
 });
 
 it('tries only a few faults singly, and takes all of them out of the usual run', async () => {
@@ -179,8 +185,8 @@ it('tells which value is decided in a protocol without clients', async () => {
   const page = await sandbox('dolev-strong-first');
   await page.use('crash', 0);
   const { outcome, usual } = await ask(page.engine);
-  expect([outcome.ending, outcome.values.length, outcome.did]).toEqual(['finished', 1, 'decided']);
-  expect(outcome.values).not.toEqual(usual.values);
+  expect([outcome.ending, listDecided(outcome).length, outcome.did]).toEqual(['finished', 1, 'decided']);
+  expect(listDecided(outcome)).not.toEqual(listDecided(usual));
 });
 
 it('reveals nothing in a local view, or while a liar is hidden', async () => {

@@ -1,16 +1,16 @@
 /** "How does it end?" The answer is hidden until it is asked for or reached, so a class can predict it. */
 import { FastForward } from 'lucide-react';
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { divergenceWords, WITH_AND_WITHOUT } from '../../../session/branches/text/differences.ts';
-import type { Consequence } from '../../../session/frames/outcome-report.ts';
-import { answerSentence, describeEffect, listCaveats } from '../../../session/outcome/text/report.ts';
+import type { Consequence, OutcomeReport } from '../../../session/frames/outcome-report.ts';
+import { describeEffect, listCaveats, summariseReport } from '../../../session/outcome/text/report.ts';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { goToTime } from '../../store/playback/go-to-time.ts';
 import { selectHasEnded } from '../../store/playback/run-end.ts';
-import { Button } from '../../widgets/button.tsx';
+import { Button, LinkButton } from '../../widgets/button.tsx';
 import { LIVE_TEXT } from '../../widgets/live-text.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { getOutcomeStore } from './outcome-store.ts';
@@ -24,7 +24,6 @@ interface FaultsOutcomeProps {
 }
 
 export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutcomeProps): ReactNode {
-  const named = useNamed();
   const store = getOutcomeStore(usePage().store);
   const { key, isAsked, report } = useStore(store);
   const hasEnded = useUi(selectHasEnded);
@@ -50,12 +49,7 @@ export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutco
     <div className="faults-outcome flex-line">
       <p ref={answer} className="outcome-answer" {...LIVE_TEXT} tabIndex={-1}>
         {report === null && isAsked && <span className="hint">Playing the run to its end…</span>}
-        {report !== null && (
-          <>
-            <strong>{withChips(answerSentence(report))}</strong>{' '}
-            <span className="hint">{named(listCaveats(report).join(' '))}</span>
-          </>
-        )}
+        {report !== null && <Answer report={report} />}
       </p>
       {report === null && !isAsked && (
         <Button onClick={ask}>
@@ -64,6 +58,23 @@ export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutco
       )}
       {report?.consequence && <ConsequenceButton consequence={report.consequence} onLeave={onLeave} />}
     </div>
+  );
+}
+
+function Answer({ report }: { readonly report: OutcomeReport }): ReactNode {
+  const named = useNamed();
+  const [isExpanded, setExpanded] = useState(false);
+  const { result, told, rest } = summariseReport(report);
+  return (
+    <>
+      <strong>{withChips(result)}</strong> {withChips([...told, ...(isExpanded ? rest : [])].join(' '))}{' '}
+      {rest.length > 0 && (
+        <LinkButton aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? 'Show less' : `Show ${rest.length} more`}
+        </LinkButton>
+      )}{' '}
+      <span className="hint">{named(listCaveats(report).join(' '))}</span>
+    </>
   );
 }
 

@@ -3,7 +3,7 @@ import { Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { describeOutcome, formatTime } from '../../../session/outcome/text/outcome.ts';
+import { describeResult, formatTime } from '../../../session/outcome/text/outcome.ts';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectHasFaults, type UiState } from '../../store/state/state.ts';
@@ -84,10 +84,10 @@ function Headline({ preview }: { readonly preview: Preview }): ReactNode {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a long text scrolls.
     <div className="whole-run-headline" tabIndex={0} {...LIVE_TEXT} aria-busy={isStale}>
-      <strong className={outcome.violation ? 'is-violated' : ''}>
-        {withChips(wholeSentence(describeOutcome(outcome, whole.usual)))}
+      <strong className={outcome.ending === 'violated' ? 'is-violated' : ''}>
+        {withChips(wholeSentence(describeResult(outcome, whole.usual)))}
       </strong>
-      <p>{named(hasFault ? reason : hint)}</p>
+      <p>{hasFault ? withChips(reason) : named(hint)}</p>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { ChoiceAnswer, OptionId } from '../../frames/liar-choice.ts';
+import { listBehind } from '../../frames/outcome.ts';
 import type { LieResult } from './lies.ts';
 import { lieLimits } from './limits.ts';
 
@@ -42,7 +43,7 @@ function classifyLie({ outcome, isUnsafe, wait, leavesBehind }: LieResult, deadl
   if (outcome.ending !== 'finished') return 'unanswered';
   if (outcome.did !== null) return 'decided';
   if (wait !== null && wait > deadline) return 'late';
-  return leavesBehind || outcome.behind.length > 0 ? 'behind' : 'on-time';
+  return leavesBehind || listBehind(outcome).length > 0 ? 'behind' : 'on-time';
 }
 
 /**

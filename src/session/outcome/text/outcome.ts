@@ -1,36 +1,84 @@
-/** Puts the outcome of a run into a clause, by itself or in contrast to that of another run. */
+/** Puts the outcome of a run into clauses, by itself or in contrast to that of another run. */
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { endpointNames, formatCount, joinWithAnd, plural } from '../../../core/text/names.ts';
-import { answerTime, listOwnValues, type Outcome, type OutcomeValue } from '../../frames/outcome.ts';
+import {
+  answerTime,
+  findHarm,
+  listBehind,
+  listDecided,
+  listInState,
+  listUnanswered,
+  type Outcome,
+  type RequestOutcome,
+} from '../../frames/outcome.ts';
 import { markValue } from '../../narration/text/values.ts';
+import { type Aspect, listOwnPayments, pairRequests } from '../model/aspects.ts';
 
-/** More replicas than this are counted, and more values are not named. */
+/** More replicas or requests than this are counted. */
 const MAX_NAMED = 3;
 
 /**
- * "client c0 gets her answer after 820 ms instead of 100"
- * @param usual the clause contrasts its time with this outcome, or else counts the changes of leader
+ * How the run ends for those who wait: "client c0 gets her answer after 820 ms instead of 100".
+ * @param usual the run with which the time or the decided value is contrasted
  */
-export function describeOutcome(outcome: Outcome, usual: Outcome | null): string {
-  const { ending, violation, at } = outcome;
-  if (violation !== null) {
-    const reason = violation.headline ? `, because ${lowerInitial(violation.headline)}` : '';
-    return `a guarantee is violated at ${formatTime(at)}${reason}`;
-  }
+export function describeResult(outcome: Outcome, usual: Outcome | null): string {
+  const { ending, at, did } = outcome;
+  if (ending === 'violated') return describeHarm(outcome);
   if (ending === 'limit')
     return `the end is unknown, because the run is too long to try beyond ${formatTime(at)}`;
   if (ending === 'unanswered')
     return `${describeWaiting(outcome)} after ${formatTime(at)}, and the run was not tried any further`;
-  if (ending === 'stuck' && (outcome.did === null || outcome.values.length === 0))
-    return describeStuck(outcome);
-  const contrast = usual?.ending === 'finished' ? usual : null;
-  const result =
-    outcome.did === null ? describeAnswers(outcome, contrast) : describeDecision(outcome, contrast);
-  const { leaderChanges } = outcome;
-  const changes = usual === null && leaderChanges > 0 ? ` and ${formatLeaderChanges(leaderChanges)}` : '';
-  const harm = listHarm(outcome);
-  return harm.length === 0 ? `${result}${changes}` : `${result}${changes}, but ${joinWithAnd(harm)}`;
+  const contrast = usual?.ending === 'finished' || (usual?.ending === 'stuck' && did !== null) ? usual : null;
+  if (did !== null) return describeDecision(outcome, contrast);
+  return ending === 'stuck' ? describeStuck(outcome) : describeAnswers(outcome, contrast);
+}
+
+/** True if `describeResult` already says this. */
+export function isInResult(aspect: Aspect, outcome: Outcome): boolean {
+  const { did, ending, requests } = outcome;
+  if (aspect === 'delay') return did !== null || ending !== 'finished' || requests.length === 1;
+  if (did === null) return ['harm', 'unknown-end', 'unanswered'].includes(aspect);
+  if (aspect === 'behind') return ending === 'unanswered' || listDecided(outcome).length === 0;
+  return ['harm', 'unknown-end', 'unanswered', 'value'].includes(aspect);
+}
+
+/**
+ * One aspect of an outcome in a clause: "R2 keeps a corrupted state". If only the other outcome has such a
+ * consequence, the clause says what is better here: "R2 keeps a sound state".
+ */
+export function describeAspect(aspect: Aspect, own: Outcome, other: Outcome | null = null): string {
+  switch (aspect) {
+    case 'harm':
+      return describeHarm(own);
+    case 'unknown-end':
+    case 'unanswered':
+      return describeResult(own, null);
+    case 'lost':
+      return describeLoss(own);
+    case 'invariant':
+      return describeInvariants(own);
+    case 'value':
+      return own.did === null ? describePayments(own, other) : describeResult(own, null);
+    case 'corrupted':
+      return describeCorruption(own, other);
+    case 'behind':
+      return describeLag(own, other);
+    case 'delay':
+      return describeDelay(own, other);
+    case 'leader':
+      return describeLeader(own);
+    case 'convicted':
+      return own.convicted.length === 0
+        ? 'nobody is convicted'
+        : about(own.convicted, 'is convicted of lying', 'are convicted of lying');
+    case 'repaired':
+      return describeRepair(own);
+    case 'order':
+      return 'the requests are executed in another order';
+    case 'next':
+      return describeNextRequest(own);
+  }
 }
 
 /** Miners need minutes, which nobody reads in milliseconds. */
@@ -43,82 +91,190 @@ export function formatLeaderChanges(count: number): string {
   return count === 1 ? 'one change of leader' : `${count === 0 ? 'no' : count} changes of leader`;
 }
 
-/** Null if there are none, or too many. Payments in one block share its letter. */
-export function nameValues(values: readonly OutcomeValue[]): string | null {
-  const names = [...new Set(values.flatMap(({ name }) => name ?? []))];
-  return names.length === 0 || names.length > MAX_NAMED ? null : joinWithAnd(names.map(markValue));
-}
-
-/** "B is paid", for the payments that the other run does not make. Null if it makes them all. */
-export function describeOwnPayments(outcome: Outcome, other: Outcome): string | null {
-  if (outcome.ending !== 'finished' || other.ending !== 'finished' || outcome.did !== null) return null;
-  const own = listOwnValues(outcome, other);
-  const names = nameValues(own);
-  return names && `${names} ${plural(new Set(own.map(({ name }) => name)).size, 'is', 'are')} paid`;
-}
-
 /** "R2 and R3", or "5 replicas". */
 export function nameReplicas(ids: readonly ReplicaId[]): string {
   return ids.length > MAX_NAMED ? formatCount(ids.length, 'replica') : endpointNames(ids);
 }
 
+function about(ids: readonly ReplicaId[], one: string, many: string): string {
+  return `${nameReplicas(ids)} ${plural(ids.length, one, many)}`;
+}
+
+/** "B and C", or "2 requests" if some have no letter of their own. */
+function nameRequests(requests: readonly RequestOutcome[]): string {
+  const names = new Set(requests.flatMap(({ name }) => name ?? []));
+  if (names.size === requests.length && names.size <= MAX_NAMED)
+    return joinWithAnd([...names].map(markValue));
+  return requests.length === 1 ? 'one request' : formatCount(requests.length, 'request');
+}
+
+function describeHarm(outcome: Outcome): string {
+  const harm = findHarm(outcome);
+  if (harm === null) return 'no guarantee is violated';
+  const reason = harm.headline === null ? '' : `, because ${lowerInitial(harm.headline)}`;
+  return `a guarantee is violated at ${formatTime(harm.at)}${reason}`;
+}
+
+function describeInvariants({ violations }: Outcome): string {
+  const [first, ...others] = violations.filter(({ isHarm }) => !isHarm);
+  if (first === undefined) return 'every invariant holds';
+  const rest =
+    others.length === 0
+      ? ''
+      : `, as ${plural(others.length, 'does one other', `do ${others.length} others`)}`;
+  return `the invariant “${first.property}” fails at ${formatTime(first.at)}${rest}`;
+}
+
 function describeAnswers(outcome: Outcome, usual: Outcome | null): string {
-  const { waits, client } = outcome;
-  const time = contrastTime(outcome, usual);
-  if (waits.length === 0) return 'no request is made';
-  const all = waits.length === 2 ? 'both' : `all ${waits.length}`;
-  if (waits.length > 1 || client === null) return `${all} requests are answered, each within ${time}`;
+  const { requests, client } = outcome;
+  if (requests.length === 0) return 'no request is made';
+  if (requests.length > 1 || client === null) {
+    const all = requests.length === 2 ? 'both' : `all ${requests.length}`;
+    return `${all} requests are answered, each within ${formatTime(answerTime(outcome))}`;
+  }
+  const time = contrastTimes(answerTime(outcome), usual?.requests[0]?.wait ?? null);
   // A name does not tell its pronoun, except for that of the usual client.
   return `client ${client.id} gets ${client.name === 'Alice' ? 'her' : 'an'} answer after ${time}`;
 }
 
 function describeDecision(outcome: Outcome, usual: Outcome | null): string {
-  const value = nameValues(outcome.values);
-  if (value === null) return `no honest replica ${verbOf(outcome)}s`;
-  const usualValue = usual && nameValues(usual.values);
-  const instead = usualValue && usualValue !== value ? ` instead of ${usualValue}` : '';
-  const who = outcome.behind.length === 0 ? 'the honest replicas' : 'some replicas';
+  const verb = verbOf(outcome);
+  const value = nameDecided(outcome);
+  if (value === '') return `no honest replica ${outcome.ending === 'stuck' ? 'ever ' : ''}${verb}s`;
+  const usualValue = usual === null ? '' : nameDecided(usual);
+  const who = listBehind(outcome).length === 0 ? 'the honest replicas' : 'some replicas';
   // Another value matters more than another time, and a sentence bears only one contrast.
-  const time = contrastTime(outcome, instead === '' ? usual : null);
-  return `${who} ${verbOf(outcome)} ${value}${instead} after ${time}`;
+  const instead = usualValue !== '' && usualValue !== value ? ` instead of ${usualValue}` : '';
+  const time = contrastTimes(answerTime(outcome), usual && usualValue === value ? answerTime(usual) : null);
+  return `${who} ${verb} ${value}${instead} after ${time}`;
 }
 
-function contrastTime(outcome: Outcome, usual: Outcome | null): string {
-  const time = formatTime(answerTime(outcome));
-  const usualTime = usual === null || usual.waits.length === 0 ? time : formatTime(answerTime(usual));
-  if (usualTime === time) return time;
-  const [usualNumber, usualUnit] = usualTime.split(' ');
-  return `${time} instead of ${time.endsWith(` ${usualUnit}`) ? usualNumber : usualTime}`;
+function nameDecided(outcome: Outcome): string {
+  return joinWithAnd(listDecided(outcome).map(markValue));
+}
+
+/** "820 ms instead of 100" */
+function contrastTimes(own: TimeUs, usual: TimeUs | null): string {
+  const time = formatTime(own);
+  if (usual === null || formatTime(usual) === time) return time;
+  const [usualNumber, usualUnit] = formatTime(usual).split(' ');
+  return `${time} instead of ${time.endsWith(` ${usualUnit}`) ? usualNumber : formatTime(usual)}`;
+}
+
+/** Of several requests, the one whose wait differs most. */
+function describeDelay(own: Outcome, other: Outcome | null): string {
+  const gap = ([ours, theirs]: readonly [RequestOutcome, RequestOutcome]): number =>
+    Math.abs((ours.wait ?? 0) - (theirs.wait ?? 0));
+  const [pair] = pairRequests(own, other ?? own).toSorted((a, b) => gap(b) - gap(a));
+  if (pair === undefined || own.requests.length === 1) return describeResult(own, other);
+  const [ours, theirs] = pair;
+  return `${nameRequests([ours])} waits ${contrastTimes(ours.wait ?? 0, theirs.wait)}`;
 }
 
 function describeWaiting(outcome: Outcome): string {
-  const { did, client, open, waits, behind } = outcome;
-  if (did !== null) return `${nameReplicas(behind)} ${plural(behind.length, 'has', 'have')} not ${did}`;
-  if (client !== null && open + waits.length === 1) return `client ${client.id} still has no answer`;
-  return `${formatCount(open, 'request')} still ${plural(open, 'has', 'have')} no answer`;
+  const { did, client, requests } = outcome;
+  if (did !== null) return about(listBehind(outcome), `has not ${did}`, `have not ${did}`);
+  if (client !== null && requests.length === 1) return `client ${client.id} still has no answer`;
+  const open = listUnanswered(outcome);
+  return `${nameRequests(open)} still ${plural(open.length, 'has', 'have')} no answer`;
 }
 
 function describeStuck(outcome: Outcome): string {
-  const { did, client, open, waits } = outcome;
-  if (did !== null) return `no honest replica ever ${verbOf(outcome)}s`;
-  const isOnlyRequest = client !== null && open + waits.length === 1;
-  const result = isOnlyRequest
-    ? `client ${client.id} never gets an answer`
-    : `${formatCount(open, 'request is', 'requests are')} never answered`;
+  const { client, requests } = outcome;
+  const open = listUnanswered(outcome);
+  const result =
+    client !== null && requests.length === 1
+      ? `client ${client.id} never gets an answer`
+      : `${nameRequests(open)} ${plural(open.length, 'is', 'are')} never answered`;
   return `the run is stuck, and ${result}`;
 }
 
-function listHarm(outcome: Outcome): readonly string[] {
-  const { behind, corrupted, did } = outcome;
-  const lag =
-    did === null
-      ? `${plural(behind.length, 'stays', 'stay')} behind`
-      : `never ${plural(behind.length, 'does', 'do')}`;
-  const damage = `${plural(corrupted.length, 'keeps', 'keep')} a corrupted state`;
-  return [
-    ...(behind.length > 0 ? [`${nameReplicas(behind)} ${lag}`] : []),
-    ...(corrupted.length > 0 ? [`${nameReplicas(corrupted)} ${damage}`] : []),
-  ];
+function describeLoss({ requests }: Outcome): string {
+  const lost = requests.filter(({ isLost }) => isLost);
+  if (lost.length === 0) return 'no payment is lost';
+  const subject = requests.length === 1 ? 'the payment' : nameRequests(lost);
+  const [was, it] = lost.length === 1 ? ['was', 'it'] : ['were', 'them'];
+  return `${subject} ${was} confirmed, but no honest replica has ${it} any more`;
+}
+
+/** "B is paid instead of A" */
+function describePayments(own: Outcome, other: Outcome | null): string {
+  const paid = listOwnPayments(own, other ?? own);
+  const unpaid = listOwnPayments(other ?? own, own);
+  if (paid.length === 0) return `${nameRequests(unpaid)} ${plural(unpaid.length, 'is', 'are')} not paid`;
+  const instead = unpaid.length === 0 ? '' : ` instead of ${nameRequests(unpaid)}`;
+  return `${nameRequests(paid)} ${plural(paid.length, 'is', 'are')} paid${instead}`;
+}
+
+/** Those that only the first list has. */
+function without(ids: readonly ReplicaId[], others: readonly ReplicaId[]): readonly ReplicaId[] {
+  return ids.filter((id) => !others.includes(id));
+}
+
+function describeCorruption(own: Outcome, other: Outcome | null): string {
+  const ours = listInState(own, 'corrupted');
+  const theirs = other === null ? [] : listInState(other, 'corrupted');
+  const spared = without(theirs, ours);
+  if (spared.length === 0 || without(ours, theirs).length > 0)
+    return about(ours, 'keeps a corrupted state', 'keep a corrupted state');
+  return describeSpared(own, spared, 'has a sound state', 'have a sound state');
+}
+
+function describeLag(own: Outcome, other: Outcome | null): string {
+  const ours = listBehind(own);
+  const theirs = other === null ? [] : listBehind(other);
+  const spared = without(theirs, ours);
+  const verb = verbOf(own);
+  if (spared.length > 0 && without(ours, theirs).length === 0) {
+    if (own.did === null) return describeSpared(own, spared, 'is not behind', 'are not behind');
+    return describeSpared(own, spared, `${verb}s too`, `${verb} too`);
+  }
+  if (own.did !== null) return about(ours, `never ${verb}s`, `never ${verb}`);
+  const running = own.replicas.filter(({ isHonest, status }) => isHonest && status !== 'crashed');
+  if (running.some(({ isBehind }) => !isBehind)) return about(ours, 'stays behind', 'stay behind');
+  return `no running honest replica has executed ${own.requests.length === 1 ? 'the' : 'every'} payment`;
+}
+
+/** A replica may escape a harm only because it is down or lies, and so is not judged. */
+function describeSpared(own: Outcome, ids: readonly ReplicaId[], one: string, many: string): string {
+  const down = ids.filter((id) => own.replicas[id]?.status === 'crashed');
+  const liars = ids.filter((id) => own.replicas[id]?.isHonest === false);
+  const judged = without(ids, [...down, ...liars]);
+  if (judged.length > 0) return about(judged, one, many);
+  return down.length > 0 ? about(down, 'is down', 'are down') : about(liars, 'lies', 'lie');
+}
+
+function describeLeader({ leaders, leaderChanges, replicas, viewWord }: Outcome): string {
+  const leader = leaders.at(-1);
+  if (leaderChanges === 0 || leader === undefined) return 'the leader is not replaced';
+  const place = `${viewWord} ${leader.view}${leader.slot === 0 ? '' : ` of slot ${leader.slot}`}`;
+  const count = leaderChanges === 1 ? '' : `, after ${formatLeaderChanges(leaderChanges)}`;
+  const change = `R${leader.replica} takes over as the leader of ${place}${count}`;
+  const former = leaders.findLast(({ replica }) => replica !== leader.replica)?.replica;
+  if (former === undefined || leader.slot > 0 || !replicas[former]?.isCutOff) return change;
+  return `${change}, while the old leader R${former} is cut off and can commit nothing`;
+}
+
+function describeRepair(outcome: Outcome): string {
+  const repaired = listInState(outcome, 'repaired');
+  if (repaired.length === 0) return 'no state is repaired';
+  return about(repaired, 'has a sound state again', 'have a sound state again');
+}
+
+function describeNextRequest({ next, replicas }: Outcome): string {
+  switch (next.kind) {
+    case 'ready':
+      return 'a further request could be served';
+    case 'no-quorum':
+      return 'too few replicas can reach each other to serve a further request';
+    case 'unsure':
+      return 'with these faults, a further request might get no answer';
+    case 'needs-leader': {
+      const status = replicas[next.leader]?.status ?? 'crashed';
+      const trouble = { crashed: 'is down', paused: 'is paused', up: 'cannot reach a quorum' }[status];
+      return `R${next.leader} ${trouble}, so the next request needs a new leader`;
+    }
+  }
 }
 
 function verbOf({ did }: Outcome): string {

@@ -1,32 +1,55 @@
 /** The answer to "How does it end?", and the few words that follow each fault. */
-import { endpointNames, formatCount, plural, wholeSentence } from '../../../core/text/names.ts';
-import { answerTime, hasKnownEnd, isSameOutcome, listOwnValues, type Outcome } from '../../frames/outcome.ts';
+import { endpointNames, plural, wholeSentence } from '../../../core/text/names.ts';
+import { hasKnownEnd, type Outcome } from '../../frames/outcome.ts';
 import type { EffectOfFault, OutcomeReport } from '../../frames/outcome-report.ts';
-import {
-  describeOutcome,
-  describeOwnPayments,
-  formatLeaderChanges,
-  formatTime,
-  nameReplicas,
-  nameValues,
-} from './outcome.ts';
+import { listConsequences, listDifferences, listNews } from '../model/aspects.ts';
+import { describeAspect, describeResult, isInResult } from './outcome.ts';
 
-/** "Client c0 gets her answer after 820 ms instead of 100." The names of values are marked. */
-export function answerSentence(report: OutcomeReport): string {
-  const { outcome, usual, effects, untried } = report;
-  const result = describeOutcome(outcome, usual);
+/** A summary names this many consequences, and offers the rest. */
+const MAX_TOLD = 3;
+
+/** Whole sentences, in which the names of values are marked. */
+export interface Summary {
+  /** How the run ends for those who wait. */
+  readonly result: string;
+  /** The most important consequences that the result does not tell. */
+  readonly told: readonly string[];
+  readonly rest: readonly string[];
+}
+
+/** @param usual the same run without faults, if it is known */
+export function summariseOutcome(outcome: Outcome, usual: Outcome | null): Summary {
+  const news = usual === null ? listConsequences(outcome) : listNews(outcome, usual);
+  // Nobody asks about a further request while an earlier one waits.
+  const relevant = news.filter((aspect) => aspect !== 'next' || outcome.ending === 'finished');
+  const further = relevant.filter((aspect) => !isInResult(aspect, outcome));
+  const sentences = further.map((aspect) => {
+    const isRelative = aspect === 'delay' || aspect === 'value';
+    return wholeSentence(describeAspect(aspect, outcome, isRelative ? usual : null));
+  });
+  const room = further.length < relevant.length ? MAX_TOLD - 1 : MAX_TOLD;
+  return {
+    result: wholeSentence(describeResult(outcome, usual)),
+    told: sentences.slice(0, room),
+    rest: sentences.slice(room),
+  };
+}
+
+/** "Client c0 gets her answer after 820 ms instead of 100. R1 takes over as the leader of view 1." */
+export function summariseReport({ outcome, usual, effects, untried }: OutcomeReport): Summary {
+  const summary = summariseOutcome(outcome, usual);
   const count = effects.length + untried;
   const isTooShort = count === 1 && effects[0]?.isTooShort === true;
-  if (count > 0 && isSameOutcome(outcome, usual)) {
+  const result = describeResult(outcome, usual);
+  if (count > 0 && listDifferences(outcome, usual).length === 0) {
     const lesson = isTooShort
       ? 'The delay is too short to matter'
       : `The ${plural(count, 'fault makes', 'faults make')} no difference`;
-    return `${lesson}: ${result}.`;
+    return { ...summary, result: `${lesson}: ${result}.` };
   }
-  if (isTooShort) return `The delay is too short to change the leader: ${result}.`;
-  const paid = describeOwnPayments(outcome, usual);
-  const unpaid = nameValues(listOwnValues(usual, outcome));
-  return wholeSentence(paid && unpaid ? `${result}. ${paid} instead of ${unpaid}` : result);
+  return isTooShort
+    ? { ...summary, result: `The delay is too short to change the leader: ${result}.` }
+    : summary;
 }
 
 /** What the answer assumes, and what it has not tried. */
@@ -36,14 +59,7 @@ export function listCaveats({ outcome, effects, untried }: OutcomeReport): reado
       ? 'The run is too long to try its faults one by one.'
       : `Only ${effects.length} of the faults were tried one by one.`;
   const isCapped = untried > 0 && outcome.ending !== 'limit';
-  return [...listWarnings(outcome), ...listAssumptions([outcome]), ...(isCapped ? [capped] : [])];
-}
-
-/** What the faults would cost a further request, after a run that has answered all of its own. */
-export function listWarnings({ ending, did, hasLostLiveness, crashedLeader }: Outcome): readonly string[] {
-  if (ending !== 'finished' || did !== null) return [];
-  if (hasLostLiveness) return ['With these faults, a further request might get no answer.'];
-  return crashedLeader === null ? [] : [`R${crashedLeader} is down, so the next request needs a new leader.`];
+  return [...listAssumptions([outcome]), ...(isCapped ? [capped] : [])];
 }
 
 /** Empty unless the user plays a liar or holds a message in one of these runs. */
@@ -57,32 +73,17 @@ export function listAssumptions(outcomes: readonly Outcome[]): readonly string[]
   return clauses.length === 0 ? [] : [`This assumes that ${clauses.join(', and that ')}.`];
 }
 
-/** "Without it: 100 ms" */
-export function describeEffect({ without, isTooShort }: EffectOfFault, report: OutcomeReport): string {
-  const { outcome, usual, effects } = report;
-  if (!isSameOutcome(outcome, without)) return `Without it: ${summariseDifference(without, outcome)}`;
-  if (isTooShort) return 'Too short to matter';
-  // Two faults may each be enough for the outcome. Then neither is harmless, though neither is needed.
-  const isNoneNeeded = effects.every((effect) => isSameOutcome(outcome, effect.without));
-  return isNoneNeeded && !isSameOutcome(outcome, usual) ? 'Without it: the same' : 'Made no difference';
-}
-
-/** The most important way in which an outcome differs from another. */
-function summariseDifference(own: Outcome, other: Outcome): string {
-  if (own.violation !== null) return `violated at ${formatTime(own.at)}`;
-  if (!hasKnownEnd(own)) return 'end unknown';
-  if (own.ending === 'stuck' && other.ending !== 'stuck') return 'stuck';
-  if (own.ending === 'stuck' && own.did === null)
-    return `${formatCount(own.waits.length, 'answer')}, then stuck`;
-  const time = formatTime(answerTime(own));
-  if (other.ending === 'violated') return 'no violation';
-  const values = nameValues(own.values);
-  if (own.did !== null && values !== nameValues(other.values))
-    return values === null ? 'no decision' : `${values} is ${own.did}`;
-  if (other.ending !== 'finished' || time !== formatTime(answerTime(other))) return time;
-  if (own.behind.join() !== other.behind.join())
-    return `${own.behind.length === 0 ? 'nobody' : nameReplicas(own.behind)} behind`;
-  if (own.corrupted.join() !== other.corrupted.join()) return `${nameReplicas(own.corrupted)} corrupted`;
-  if (own.leaderChanges !== other.leaderChanges) return formatLeaderChanges(own.leaderChanges);
-  return describeOwnPayments(own, other) ?? `also within ${time}`;
+/** "Without it, R1 has a sound state" */
+export function describeEffect(
+  { without, isTooShort, isRedundant }: EffectOfFault,
+  report: OutcomeReport,
+): string {
+  const { outcome } = report;
+  const [main] = listDifferences(without, outcome);
+  if (main === undefined) {
+    if (isRedundant) return 'Another fault has the same effect';
+    return isTooShort ? 'Too short to matter' : 'Made no difference';
+  }
+  if (main === 'unknown-end' && !hasKnownEnd(without)) return 'Without it, the end is unknown';
+  return `Without it, ${describeAspect(main, without, outcome)}`;
 }

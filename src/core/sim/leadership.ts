@@ -1,0 +1,49 @@
+/**
+ * Follows who leads, in a protocol that keeps its leader until that one fails. A replica takes office when it
+ * acts as the leader of a later view. So a view that only a lonely replica enters has no place here, and
+ * neither has the first proposer of each slot, who replaces nobody.
+ */
+import type { ReplicaId, Slot, TimeUs, View } from '../kernel/ids.ts';
+import type { ReplicaEvent } from '../kernel/trace.ts';
+import type { EngineSetup } from './state.ts';
+
+export interface Leader {
+  readonly replica: ReplicaId;
+  readonly view: View;
+  /** 0 unless views begin again in every slot. */
+  readonly slot: Slot;
+  readonly at: TimeUs;
+}
+
+export interface Leadership {
+  /** The last few leaders, in order. */
+  readonly leaders: readonly Leader[];
+  /** How often one replica has taken over from another. */
+  readonly changes: number;
+}
+
+export const noLeadership: Leadership = { leaders: [], changes: 0 };
+
+const MAX_LEADERS = 24;
+
+export function followLeadership(before: Leadership, event: ReplicaEvent, setup: EngineSetup): Leadership {
+  const isStart = event.input.kind === 'start';
+  if (!isStart && event.sent.length === 0) return before;
+  const place = setup.placeOf?.(event.replica);
+  if (!place) return before;
+  const { view, slot = 0 } = place;
+  const hasTurns = place.slot !== undefined;
+  const last = before.leaders.at(-1);
+  const isLater = last === undefined || (slot - last.slot || view - last.view) > 0;
+  if (!isLater || (hasTurns && view === 0)) return before;
+
+  const glyph = setup.glyphOf?.(event.replica);
+  const replica = glyph?.leaders[0];
+  // The first leader is known to all, even if it crashes before it does anything.
+  if (replica === undefined || glyph?.change || (replica !== event.replica && !isStart)) return before;
+  const isChange = hasTurns || (last !== undefined && last.replica !== replica);
+  return {
+    leaders: [...before.leaders, { replica, view, slot, at: event.at }].slice(-MAX_LEADERS),
+    changes: before.changes + (isChange ? 1 : 0),
+  };
+}

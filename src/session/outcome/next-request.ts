@@ -1,0 +1,45 @@
+/** Judges whether the replicas could serve a further request, with the faults that they have now. */
+import type { Assembly } from '../../assembly/assemble.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import { weightOf } from '../../core/kernel/members.ts';
+import { summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
+import { hasChangedRules } from '../../core/run/changed-thresholds.ts';
+import { connectedGroups, everyone, isJoined } from '../../core/sim/world/connected.ts';
+import { membersNow } from '../../core/sim/world/membership.ts';
+import type { NextRequest } from '../frames/outcome.ts';
+import { findQuorum, needsQuorum } from '../verdicts/obstacle.ts';
+
+export function judgeNextRequest(assembly: Assembly): NextRequest {
+  const { engine, manifest } = assembly;
+  const { world } = engine.state.monitor;
+  if (manifest.spec?.values) return { kind: 'ready' };
+  if (lacksQuorum(assembly) || !everyone(world).some(world.isUp)) return { kind: 'no-quorum' };
+  const members = membersNow(world.membership);
+  const { broken } = summariseFaults(manifest, members, world.faultsNow()).liveness;
+  if (broken.some(({ kind }) => kind === 'count')) return { kind: 'unsure' };
+  if (!needsQuorum(world)) return { kind: 'ready' };
+
+  const [best = []] = connectedGroups(world, everyone(world));
+  if (weightOf(members, best) < members.quorum) return { kind: 'unsure' };
+  const leader = findTrustedLeader(assembly, best);
+  if (leader === undefined) return { kind: 'ready' };
+  const followers = best.filter((id) => id === leader || isJoined(world, id, leader));
+  const canLead = world.isUp(leader) && weightOf(members, followers) >= members.quorum;
+  return canLead ? { kind: 'ready' } : { kind: 'needs-leader', leader };
+}
+
+/** With a changed rule, a decision may need fewer votes. */
+export function lacksQuorum(assembly: Assembly): boolean {
+  const { world } = assembly.engine.state.monitor;
+  return !hasChangedRules(assembly) && needsQuorum(world) && findQuorum(world) === null;
+}
+
+/** The replica that most of this group take for their leader. Undefined where leaders take turns anyway. */
+function findTrustedLeader({ engine }: Assembly, group: readonly ReplicaId[]): ReplicaId | undefined {
+  const { placeOf, glyphOf } = engine.setup;
+  if (placeOf === undefined) return undefined;
+  const named = group.flatMap((id) => glyphOf?.(id)?.leaders[0] ?? []);
+  const camps = [...groupBy(named, (leader) => leader).values()];
+  return camps.sort((a, b) => b.length - a.length)[0]?.[0];
+}
