@@ -7,6 +7,8 @@ import {
   isLateForFewHearers,
 } from '../../../src/session/every-lie/model/groups.ts';
 import { listLies } from '../../../src/session/every-lie/model/lies.ts';
+import { hasKnownEnd } from '../../../src/session/frames/outcome.ts';
+import { listDifferences } from '../../../src/session/outcome/model/aspects.ts';
 import { listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
@@ -38,8 +40,9 @@ async function expectSameRuns(page: Sandbox, tried): Promise<void> {
     expect(listChoices(page)).toEqual([]);
     if (outcome.ending !== 'unanswered') await page.play();
     expect(page.now().frame.broken?.kind === 'always').toBe(isUnsafe);
-    const { ending, violation, waits, values, behind } = (await page.engine.outcome()).outcome;
-    expect(outcome).toMatchObject({ ending, violation, waits, values, behind });
+    expect(listDifferences(outcome, (await page.engine.outcome()).outcome)).toEqual(
+      hasKnownEnd(outcome) ? [] : ['unknown-end'],
+    );
     await page.press(page.engine.undo());
     expect(page.now().info.interventions).toEqual(info.interventions);
     expect(listChoices(page)).toEqual(frame.choices);

@@ -155,7 +155,7 @@ it('does not call a repaired replica corrupted in a comparison', async () => {
   const { frames } = await page.engine.wayBeside(info.branches[0].id, 0, frame.cursor, 1);
   expect(frames.at(-1).replicas[2].corrupted).toBe(false);
   const { here, there } = await page.engine.outcomesBeside(info.branches[0].id);
-  expect([here.corrupted, there.corrupted]).toEqual([[], []]);
+  expect([...here.replicas, ...there.replicas].map(({ state }) => state)).not.toContain('corrupted');
 });
 
 it('ends without a repair if no hash has a quorum', async () => {

@@ -58,7 +58,10 @@ it('compares what is paid with and without a lie, and shows the slot that differ
   const page = await failedLie();
   await page.play();
   const { here, there } = await compare(page);
-  expect([here, there].map(({ values }) => values[0].name)).toEqual(['B', 'A']);
+  expect([here, there].map(({ requests }) => requests.find(({ result }) => result === 'done').name)).toEqual([
+    'B',
+    'A',
+  ]);
   const { frame } = page.now();
   const [other] = good(await page.engine.wayBeside(WITHOUT_FAULT, frame.cursor, frame.cursor, 1)).frames;
   const { differences } = await page.engine.compare(WITHOUT_FAULT);
@@ -72,7 +75,10 @@ it('compares a fork by the same account, and not by what liars tell each other',
   await lie(page, 1);
   await page.play(6);
   const { here, there } = await compare(page);
-  expect([here.violation.property, there.violation]).toEqual([page.now().frame.broken.property, null]);
+  expect([here.violations[0].property, there.violations[0]?.property ?? null]).toEqual([
+    page.now().frame.broken.property,
+    null,
+  ]);
   expect(JSON.stringify(await page.engine.compare(WITHOUT_FAULT))).not.toContain('ASIDE');
 });
 

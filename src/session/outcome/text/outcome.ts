@@ -166,8 +166,9 @@ function describeDelay(own: Outcome, other: Outcome | null): string {
   const gap = ([ours, theirs]: readonly [RequestOutcome, RequestOutcome]): number =>
     Math.abs((ours.wait ?? 0) - (theirs.wait ?? 0));
   const [pair] = pairRequests(own, other ?? own).toSorted((a, b) => gap(b) - gap(a));
-  if (pair === undefined || own.requests.length === 1) return describeResult(own, other);
+  if (pair === undefined) return `the decision takes ${formatTime(answerTime(own))}`;
   const [ours, theirs] = pair;
+  if (own.requests.length === 1) return `the answer takes ${formatTime(ours.wait ?? 0)}`;
   return `${nameRequests([ours])} waits ${contrastTimes(ours.wait ?? 0, theirs.wait)}`;
 }
 
