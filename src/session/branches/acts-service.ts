@@ -12,7 +12,7 @@ import { kindAt } from '../faults/repairs.ts';
 import { planRivalPayments } from '../faults/rival-payments.ts';
 import { movedTo } from '../local-view/shown.ts';
 import type { Visit } from '../open/branches.ts';
-import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
+import { defineCall, LIAR_HIDDEN, type Moved, type Problem, withSideEffects } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -22,12 +22,13 @@ import { isSameRun } from '../run/session-data.ts';
 import { firstDifference } from './carried.ts';
 import { commandsInFlight } from './drops-in-flight.ts';
 import { forkRun } from './fork.ts';
-import { cursorAfterAct, hasActsAfter, type Intervention, isBefore, placeCommand } from './intervention.ts';
+import { cursorAfterAct, type Intervention, isBefore, placeCommand } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
+import { keepLaterActs, losesFuture } from './later-acts.ts';
 
 export const actsService = (session: OpenSession) => ({
   /**
-   * Acts at the playhead. A future that was already seen or planned is kept as a branch. With `joins`, the
+   * Acts at the playhead. Later acts stay, and a future that was seen is kept as a branch. With `joins`, the
    * act belongs to the one before it, and undo takes back both. `pay` sends an independent payment, and
    * may name its only receiver in `to`. A `submit` without a row queues the next payment.
    */
@@ -64,8 +65,8 @@ async function intervene(
   const { command: intervention, remark } = completePayment(run, cursor, asked);
   const command = placeCommand(run.recording, cursor, intervention);
   const kept = interventions.filter((other) => isBefore(other, command));
-  const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);
-  const isPart = joins && !losesFuture && kept.at(-1)?.atMs === command.atMs;
+  const forks = losesFuture(session, cursor);
+  const isPart = joins && !forks && kept.at(-1)?.atMs === command.atMs;
   const checked = withInterventions(run.session, [...kept, isPart ? { ...command, joins: true } : command]);
   if ('problem' in checked) return checked;
   const acts = checked.interventions;
@@ -76,7 +77,9 @@ async function intervene(
   const parts = caught.map((part) => placeCommand(run.recording, cursor, { ...part, joins: true }));
   const changed = withInterventions(run.session, early ?? [...acts, ...parts]);
   if ('problem' in changed) return changed;
-  const next = await forkRun(session, forkedAt(changed, cursor), cursor);
+  const whole = await keepLaterActs(run, cursor, changed);
+  if ('problem' in whole) return whole;
+  const next = await forkRun(session, forkedAt(whole.session, cursor), cursor);
   const visit = {
     session: run.session,
     cursor,
@@ -87,9 +90,9 @@ async function intervene(
     },
   };
   if (isPart) branches.join(next, visit);
-  else branches.act(next, visit, losesFuture);
+  else branches.act(next, visit, forks);
   const moved = movedTo(session, await (early ? openingCursor(next) : cursorAfterAct(next, cursor)));
-  return remark === undefined ? moved : { ...moved, sideEffects: remark };
+  return withSideEffects(moved, `${remark ?? ''} ${whole.sideEffects}`.trim());
 }
 
 /** Chooses what a payment leaves open. Any other act stays as it is. */
@@ -129,7 +132,7 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   }
   // A repeated restart begins where any run opens.
   if (!isSame) return movedTo(session, await openingCursor(session.run));
-  const isEarly = next.session.interventions.every(isBeforeStart);
+  const isEarly = at === 0 && next.session.interventions.every((act) => act.atMs > 0 || isBeforeStart(act));
   return movedTo(
     session,
     await (isEarly ? openingCursor(session.run) : cursorAfterAct(session.run, next.cursor)),

@@ -37,12 +37,6 @@ export function isPreselection(command: Intervention | ScenarioCommand): boolean
   return command.do === 'choose' && command.preselected === true;
 }
 
-/** True if the user has acted at the cursor or later. */
-export function hasActsAfter({ recording, session }: PageRun, cursor: number): boolean {
-  const now = placeCommand(recording, cursor, { do: '' });
-  return session.interventions.some((act) => !isBefore(act, now) && !isPreselection(act));
-}
-
 /** The cursor after an act at `cursor`: after the command and the request that it caused. */
 export async function cursorAfterAct(run: PageRun, cursor: number): Promise<number> {
   // The parts that one command has expanded to share its place.

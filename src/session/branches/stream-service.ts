@@ -7,8 +7,9 @@ import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type PageSession, withInterventions } from '../run/page-session.ts';
 import { forkRun } from './fork.ts';
-import { cursorAfterAct, hasActsAfter, placeCommand } from './intervention.ts';
+import { cursorAfterAct, isBefore, placeCommand } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
+import { keepLaterActs } from './later-acts.ts';
 
 /** So small that the first payers last for thousands of payments. */
 const AMOUNT = '0.10';
@@ -16,6 +17,8 @@ const AMOUNT = '0.10';
 export interface Streamed {
   /** Where the run goes on: after the new request, or at the playhead if there is none. */
   readonly cursor: number;
+  /** Names the later acts that no longer apply. */
+  readonly sideEffects?: string;
 }
 
 export function streamService(session: OpenSession) {
@@ -41,8 +44,7 @@ async function streamPayment(
   joins: boolean,
 ): Promise<Streamed | Problem> {
   const { run, branches } = session;
-  const { interventions } = run.session;
-  if (cursor < branches.current.seen || hasActsAfter(run, cursor)) return { cursor };
+  if (cursor < branches.current.seen) return { cursor };
   const limit = findLimit(run);
   if (limit !== null) return { problem: `Keep paying has stopped, because ${limit}.` };
   const { clients } = run.frame(cursor);
@@ -57,13 +59,17 @@ async function streamPayment(
   const command = placeCommand(run.recording, cursor, { ...payment, ...(joins && { joins }) });
   const checked = withInterventions(run.session, [command]);
   if ('problem' in checked) return checked;
-  const changed = { ...checked, interventions: [...interventions, ...checked.interventions] };
-  const next = await forkRun(session, changed, cursor);
-  const act = { first: describeIntervention(next, interventions.length, cursor), parts: 1 };
+  const past = run.session.interventions.filter((other) => isBefore(other, command));
+  const changed = { ...checked, interventions: [...past, ...checked.interventions] };
+  const whole = await keepLaterActs(run, cursor, changed);
+  if ('problem' in whole) return whole;
+  const next = await forkRun(session, whole.session, cursor);
+  const act = { first: describeIntervention(next, past.length, cursor), parts: 1 };
   const visit = { session: run.session, cursor, act };
   if (joins) branches.join(next, visit);
   else branches.act(next, visit, false);
-  return { cursor: await cursorAfterAct(next, cursor) };
+  const { sideEffects } = whole;
+  return { cursor: await cursorAfterAct(next, cursor), ...(sideEffects && { sideEffects }) };
 }
 
 function findLimit({ length, session }: PageRun): string | null {

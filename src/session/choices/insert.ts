@@ -3,13 +3,14 @@ import type { Choice } from '../../core/kernel/choice.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { forkRun } from '../branches/fork.ts';
 import { type Intervention, isBefore, isPreselection, placeCommand } from '../branches/intervention.ts';
+import { type KeptActs, keepLaterActs, listLaterActs } from '../branches/later-acts.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, withInterventions } from '../run/page-session.ts';
 import type { Problem } from '../run/problem.ts';
 
-interface Rerun {
+interface Rerun extends Pick<KeptActs, 'sideEffects'> {
   /** It is not the open run yet. */
   readonly run: PageRun;
   /** The same moment as the playhead's, in the new run. */
@@ -25,14 +26,14 @@ export async function runWithCommands(
   event: number,
   parts: readonly Intervention[],
 ): Promise<Rerun | Problem> {
-  const { commands, first, added } = insertCommands(session.run, cursor, event, parts);
-  const changed = withInterventions(session.run.session, commands);
-  if ('problem' in changed) return changed;
+  const inserted = await insertCommands(session.run, cursor, event, parts);
+  if ('problem' in inserted) return inserted;
+  const { session: changed, first, added, sideEffects } = inserted;
   const start = session.run.recording.log.index.instantStart(event);
   const run = await forkRun(session, forkedAt(changed, start), start);
   // The parts may move the playhead's events, but none of the liar's messages arrives in this instant.
   const arrival = await moveFrom(run, start, { kind: 'event', target: cursor + added });
-  return { run, cursor: arrival.cursor, first };
+  return { run, cursor: arrival.cursor, first, sideEffects };
 }
 
 /** A choice that stands, and the end of a lie, also replace the answers to the liar's other open choices. */
@@ -41,8 +42,7 @@ function replaces(part: Intervention, { type, view, slot }: Choice): boolean {
   return part.type === type && part.view === view && part.slot === slot;
 }
 
-interface Inserted {
-  readonly commands: readonly ScenarioCommand[];
+interface Inserted extends KeptActs {
   /** The position of the first new command. */
   readonly first: number;
   /** By how many commands the session has grown before the playhead. */
@@ -53,12 +53,12 @@ interface Inserted {
  * The parts go to the start of the event's instant, but behind the user's earlier acts in it. They replace
  * earlier answers to the same choices. Later acts of this instant count the new commands as events.
  */
-export function insertCommands(
+export async function insertCommands(
   run: PageRun,
   cursor: number,
   event: number,
   parts: readonly Intervention[],
-): Inserted {
+): Promise<Inserted | Problem> {
   const now = placeCommand(run.recording, cursor, { do: '' });
   const step = placeCommand(run.recording, event + 1, { do: '' });
   const past = run.session.interventions.filter((act) => isBefore(act, now));
@@ -83,5 +83,10 @@ export function insertCommands(
   const placed = parts.map(
     (part, index) => ({ ...part, ...place, ...(index > 0 && { joins: true }) }) as ScenarioCommand,
   );
-  return { commands: [...kept.slice(0, first), ...placed, ...later], first, added };
+  const changed = withInterventions(run.session, [...kept.slice(0, first), ...placed, ...later]);
+  if ('problem' in changed) return changed;
+  // The answers to later choices belong to the old lie.
+  const planned = listLaterActs(run, cursor).filter((act) => act.do !== 'choose');
+  const whole = await keepLaterActs(run, cursor, changed, planned);
+  return 'problem' in whole ? whole : { ...whole, first, added };
 }

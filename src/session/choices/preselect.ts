@@ -7,7 +7,7 @@
 import type { Choice } from '../../core/kernel/choice.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { type ChosenLie, currentSides } from '../../core/replica/behaviours/chosen.ts';
-import { hasActsAfter } from '../branches/intervention.ts';
+import { listLaterActs } from '../branches/later-acts.ts';
 import { listLiars, type Sides } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { ChoiceAnswer } from '../frames/liar-choice.ts';
@@ -23,7 +23,7 @@ import { optionLabels } from './text/options.ts';
 /** Changes the open run, unless the user has seen or planned what follows. Returns the same moment in it. */
 export async function preselect(session: OpenSession, playhead: number): Promise<number> {
   const { branches } = session;
-  if (playhead < branches.current.seen || hasActsAfter(session.run, playhead)) return playhead;
+  if (playhead < branches.current.seen || listLaterActs(session.run, playhead).length > 0) return playhead;
   let cursor = playhead;
   for (let index = 0; index < listOpenChoices(session.run, cursor).length; index++) {
     const { run } = session;

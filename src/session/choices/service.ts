@@ -4,12 +4,13 @@
  */
 import { isSameStatement } from '../../core/kernel/choice.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
-import { hasActsAfter, type Intervention } from '../branches/intervention.ts';
+import type { Intervention } from '../branches/intervention.ts';
 import { describeIntervention } from '../branches/intervention-words.ts';
+import { losesFuture } from '../branches/later-acts.ts';
 import { actionKind } from '../frames/action-kind.ts';
 import type { ChoiceAnswer } from '../frames/liar-choice.ts';
 import { movedTo } from '../local-view/shown.ts';
-import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
+import { defineCall, LIAR_HIDDEN, type Moved, type Problem, withSideEffects } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { toChoice } from './answer.ts';
@@ -84,9 +85,8 @@ async function actBefore(
     parts: 1,
     kind: parts[0] && actionKind(parts[0]),
   };
-  const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);
-  branches.act(next.run, { session: run.session, cursor, act }, losesFuture);
+  branches.act(next.run, { session: run.session, cursor, act }, losesFuture(session, cursor));
   // The instant may have fewer commands than before.
   branches.current.seen = next.cursor;
-  return movedTo(session, await preselect(session, next.cursor));
+  return withSideEffects(movedTo(session, await preselect(session, next.cursor)), next.sideEffects);
 }

@@ -7,14 +7,15 @@ import type { Holding } from '../../core/kernel/application.ts';
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { isBusy } from '../../core/sim/clients.ts';
-import { hasActsAfter, type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
+import { type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
+import { keepLaterActs, losesFuture } from '../branches/later-acts.ts';
 import { freeClients, nextPayment } from '../faults/payments.ts';
 import { toolDelayMs } from '../faults/plan.ts';
 import type { JumpKind } from '../frames/corruption.ts';
 import type { Frame } from '../frames/frame.ts';
 import { limits } from '../limits.ts';
 import { frameAt, movedTo } from '../local-view/shown.ts';
-import type { Moved, Problem } from '../open/call.ts';
+import { type Moved, type Problem, withSideEffects } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { alarmAt } from '../playback/moves.ts';
 import { watchForEnd } from '../playback/outlook.ts';
@@ -23,8 +24,13 @@ import { forkedAt, type PageSession, withInterventions } from '../run/page-sessi
 import { limitSentences } from './sentences.ts';
 import { readStory, type Story } from './story.ts';
 
-interface Trial {
+interface Continuation {
   readonly run: PageRun;
+  /** Names the later acts that no longer apply. */
+  readonly sideEffects: string;
+}
+
+interface Trial extends Continuation {
   /** Where the jump ends. Null if it has reached a limit first. */
   readonly target: number | null;
   readonly payments: number;
@@ -38,21 +44,20 @@ export async function jumpToNextMoment(session: OpenSession, cursor: number): Pr
   if (!jump || story === null) return { problem: 'expected a corruption that has not ended, found none' };
   const commands =
     jump.kind === 'restart' ? planRestart(frame, story) : planRead(run, frame, jump.kind, story.holding);
-  const tried = await runTrial(run, cursor, jump.kind, commands);
+  const tried = await runTrial({ run, sideEffects: '' }, cursor, jump.kind, commands);
   const trial = 'problem' in tried ? tried : await liftDelay(tried, commands);
   if ('problem' in trial) return trial;
   const end = trial.target ?? trial.run.length;
   const changed = forkedAt(trial.run.session, cursor);
   // After Back, the same jump finds its commands in place, and needs no new branch.
-  const isUnchanged = isSameData(listActsBefore(run.session, trial.run, end), changed.interventions);
+  const isUnchanged = isSameData(run.session.interventions, changed.interventions);
   if (trial.target === null || !isUnchanged) {
     const next = await session.begin(changed, { run: trial.run, cursor: end });
     await next.extend(() => next.length >= end);
     const act = { first: jump.label, parts: 1, kind: 'jump' } as const;
-    const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);
-    branches.act(next, { session: run.session, cursor, act }, losesFuture);
+    branches.act(next, { session: run.session, cursor, act }, losesFuture(session, cursor));
   } else await run.extend(() => run.length >= end);
-  const moved = movedTo(session, end, alarmAt(session.run, end - 1));
+  const moved = withSideEffects(movedTo(session, end, alarmAt(session.run, end - 1)), trial.sideEffects);
   if (trial.target !== null) return moved;
   const sentences = limitSentences(jump.kind, end - cursor, trial.payments);
   const corruption = {
@@ -93,20 +98,21 @@ function planRead(run: PageRun, frame: Frame, kind: JumpKind, { account, asset }
 }
 
 async function runTrial(
-  open: PageRun,
+  open: Continuation,
   from: number,
   kind: JumpKind,
   commands: readonly Intervention[],
 ): Promise<Trial | Problem> {
-  let run = await continueWith(open, from, commands);
-  for (let payments = 0; !('problem' in run); payments++) {
+  let next = await continueWith(open, from, commands);
+  for (let payments = 0; !('problem' in next); payments++) {
+    const { run } = next;
     const stop = await runAhead(run, from, kind === 'pay');
-    if (stop !== 'needs-payment') return { run, target: stop, payments };
+    if (stop !== 'needs-payment') return { ...next, target: stop, payments };
     const row = payments < limits.paymentsPerJump ? nextPayment(run, run.length) : null;
-    if (row === null) return { run, target: null, payments };
-    run = await continueWith(run, run.length, [{ do: 'submit', row }]);
+    if (row === null) return { ...next, target: null, payments };
+    next = await continueWith(next, run.length, [{ do: 'submit', row }]);
   }
-  return run;
+  return next;
 }
 
 /** A delay is meant for one read, so it ends just before the instant to which the jump leads. */
@@ -114,22 +120,24 @@ async function liftDelay(trial: Trial, commands: readonly Intervention[]): Promi
   const rule = commands.find((command) => command.do === 'delay-all');
   if (rule === undefined || trial.target === null) return trial;
   const cursor = trial.run.recording.log.index.instantStart(trial.target - 1);
-  return runTrial(trial.run, cursor, 'read-again', [{ do: 'lift', from: rule.from, to: rule.to }]);
+  return runTrial(trial, cursor, 'read-again', [{ do: 'lift', from: rule.from, to: rule.to }]);
 }
 
-/** A copy of the run in which these commands replace all that the user did from the cursor on. */
+/** A copy of the run with these commands at the cursor. */
 async function continueWith(
-  run: PageRun,
+  { run, sideEffects }: Continuation,
   cursor: number,
   commands: readonly Intervention[],
-): Promise<PageRun | Problem> {
+): Promise<Continuation | Problem> {
   const added = commands.map((command) => placeCommand(run.recording, cursor, command));
   const changed = withInterventions(run.session, [...listActsBefore(run.session, run, cursor), ...added]);
   if ('problem' in changed) return changed;
+  const whole = await keepLaterActs(run, cursor, changed);
+  if ('problem' in whole) return whole;
   const common = run.recording.log.index.instantStart(cursor - 1);
-  const next = await PageRun.begin(changed, null, { run, cursor: common });
+  const next = await PageRun.begin(whole.session, null, { run, cursor: common });
   await next.extend(() => next.length >= cursor + added.length);
-  return next;
+  return { run: next, sideEffects: `${sideEffects} ${whole.sideEffects}`.trim() };
 }
 
 /** The acts of a session that take effect before this cursor of a run. */

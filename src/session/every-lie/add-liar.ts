@@ -7,6 +7,7 @@ import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { commandCursor } from '../branches/carried.ts';
 import { forkRun } from '../branches/fork.ts';
 import { describeIntervention } from '../branches/intervention-words.ts';
+import { keepLaterActs } from '../branches/later-acts.ts';
 import { endOfInstant } from '../choices/choices.ts';
 import { listOpenChoices } from '../choices/open-choices.ts';
 import { preselect } from '../choices/preselect.ts';
@@ -15,7 +16,7 @@ import { applyFault } from '../faults/service.ts';
 import { listLiars } from '../frames/fault-tools.ts';
 import { limits } from '../limits.ts';
 import { movedTo } from '../local-view/shown.ts';
-import type { Moved, Problem } from '../open/call.ts';
+import { type Moved, type Problem, withSideEffects } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -40,8 +41,11 @@ export async function addLiar(
   const fault = { tool: 'lie', target: { kind: 'replica', replica }, fellows: others, byHand: true } as const;
   const applied = await applyFault(copy, start, fault);
   if ('problem' in applied) return applied;
-  const changed = withInterventions(run.session, [...copy.run.session.interventions, ...acts.after]);
-  if ('problem' in changed) return changed;
+  const { interventions } = copy.run.session;
+  const withLiars = withInterventions(run.session, interventions);
+  const whole = 'problem' in withLiars ? withLiars : await keepLaterActs(run, start, withLiars, acts.after);
+  if ('problem' in whole) return whole;
+  const { session: changed, sideEffects } = whole;
 
   const trial = await session.openCopy(changed, null);
   const proposal = await findProposal(trial.run, liar, start, cursor + limits.lieTrial);
@@ -50,12 +54,12 @@ export async function addLiar(
   await next.extend(() => next.length >= proposal);
   const act = {
     first: describeIntervention(next, acts.before.length, start),
-    parts: changed.interventions.length - acts.before.length - acts.after.length,
+    parts: interventions.length - acts.before.length,
     kind: 'lie' as const,
   };
   branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
   branches.current.seen = proposal;
-  return movedTo(session, await preselect(session, proposal));
+  return withSideEffects(movedTo(session, await preselect(session, proposal)), sideEffects);
 }
 
 interface ActsAroundLie {

@@ -7,7 +7,6 @@ import type { OpenSession } from '../open/open-session.ts';
 import { playToEnd } from '../outcome/play-to-end.ts';
 import { readOutcome } from '../outcome/read-outcome.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { withInterventions } from '../run/page-session.ts';
 import type { Problem } from '../run/problem.ts';
 import type { LieResult } from './model/lies.ts';
 import { lieLimits } from './model/limits.ts';
@@ -21,13 +20,10 @@ export async function tryLie(
   const plan = planAnswer(run, cursor, answer);
   if ('problem' in plan) return plan;
   const { event } = plan.before.spoken;
-  const changed = withInterventions(
-    run.session,
-    insertCommands(run, cursor, event.index, plan.parts).commands,
-  );
+  const changed = await insertCommands(run, cursor, event.index, plan.parts);
   if ('problem' in changed) return changed;
   const start = run.recording.log.index.instantStart(event.index);
-  const played = await playToEnd(session, changed, { run, cursor: start });
+  const played = await playToEnd(session, changed.session, { run, cursor: start });
   const outcome = readOutcome(played);
   const isUnsafe = findHarm(outcome)?.kind === 'always';
   if (outcome.did === null) return { outcome, isUnsafe, ...readFirstPayment(played.run, start) };

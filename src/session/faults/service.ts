@@ -7,17 +7,12 @@ import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { movedBeforeStart } from '../branches/acts-service.ts';
 import { commandsInFlight } from '../branches/drops-in-flight.ts';
 import { forkRun } from '../branches/fork.ts';
-import {
-  cursorAfterAct,
-  hasActsAfter,
-  type Intervention,
-  isBefore,
-  placeCommand,
-} from '../branches/intervention.ts';
+import { cursorAfterAct, type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
 import { describeIntervention } from '../branches/intervention-words.ts';
+import { keepLaterActs, losesFuture } from '../branches/later-acts.ts';
 import type { Fault } from '../frames/fault-tools.ts';
 import { movedTo } from '../local-view/shown.ts';
-import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
+import { defineCall, LIAR_HIDDEN, type Moved, type Problem, withSideEffects } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -77,13 +72,15 @@ export async function applyFault(
   if (changed === undefined) return { problem: 'expected at least one command, found none' };
   const parts = changed.interventions.slice(kept.length);
   const joined = 'tool' in fault && parts.length === 1 ? joinLastTarget(run, changed) : changed;
-  const next = await forkRun(session, forkedAt(joined, cursor), cursor);
+  const whole = await keepLaterActs(run, cursor, joined);
+  if ('problem' in whole) return whole;
+  const next = await forkRun(session, forkedAt(whole.session, cursor), cursor);
   const kind = parts[0] && kindAt(run, cursor, parts[0]);
   const act = { first: describeIntervention(next, kept.length, cursor), parts: parts.length, kind };
-  const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);
-  branches.act(next, { session: run.session, cursor, act }, losesFuture);
+  branches.act(next, { session: run.session, cursor, act }, losesFuture(session, cursor));
   const isEarly = changed.interventions.every(isBeforeStart);
-  const moved = movedTo(session, await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor)));
+  const playhead = await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor));
+  const moved = withSideEffects(movedTo(session, playhead), whole.sideEffects);
   if (chosen !== null || parts.some(hasOneSide) || moved.frame.act === undefined) return moved;
   const [headline] = lieSentences(parts, moved.frame);
   return { ...moved, frame: { ...moved.frame, act: `${headline} ${noSecondValueSentence(moved.frame)}` } };

@@ -96,3 +96,8 @@ export interface Moved {
   /** True when the move is not finished: call again with `looked: frame.cursor`. */
   readonly unfinished?: boolean;
 }
+
+/** Adds a notice to the answer, unless it is empty. */
+export function withSideEffects(moved: Moved, sideEffects: string): Moved {
+  return sideEffects === '' ? moved : { ...moved, sideEffects };
+}

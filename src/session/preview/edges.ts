@@ -1,19 +1,19 @@
 /** Lists the moments of the open run's faults that can be dragged. */
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import { listFaults } from '../branches/without/faults.ts';
-import { readSentence } from '../faults/sentences/read.ts';
+import { readSentence, selectOffered } from '../faults/sentences/read.ts';
 import type { FaultEdge } from '../frames/gesture.ts';
-import { limits } from '../limits.ts';
 import type { OpenSession } from '../open/open-session.ts';
 
 const MOVABLE: readonly string[] = ['crash', 'lose-disk', 'partition', 'delay-all'];
 
 export async function listEdges(session: OpenSession): Promise<readonly FaultEdge[]> {
-  const faults = listFaults(session.run).filter(
-    ({ source }) => typeof source !== 'string' && MOVABLE.includes(source.causes[0].do),
-  );
+  const faults = listFaults(session.run);
+  const { own, prepared } = selectOffered(session.run, faults);
+  const offered = faults.filter((fault) => own.includes(fault) || prepared.includes(fault));
   const found: FaultEdge[] = [];
-  for (const fault of faults.slice(0, limits.faultSentences)) {
+  for (const fault of offered) {
+    if (typeof fault.source === 'string' || !MOVABLE.includes(fault.source.causes[0].do)) continue;
     const { tool, edges = [] } = await readSentence(session, 0, fault);
     if (tool === null) continue;
     found.push(

@@ -38,6 +38,8 @@ export function useStroke(layout: Layout) {
     drop();
   };
   useWindowEvent('keydown', onKey, true);
+  // A second finger zooms.
+  useWindowEvent('pointerdown', ({ isPrimary }) => isPrimary || drop(), true);
 
   return {
     shown,

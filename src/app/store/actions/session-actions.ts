@@ -158,12 +158,15 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     ...withoutLastRun(get(), moved.info),
     ...(moved.frame.loop && withLoopShown(get())),
   });
+  const noteSideEffects = ({ sideEffects }: Moved): Partial<UiState> => ({
+    notices: withNotice(get(), 'act', sideEffects ? { tone: 'info', text: sideEffects } : null),
+  });
   const changeFault = (question: (cursor: number) => Promise<Moved | Problem>): Promise<boolean> =>
     controller.jump(
       'faults',
       () => question(selectCursor(get())),
-      ({ sideEffects }) => ({
-        notices: withNotice(get(), 'act', sideEffects ? { tone: 'info', text: sideEffects } : null),
+      (moved) => ({
+        ...noteSideEffects(moved),
         ...withFaultsShown(get()),
         // The ids of messages and events may mean others now.
         selection: get().selection?.kind === 'replica' ? get().selection : null,
@@ -201,10 +204,12 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     followCorruption: () => {
       applyChosenSide(store);
       putToolAway();
-      return controller.jump('faults', () => engine.followCorruption(selectCursor(get())));
+      return controller.jump('faults', () => engine.followCorruption(selectCursor(get())), noteSideEffects);
     },
-    choose: (answer) => controller.jump('faults', () => engine.choose(selectCursor(get()), answer)),
-    stopLying: (liar) => controller.jump('faults', () => engine.stopLying(selectCursor(get()), liar)),
+    choose: (answer) =>
+      controller.jump('faults', () => engine.choose(selectCursor(get()), answer), noteSideEffects),
+    stopLying: (liar) =>
+      controller.jump('faults', () => engine.stopLying(selectCursor(get()), liar), noteSideEffects),
     addLiar: (liar, added) => changeFault((cursor) => engine.addLiar(cursor, liar, added)),
     undo: () => again('Undone', 'undo'),
     redo: () => again('Done again', 'redo'),

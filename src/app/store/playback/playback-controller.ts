@@ -332,7 +332,11 @@ export class PlaybackController {
   /** The cursor from which playing goes on. Null if the stream has ended, with the reason in a notice. */
   private async streamPayment(cursor: number): Promise<number | null> {
     const streamed = await this.dependencies.engine.streamPayment(cursor);
-    if ('cursor' in streamed) return streamed.cursor;
+    if ('cursor' in streamed) {
+      // Unlike a notice of an act, this one outlasts the next delivery.
+      if (streamed.sideEffects) this.calls.notify('page', { tone: 'info', text: streamed.sideEffects });
+      return streamed.cursor;
+    }
     this.store.setState({ keepsPaying: false });
     this.calls.notify('transport', { tone: 'info', text: streamed.problem });
     return null;

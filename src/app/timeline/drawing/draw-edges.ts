@@ -12,6 +12,11 @@ import type { Ink } from './ink.ts';
 
 export type EdgeScene = Pick<Scene, 'axis' | 'view' | 'geometry' | 'lanes'>;
 
+export interface DrawnEdge extends FaultEdge {
+  /** A dragged edge stays under the pointer, while the run around it changes. */
+  readonly position?: number | undefined;
+}
+
 /** The end of a partition that never heals stands this far from the edge of the figure, in CSS px. */
 const END_MARGIN = 14;
 /** More single messages than this keep only their crosses. */
@@ -27,9 +32,11 @@ const KINDS = {
 } as const;
 
 /** An edge lies on the lane of its first replica. */
-export function placeEdge(scene: EdgeScene, { at, replicas }: FaultEdge): Record<'along' | 'across', number> {
+export function placeEdge(scene: EdgeScene, edge: DrawnEdge): Record<'along' | 'across', number> {
+  const { at, replicas, position } = edge;
   const { axis, view, geometry, lanes } = scene;
-  const along = at === null ? geometry.along - END_MARGIN : view.applyX(axis.map?.position(at) ?? 0);
+  const along =
+    at === null ? geometry.along - END_MARGIN : view.applyX(position ?? axis.map?.position(at) ?? 0);
   return { along, across: laneMiddle(geometry, lanes.of(replicas[0] ?? 0)) };
 }
 

@@ -7,6 +7,7 @@ import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { goToTime } from '../../store/playback/go-to-time.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useSize } from '../../widgets/use-size.ts';
+import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import { type Content, simplificationNote } from '../drawing/content.ts';
 import { createDiagramLayer, type DiagramLayer } from '../drawing/diagram-layer.ts';
 import { showTip, Walker } from '../pointing.tsx';
@@ -76,8 +77,7 @@ export function WholeFigure({ info, preview, children }: FigureProps): ReactNode
     const from = pressed.current;
     const to = pointOf(event);
     const current = layer.current?.current()?.scene;
-    pressed.current = null;
-    setSpan(null);
+    abandon();
     if (from === null || current === undefined) return;
     const hit = layer.current?.hit(to.along, to.across);
     if (tool === null) void goToTime(store, current.axis.target(current.view.invertX(to.along)).target);
@@ -85,6 +85,12 @@ export function WholeFigure({ info, preview, children }: FigureProps): ReactNode
       act(aimAtLane(tool, current, preview.shown, tool === 'partition' ? from : to, to));
     else if (hit?.kind === 'row') act(aimAtArrow(tool, current, preview.shown, hit.ref.row));
   };
+  const abandon = (): void => {
+    pressed.current = null;
+    setSpan(null);
+  };
+  // A second finger zooms, wherever it lands.
+  useWindowEvent('pointerdown', ({ isPrimary }) => isPrimary || abandon(), true);
   const onEnter = (current: Scene, row: number): void => {
     if (tool === null) void goToTime(store, current.arrows.columns.sentAt.at(row) ?? 0);
     else act(aimAtArrow(tool, current, preview.shown, row));
@@ -104,10 +110,11 @@ export function WholeFigure({ info, preview, children }: FigureProps): ReactNode
             ref={box}
             onPointerDown={(event) => {
               event.currentTarget.setPointerCapture(event.pointerId);
-              pressed.current = event.button === 0 ? pointOf(event) : null;
+              pressed.current = event.isPrimary && event.button === 0 ? pointOf(event) : null;
             }}
             onPointerMove={onPointerMove}
             onPointerUp={onPointerUp}
+            onPointerCancel={abandon}
             onPointerLeave={() => layer.current && showTip(tip.current, layer.current, null)}
           >
             <canvas ref={canvas} data-zoom={zoom} />

@@ -1,17 +1,18 @@
 /** The controls over the crashes, recoveries and edges of partitions. The canvas draws their icons. */
-import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react';
+import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { endpointNames } from '../../../core/text/names.ts';
 import type { FaultEdge } from '../../../session/frames/gesture.ts';
 import { useNamed } from '../../widgets/names.ts';
-import { type EdgeScene, placeEdge } from '../drawing/draw-edges.ts';
-import { type RunLayout, snapToTime, stepFrom } from './layout.ts';
+import { useWindowEvent } from '../../widgets/use-window-event.ts';
+import { type DrawnEdge, type EdgeScene, placeEdge } from '../drawing/draw-edges.ts';
+import type { DragScale } from './layout.ts';
 import type { Preview } from './use-preview.ts';
 
 interface HandleProps {
   readonly edge: FaultEdge;
   /** The same edge where the hand holds it. */
-  readonly shown: FaultEdge;
+  readonly shown: DrawnEdge;
   readonly scene: EdgeScene;
   readonly zoom: number;
   readonly preview: Preview;
@@ -22,12 +23,16 @@ interface HandleProps {
 /** A press that moves less than this leaves the edge where it is, in CSS px. */
 const STILL = 4;
 
+const MAX_WAITING_STEPS = 20;
+
 const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
 export function Handle({ edge, shown, scene, zoom, preview, positionOf }: HandleProps): ReactNode {
   const named = useNamed();
   /** The gesture in progress. Its steps wait for the axis, and so keep their order. */
-  const gesture = useRef<{ axis: Promise<RunLayout>; at: number; x: number; y: number } | null>(null);
+  const gesture = useRef<{ axis: Promise<DragScale>; at: number; x: number; y: number } | null>(null);
+  /** The keys that were pressed while the last step was being replayed. */
+  const steps = useRef<(1 | -1)[]>([]);
   const begin = (x: number, y: number): void => {
     const at = edge.at ?? preview.rest.map.timeAt(preview.rest.axis.length);
     if (preview.isReady) gesture.current = { axis: preview.grab(edge), at, x, y };
@@ -39,8 +44,10 @@ export function Handle({ edge, shown, scene, zoom, preview, positionOf }: Handle
   const onPointerDown = (event: PointerEvent): void => {
     event.stopPropagation();
     event.currentTarget.setPointerCapture(event.pointerId);
-    if (event.button === 0) begin(event.clientX, event.clientY);
+    if (event.isPrimary && event.button === 0) begin(event.clientX, event.clientY);
   };
+  // A second finger zooms, wherever it lands.
+  useWindowEvent('pointerdown', ({ isPrimary }) => isPrimary || end(preview.cancel), true);
   const onPointerMove = (event: PointerEvent): void => {
     event.stopPropagation();
     const held = gesture.current;
@@ -48,7 +55,7 @@ export function Handle({ edge, shown, scene, zoom, preview, positionOf }: Handle
     if (Math.hypot(event.clientX - held.x, event.clientY - held.y) < STILL) return;
     held.x = Number.POSITIVE_INFINITY;
     const position = positionOf(event);
-    void held.axis.then((axis) => preview.moveTo(snapToTime(axis, position)));
+    void held.axis.then((axis) => preview.moveTo(axis.timeAt(position), position));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
@@ -60,14 +67,25 @@ export function Handle({ edge, shown, scene, zoom, preview, positionOf }: Handle
       end(preview.cancel);
       return;
     }
+    if (steps.current.length < MAX_WAITING_STEPS) steps.current.push(by);
+    takeSteps();
+  };
+  const takeSteps = (): void => {
     if (gesture.current === null) begin(0, 0);
     const held = gesture.current;
-    void held?.axis.then((axis) => {
-      const next = stepFrom(axis, held.at, by);
-      if (next >= edge.min && next <= (edge.max ?? next)) held.at = next;
-      preview.moveTo(next);
-    });
+    if (held === null) return;
+    for (const by of steps.current.splice(0))
+      void held.axis.then((axis) => {
+        const next = axis.stepFrom(held.at, by);
+        if (next >= edge.min && next <= (edge.max ?? next)) held.at = next;
+        preview.moveTo(next);
+      });
   };
+  useEffect(() => {
+    if (!preview.isReady || steps.current.length === 0) return;
+    takeSteps();
+    end(preview.release);
+  });
   const { along, across } = placeEdge(scene, shown);
   const { turned } = scene.geometry;
   if (along > scene.geometry.along && preview.drag?.edge !== edge) return null;

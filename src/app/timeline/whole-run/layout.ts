@@ -49,3 +49,25 @@ export function stepFrom(layout: RunLayout, time: TimeUs, by: 1 | -1): TimeUs {
   const candidates = isAtInstant || layout.map.isFolded(time) ? steps : steps.slice(1);
   return candidates.find((next) => by * (next - time) > 0) ?? time;
 }
+
+/** The times for the places to which an edge is dragged. */
+export interface DragScale {
+  timeAt(position: number): TimeUs;
+  stepFrom(time: TimeUs, by: 1 | -1): TimeUs;
+}
+
+/**
+ * Before the edge's old place, the run stays as it is drawn. Beyond it comes the run without the edge, whose
+ * axis may fold the wait at that place differently, so the two axes are joined there.
+ * @param at null for an end that never comes
+ */
+export function createDragScale(drawn: RunLayout, without: RunLayout, at: TimeUs | null): DragScale {
+  const joint = at === null ? Number.POSITIVE_INFINITY : drawn.map.position(at);
+  return {
+    timeAt: (position) =>
+      at === null || position <= joint
+        ? snapToTime(drawn, position)
+        : Math.max(at, snapToTime(without, without.map.position(at) + position - joint)),
+    stepFrom: (time, by) => stepFrom(at === null || time + by < at ? drawn : without, time, by),
+  };
+}

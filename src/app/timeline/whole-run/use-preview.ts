@@ -8,13 +8,15 @@ import { useAsk } from '../../store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { selectOutcomeKey } from '../../store/playback/run-end.ts';
 import { selectCursor } from '../../store/state/state.ts';
-import { layOutRun, type RunLayout } from './layout.ts';
+import { createDragScale, type DragScale, layOutRun, type RunLayout } from './layout.ts';
 
 /** An edge that the user holds. */
 export interface Drag {
   readonly edge: FaultEdge;
   /** Where it is now. */
   readonly at: TimeUs | null;
+  /** The pointer's position on the axis. Absent while keys move the edge. */
+  readonly position?: number | undefined;
   /** The run that it belongs to. It ends when another one has arrived. */
   readonly of: WholeRun;
 }
@@ -30,9 +32,8 @@ export interface Preview {
   /** False from the start of a drag until the picture of its result has come. A gesture must wait so long. */
   readonly isReady: boolean;
   readonly drag: Drag | null;
-  /** Takes hold of an edge. Resolves to the run without it, on whose axis the hand is read. */
-  grab(edge: FaultEdge): Promise<RunLayout>;
-  moveTo(at: TimeUs): void;
+  grab(edge: FaultEdge): Promise<DragScale>;
+  moveTo(at: TimeUs, position?: number): void;
   /** Applies the drag as one action. */
   release(): void;
   cancel(): void;
@@ -65,7 +66,7 @@ export function usePreview(info: RunInfo): Preview | null {
   const asked = useRef<Drag | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each answer makes room for the next request.
   useEffect(() => {
-    if (!isMoved || isAsking.current || loading || asked.current === drag) return;
+    if (!isMoved || isAsking.current || loading || isSamePlace(asked.current, drag)) return;
     isAsking.current = true;
     asked.current = drag;
     void play(drag)
@@ -87,13 +88,15 @@ export function usePreview(info: RunInfo): Preview | null {
     drag,
     async grab(edge) {
       setResult(null);
+      asked.current = null;
       hold({ edge, at: edge.at, of: whole });
-      return (edge.at === null ? null : await play({ edge, at: null })) ?? rest;
+      const without = edge.at === null ? null : await play({ edge, at: null });
+      return createDragScale(rest, without ?? rest, edge.at);
     },
-    moveTo(at) {
+    moveTo(at, position) {
       const now = latest.current;
       const isAllowed = now !== null && at >= now.edge.min && at <= (now.edge.max ?? at);
-      if (isAllowed && at !== now.at) hold({ ...now, at });
+      if (isAllowed) hold({ ...now, at, position });
     },
     release() {
       const last = latest.current;
@@ -107,6 +110,10 @@ export function usePreview(info: RunInfo): Preview | null {
     },
     cancel: () => hold(null),
   };
+}
+
+function isSamePlace(one: Drag | null, other: Drag): boolean {
+  return one?.edge === other.edge && one.at === other.at;
 }
 
 function toGesture({ id, index }: FaultEdge, at: TimeUs | null): Gesture {

@@ -2,12 +2,11 @@
 import { type RefObject, useEffect, useRef } from 'react';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
-import type { FaultEdge } from '../../../session/frames/gesture.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { Size } from '../../widgets/use-size.ts';
 import type { SceneInput } from '../drawing/diagram-layer.ts';
-import type { EdgeScene } from '../drawing/draw-edges.ts';
+import type { DrawnEdge, EdgeScene } from '../drawing/draw-edges.ts';
 import { ArrowStore } from '../scene/arrow-store.ts';
 import { computeEras } from '../scene/eras.ts';
 import { createLanes, figureGeometry, fitNames, nameLanes } from '../scene/lanes.ts';
@@ -29,7 +28,7 @@ interface WholeScene {
   readonly scene: EdgeScene | null;
   readonly zoom: number;
   /** The edges where they are drawn. */
-  readonly edges: readonly FaultEdge[];
+  readonly edges: readonly DrawnEdge[];
   /** The time up to which a run is drawn that does not fit. Null if it fits. */
   readonly cutAt: TimeUs | null;
 }
@@ -41,7 +40,9 @@ export function useWholeScene(info: RunInfo, preview: Preview, size: Size | null
   const input = useRef<SceneInput | null>(null);
   useEffect(() => loop.invalidate());
   const { whole, rest, shown, drag } = preview;
-  const edges = whole.edges.map((edge) => (edge === drag?.edge ? { ...edge, at: drag.at } : edge));
+  const edges = whole.edges.map((edge) =>
+    edge === drag?.edge ? { ...edge, at: drag.at, position: drag.position } : edge,
+  );
   if (size === null) return { input, scene: null, zoom: 1, edges, cutAt: null };
 
   const { picture, data, axis } = shown;

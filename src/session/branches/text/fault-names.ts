@@ -1,7 +1,7 @@
 /** Names a fault so that the name can follow "with" and "without". */
 import { parseEnvelopeId } from '../../../core/kernel/trace.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
-import { endpointName, endpointNames, formatCount } from '../../../core/text/names.ts';
+import { endpointName, endpointNames, formatCount, plural } from '../../../core/text/names.ts';
 
 const OF_REPLICAS: Readonly<Record<string, string>> = {
   crash: 'crash',
@@ -72,4 +72,37 @@ export function leftOutWords(actions: readonly string[]): string | null {
     ? `One other action is not possible without this fault, so it is left out: ${first}.`
     : `${actions.length} other actions are not possible without this fault, so they are left out. ` +
         `The first is that ${first}.`;
+}
+
+interface SideEffects {
+  /** The later actions that have lost their message, in words. */
+  readonly unmatched: readonly string[];
+  /** The later actions that the simulator now refuses, in words. */
+  readonly refused: readonly string[];
+  /** The names of later faults that now continue an earlier one. */
+  readonly merged?: readonly string[];
+  readonly lostNotes?: number;
+}
+
+/** The notice after a change of the script. Empty if all other actions are still possible. */
+export function sideEffectWords({ unmatched, refused, merged = [], lostNotes = 0 }: SideEffects): string {
+  const describe = (words: readonly string[], one: string, many: string): string[] => {
+    if (words.length === 0) return [];
+    if (words.length === 1) return [`One later action ${one}: ${words[0]}.`];
+    return [`${formatCount(words.length, 'later action')} ${many}. The first is that ${words[0]}.`];
+  };
+  const sentences = [
+    ...describe(
+      unmatched,
+      'no longer finds its message, so it is removed',
+      'no longer find their messages, so they are removed',
+    ),
+    ...describe(refused, 'now has no effect', 'now have no effect'),
+    ...merged.map((name) => `The new fault now includes ${name}, which was planned for later.`),
+    ...(lostNotes === 0
+      ? []
+      : [`${formatCount(lostNotes, 'later note is', 'later notes are')} removed too.`]),
+  ];
+  const count = unmatched.length + refused.length + merged.length + lostNotes;
+  return count === 0 ? '' : `${sentences.join(' ')} Undo brings ${plural(count, 'it', 'them')} back.`;
 }

@@ -14,7 +14,7 @@ import type { PageRun } from '../../run/page-run.ts';
 import { commandCursor } from '../carried.ts';
 import { eventEndpoint } from '../compare.ts';
 import { commandsInFlight } from '../drops-in-flight.ts';
-import { type Intervention, type Place, placeCommand } from '../intervention.ts';
+import { type Intervention, isBefore, type Place, placeCommand } from '../intervention.ts';
 
 /** Commands that were given at the same place. */
 export type Action = readonly [SingleCommand, ...SingleCommand[]];
@@ -23,6 +23,13 @@ export interface RepeatedAction {
   readonly commands: readonly ScenarioCommand[];
   /** The messages that it names and that the other run does not have in flight. */
   readonly missing: readonly string[];
+}
+
+/** Two faults at the same place are repeated one after the other, so that each keeps its own messages. */
+export function continuesAction(action: Action, command: SingleCommand): boolean {
+  const [first] = action;
+  const maySend = action.some((part) => part.do === 'say' || part.do === 'duplicate');
+  return !isBefore(first, command) && (command.joins === true || command.do === first.do || maySend);
 }
 
 /** False if the action means the same in every run. */

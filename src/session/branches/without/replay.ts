@@ -4,6 +4,7 @@
  */
 import { affects } from '../../../core/kernel/commands/traits.ts';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
 import type { CommandEvent } from '../../../core/kernel/trace.ts';
 import { type Scenario, type ScenarioCommand, toMicroseconds } from '../../../core/scenario/types.ts';
 import { limits } from '../../limits.ts';
@@ -11,6 +12,7 @@ import type { OpenSession } from '../../open/open-session.ts';
 import { cursorAt } from '../../playback/moves.ts';
 import { commandWords } from '../../run/command-words.ts';
 import type { PageRun } from '../../run/page-run.ts';
+import type { PageSession } from '../../run/page-session.ts';
 import { isSameRun } from '../../run/session-data.ts';
 import { type Intervention, type Place, placeCommand } from '../intervention.ts';
 import {
@@ -58,35 +60,52 @@ export async function replay(
   steps: readonly Step[],
   changedAt: TimeUs,
 ): Promise<Replay> {
-  const { run: open } = session;
   // The scenario's commands are among the steps. An unchanged scenario lets both runs share their past.
   const bare = scenario.commands.length === 0 ? scenario : { ...scenario, commands: [] };
-  const base = { ...open.session, scenario: bare, fromCatalogue: false, notes: [] };
-  const commands: (readonly ScenarioCommand[])[] = steps.flatMap((step) =>
+  const past = steps.flatMap((step) =>
     'place' in step || toMicroseconds(step[0].atMs) >= changedAt ? [] : [step],
   );
+  const base = {
+    ...session.run.session,
+    scenario: bare,
+    fromCatalogue: false,
+    notes: [],
+    interventions: past.flat(),
+  };
+  const repeated = await repeatSteps(session, base, steps.slice(past.length), changedAt);
+  return { ...repeated, commands: [...past, ...repeated.commands] };
+}
+
+/** Adds the steps to a session that does not differ from the open run before `changedAt`. */
+export async function repeatSteps(
+  session: Pick<OpenSession, 'run' | 'begin'>,
+  base: PageSession,
+  steps: readonly Step[],
+  changedAt: TimeUs,
+): Promise<Replay> {
+  const { run: open } = session;
+  const commands: (readonly ScenarioCommand[])[] = [];
   const begin = (from: PageRun, at: TimeUs): Promise<PageRun> => {
     const shared = isSameRun(from.session, base) ? { run: from, cursor: cursorAt(from, at - 1) } : null;
-    return session.begin({ ...base, interventions: commands.flat() }, shared);
+    return session.begin({ ...base, interventions: [...base.interventions, ...commands.flat()] }, shared);
   };
-  const unmatched: CommandEvent[] = [];
+  const unmatched: string[] = [];
   let run = await begin(open, changedAt);
-  for (const step of steps.slice(commands.length)) {
+  let lastAt = open.recording.log.commands.slice().at(-1)?.at ?? 0;
+  for (const step of steps) {
     const at = toMicroseconds(placeOf(step).atMs);
     const repeated = await takeStep(step, open, run);
-    unmatched.push(...commandsAt(open, at).filter((event) => namesOneOf(event, repeated.missing)));
+    unmatched.push(...repeated.missing.map((message) => describeMissing(open, at, message)));
     commands.push(repeated.commands);
+    lastAt = Math.max(lastAt, at);
     // A tool places its commands at the last instant before the step.
     run = await begin(run, Math.min(at, toMicroseconds(repeated.commands[0]?.atMs ?? at)));
   }
-  await reach(run, open.recording.log.commands.slice().at(-1)?.at ?? 0, open);
+  // A planned action may lie beyond all that the user has seen.
+  await reach(open, lastAt, run);
+  await reach(run, lastAt, open);
   const refused = run.recording.log.commands.slice().filter((event) => isNewlyRefused(event, open));
-  return {
-    run,
-    commands,
-    unmatched: unmatched.map((event) => commandWords(open, event)),
-    refused: refused.map((event) => commandWords(run, event)),
-  };
+  return { run, commands, unmatched, refused: refused.map((event) => commandWords(run, event)) };
 }
 
 async function takeStep(step: Step, open: PageRun, run: PageRun): Promise<RepeatedAction> {
@@ -121,8 +140,12 @@ function commandsAt(run: PageRun, at: TimeUs): readonly CommandEvent[] {
   return run.recording.log.commands.slice().filter((event) => event.at === at);
 }
 
-function namesOneOf({ command }: CommandEvent, messages: readonly string[]): boolean {
-  return affects(command, 'message') && messages.includes(command.message);
+/** The open run may be too long to reach the command. */
+function describeMissing(open: PageRun, at: TimeUs, message: string): string {
+  const event = commandsAt(open, at).find(
+    ({ command }) => affects(command, 'message') && command.message === message,
+  );
+  return event ? commandWords(open, event) : `a message is changed at ${inMs(at)}`;
 }
 
 function isNewlyRefused({ at, command, refused }: CommandEvent, open: PageRun): boolean {

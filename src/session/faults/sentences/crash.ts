@@ -1,10 +1,10 @@
-/** "R0 crashes after sending PRE-PREPARE to R1 and R2, and restarts at 900 ms without its disk". */
+/** "R0 crashes at 20 ms, after sending PRE-PREPARE to R1, and restarts at 900 ms without its disk". */
 import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { envelopeId, parseEnvelopeId } from '../../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { plural } from '../../../core/text/names.ts';
-import { isBefore, type Place } from '../../branches/intervention.ts';
+import type { Place } from '../../branches/intervention.ts';
 import type { NewAction } from '../../branches/without/replay.ts';
 import type { Flight, Frame } from '../../frames/frame.ts';
 import { sortEnds } from './message-fault.ts';
@@ -17,6 +17,7 @@ import {
   type FaultContext,
   hasBegun,
   listToggles,
+  nameMoment,
   nameSet,
   nameTime,
   type Option,
@@ -86,11 +87,12 @@ function replaceWith(crash: Crash, isShown = false): Replacement {
     const lost = sent.filter(({ to, sentAt }) => sentAt === crash.sentAt && missed.includes(to));
     return [...crashes, ...lost.map(({ id }) => ({ do: 'drop', message: id }))];
   };
-  const later = crash.restarts.filter((restart) => !isBefore(restart.place, place));
-  const restarts = [...groupBy(later, (restart) => JSON.stringify(restart.place)).values()].map((same) => ({
-    place: same[0].place,
-    plan: () => same.map(({ replica }) => ({ do: 'recover', replica })),
-  }));
+  const restarts = [...groupBy(crash.restarts, (restart) => JSON.stringify(restart.place)).values()].map(
+    (same) => ({
+      place: same[0].place,
+      plan: () => same.map(({ replica }) => ({ do: 'recover', replica })),
+    }),
+  );
   const links = replicas.flatMap((from) => missed.map((to) => [from, to] as const));
   return { actions: [{ place, plan, isShown }, ...restarts], affected: { messages: [], links, replicas } };
 }
@@ -149,20 +151,18 @@ function replicasChoice(crash: Crash, { frame }: FaultContext): Choice {
 
 function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultContext): Choice {
   const { place, replicas } = crash;
-  const time = place.atMs === 0 ? 'at the start' : `at ${nameTime(place)}`;
-  const text = sent[0] === undefined ? time : `after sending ${sent[0].summary.type}`;
+  const describe = (moment: Place, type: string | undefined): string =>
+    type === undefined ? nameMoment(moment) : `at ${nameTime(moment)}, after sending ${type}`;
+  const text = describe(place, sent[0]?.summary.type);
   const offer = (label: string, moved: Place): Option =>
-    createOption(label, false, replaceWith({ ...crash, place: moved, missed: [] }, true));
+    createOption(label, false, replaceWith(moveCrash(crash, moved), true));
   const listOptions = async (): Promise<readonly Option[]> => {
     const sendings = await listSendings(await context.runWithout(), replicas, toMicroseconds(place.atMs));
     const others = sendings
       .filter(({ at }) => sent.length === 0 || at !== sent[0]?.sentAt)
       .map(({ at, type }) => {
-        const moment =
-          replicas.length > 1
-            ? `at ${nameTime({ atMs: at / 1000 })}`
-            : `after sending ${type}, at ${nameTime({ atMs: at / 1000 })}`;
-        return { at, option: offer(moment, endOfInstant(at / 1000)) };
+        const moment = endOfInstant(at / 1000);
+        return { at, option: offer(describe(moment, replicas.length > 1 ? undefined : type), moment) };
       });
     const own = { at: toMicroseconds(place.atMs), option: createOption(text, true, replaceWith(crash)) };
     const inOrder = [own, ...others.filter(({ option }) => option.label !== text)].sort(
@@ -170,11 +170,24 @@ function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultConte
     );
     return [
       ...(text === 'at the start' ? [] : [offer('at the start', { atMs: 0 })]),
-      ...inOrder.map(({ option }) => option),
+      ...inOrder.flatMap(({ option }) =>
+        option.label === 'at the start' && !option.isSelected ? [] : option,
+      ),
       ...([0, place.atMs].includes(context.now.atMs) ? [] : [offer('now', context.now)]),
     ];
   };
   return { name: 'When', text, listOptions };
+}
+
+/** A restart that the crash would overtake moves along, so that the replica is down for as long as before. */
+function moveCrash(crash: Crash, place: Place): Crash {
+  const by = toMicroseconds(place.atMs) - toMicroseconds(crash.place.atMs);
+  const restarts = crash.restarts.map((restart) =>
+    restart.place.atMs > place.atMs
+      ? restart
+      : { ...restart, place: endOfInstant((toMicroseconds(restart.place.atMs) + by) / 1000) },
+  );
+  return { ...crash, place, restarts, missed: [] };
 }
 
 /** Who has received the same message already, so that the crash comes too late for them. */

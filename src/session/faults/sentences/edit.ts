@@ -6,12 +6,12 @@ import { affects } from '../../../core/kernel/commands/traits.ts';
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import { type Scenario, type ScenarioCommand, toMicroseconds } from '../../../core/scenario/types.ts';
-import { formatCount } from '../../../core/text/names.ts';
 import { commandCursor } from '../../branches/carried.ts';
 import { forkRun } from '../../branches/fork.ts';
 import { isBefore, type Place, placeCommand } from '../../branches/intervention.ts';
+import { sideEffectWords } from '../../branches/text/fault-names.ts';
 import { type RunFault, withoutFellow } from '../../branches/without/faults.ts';
-import { type Action, findSamePlace } from '../../branches/without/repeat-action.ts';
+import { continuesAction, findSamePlace } from '../../branches/without/repeat-action.ts';
 import {
   type NewAction,
   placeOf,
@@ -22,7 +22,7 @@ import {
 } from '../../branches/without/replay.ts';
 import { findFaults, readScript, type ScriptFault } from '../../branches/without/script-faults.ts';
 import { movedTo } from '../../local-view/shown.ts';
-import type { Moved, Problem } from '../../open/call.ts';
+import { type Moved, type Problem, withSideEffects } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
 import { cursorAt, moveFrom } from '../../playback/moves.ts';
 import type { PageRun } from '../../run/page-run.ts';
@@ -72,7 +72,7 @@ export async function changeFault(
   branches.act(next, { session: open.session, cursor, act }, false);
   branches.current.seen = 0;
   const moved = movedTo(session, (await moveFrom(next, 0, { kind: 'event', target })).cursor);
-  return sideEffects === '' ? moved : { ...moved, sideEffects };
+  return withSideEffects(moved, sideEffects);
 }
 
 /** Works the change out on copies, so the open run stays as it is. */
@@ -98,11 +98,12 @@ export async function planChange(
   const common =
     fault?.at === null ? 0 : findLastCommonCursor(original.run, change.script, readScript(changed));
   const withNotes = forkedAt({ ...changed, notes: session.run.session.notes }, common);
+  const lostNotes = session.run.session.notes.length - withNotes.notes.length;
   return {
     changed: withNotes,
     run: replayed.run,
     cursor: await findPlayhead(original.run, replayed, now, steps, actions),
-    sideEffects: describeSideEffects(replayed, session.run.session.notes.length - withNotes.notes.length),
+    sideEffects: sideEffectWords({ ...replayed, lostNotes }),
   };
 }
 
@@ -151,13 +152,6 @@ function listSteps(open: PageRun, { script, fault, actions }: Change): readonly 
   }
   if (fault === null) steps.push(...actions.map((step) => ({ step, isOwn: true })));
   return steps.sort((a, b) => comparePlaces(placeOf(a.step), placeOf(b.step)));
-}
-
-/** Two faults at the same place are repeated one after the other, so that each keeps its own messages. */
-function continuesAction(action: Action, command: SingleCommand): boolean {
-  const [first] = action;
-  const maySend = action.some((part) => part.do === 'say' || part.do === 'duplicate');
-  return !isBefore(first, command) && (command.joins === true || command.do === first.do || maySend);
 }
 
 function comparePlaces(a: Place, b: Place): number {
@@ -230,24 +224,4 @@ async function findPlayhead(
   const isHere = actions.some((action) => action === steps[last]?.step && !isBefore(action.place, place));
   if (!isHere || first?.after === undefined) return findSamePlace(place, open, run);
   return cursorAt(run, at - 1) + first.after + 1 + parts.length;
-}
-
-/** Empty if all other actions are still possible. */
-function describeSideEffects({ unmatched, refused }: Replay, lostNotes: number): string {
-  const describe = (words: readonly string[], one: string, many: string): string[] => {
-    if (words.length === 0) return [];
-    if (words.length === 1) return [`One later action ${one}: ${words[0]}.`];
-    return [`${formatCount(words.length, 'later action')} ${many}. The first is that ${words[0]}.`];
-  };
-  return [
-    ...describe(
-      unmatched,
-      'no longer finds its message, so it is removed',
-      'no longer find their messages, so they are removed',
-    ),
-    ...describe(refused, 'now has no effect', 'now have no effect'),
-    ...(lostNotes === 0
-      ? []
-      : [`${formatCount(lostNotes, 'later note is', 'later notes are')} removed too.`]),
-  ].join(' ');
 }

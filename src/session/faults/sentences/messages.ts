@@ -1,4 +1,4 @@
-/** "Lose COMMIT from R0 to R1 once", and "Delay everything from R0 to anybody from now on, by 60 ms". */
+/** "Lose COMMIT from R0 to R1 once, at 60 ms", and "Delay everything from R0 to anybody from 20 ms on". */
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { listMessageStyles } from '../../../core/kernel/present.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
@@ -26,7 +26,9 @@ import {
   type FaultContext,
   hasBegun,
   listToggles,
+  nameMoment,
   nameSet,
+  nameStart,
   nameTime,
   type Option,
   type Replacement,
@@ -147,24 +149,17 @@ function spanChoice(fault: MessageFault, context: FaultContext): Choice {
     return [
       ...offer('once', isOnce, once, context),
       ...inViews,
-      ...offer('from now on', !isOnce && view === null && end === null, { ...rule, view: null }, context),
+      ...offer(nameStart(place), !isOnce && view === null && end === null, { ...rule, view: null }, context),
       ...(isOnce ? [] : offerEnd('until now', fault, context)),
     ];
   };
-  return { name: 'How long', text: describeSpan(fault, viewWord, context), listOptions };
+  return { name: 'How long', text: describeSpan(fault, viewWord), listOptions };
 }
 
-function describeSpan(
-  { isOnce, view, place, end }: MessageFault,
-  viewWord: string,
-  context: FaultContext,
-): string {
-  const start = nameTime(place);
-  if (isOnce) return context.isPrepared ? `once, at ${start}` : 'once';
+function describeSpan({ isOnce, view, place, end }: MessageFault, viewWord: string): string {
+  if (isOnce) return `once, ${nameMoment(place)}`;
   const inView = view === null ? '' : `in ${viewWord || 'view'} ${view} `;
-  if (end !== null) return `${inView}from ${start} to ${nameTime(end.place)}`;
-  if (context.isPrepared) return `${inView}from ${start} on`;
-  return inView.trim() || 'from now on';
+  return inView + (end === null ? nameStart(place) : `from ${nameTime(place)} to ${nameTime(end.place)}`);
 }
 
 /** The view of the fault's moment comes first. Empty if its messages belong to no view. */

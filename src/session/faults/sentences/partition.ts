@@ -15,6 +15,7 @@ import {
   findEnd,
   hasBegun,
   listToggles,
+  nameMoment,
   nameSet,
   nameTime,
   type Replacement,
@@ -46,7 +47,6 @@ export function readPartition(context: FaultContext): Sentence | null {
     place: toPlace(first),
     end,
   };
-  const start = context.isPrepared ? ` at ${nameTime(first)} ` : ' ';
   return {
     tool: 'partition',
     affected: planPartition(partition).affected,
@@ -54,7 +54,7 @@ export function readPartition(context: FaultContext): Sentence | null {
     parts: [
       'Cut off ',
       sideChoice(partition),
-      start,
+      ` ${nameMoment(first)} `,
       endChoice(partition, context),
       ', and ',
       fateChoice(partition),

@@ -43,11 +43,8 @@ const READERS: Readonly<Record<string, (context: FaultContext) => Sentence | nul
 /** @param withPrepared the scenario's faults may lie far ahead, so they are read only on demand */
 export async function listSentences(session: OpenSession, withPrepared: boolean): Promise<FaultSentences> {
   const script = readScript(session.run.session);
-  const faults = listFaults(session.run, script);
+  const { own, prepared } = selectOffered(session.run, listFaults(session.run, script));
   const isOwn = createOwnTest(session.run);
-  const isOwnFault = ({ source }: RunFault): boolean => typeof source !== 'string' && isOwn(source.causes[0]);
-  const own = faults.filter(isOwnFault).slice(-limits.faultSentences);
-  const prepared = faults.filter((fault) => !isOwnFault(fault)).slice(0, limits.faultSentences);
   const told = new Set([...own, ...prepared].flatMap(listCommands));
   const untold = script.filter((command) => !told.has(command) && !affects(command, 'client'));
   const toGroup = async (group: readonly RunFault[], rest: readonly SingleCommand[]): Promise<FaultGroup> => {
@@ -59,6 +56,19 @@ export async function listSentences(session: OpenSession, withPrepared: boolean)
   return {
     own: await toGroup(own, untold.filter(isOwn)),
     prepared: await toGroup(withPrepared ? prepared : [], untoldPrepared),
+  };
+}
+
+/** The faults that the list and the diagram offer: the user's last ones, and the scenario's first ones. */
+export function selectOffered(
+  run: PageRun,
+  faults: readonly RunFault[],
+): Record<'own' | 'prepared', readonly RunFault[]> {
+  const isOwn = createOwnTest(run);
+  const isOwnFault = ({ source }: RunFault): boolean => typeof source !== 'string' && isOwn(source.causes[0]);
+  return {
+    own: faults.filter(isOwnFault).slice(-limits.faultSentences),
+    prepared: faults.filter((fault) => !isOwnFault(fault)).slice(0, limits.faultSentences),
   };
 }
 

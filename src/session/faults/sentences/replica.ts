@@ -13,6 +13,8 @@ import {
   endOfInstant,
   type FaultContext,
   NOTHING_AFFECTED,
+  nameMoment,
+  nameStart,
   nameTime,
   type Sentence,
   toPlace,
@@ -28,13 +30,13 @@ export function readLie(context: FaultContext): Sentence | null {
   const latest = own.findLast((command) => command.do === 'behave' && command.as !== 'honest') ?? lie;
   const title = run.assembly.manifest.behaviours[String('as' in latest && latest.as)]?.title;
   const [cure] = fault.cures;
-  const end = cure === undefined ? '' : ` until ${nameTime(cure)}`;
+  const span = cure === undefined ? nameStart(lie) : `from ${nameTime(lie)} to ${nameTime(cure)}`;
   const describe = (): string => {
     if (isPlayed) return ', and you choose what it says';
     if (isScripted(run.assembly, replica)) return ': it sends only the messages that suit its plan';
     return title === undefined ? '' : `: ${titleClause(title)}`;
   };
-  const parts = [liarChoice(replica, isPlayed, context), ` lies${describeStart(context)}${end}${describe()}`];
+  const parts = [liarChoice(replica, isPlayed, context), ` lies ${span}${describe()}`];
   return { tool: 'lie', parts };
 }
 
@@ -76,14 +78,8 @@ export function readCorruption(context: FaultContext): Sentence | null {
   const where = disk ? 'on the disk of ' : 'in the ledger of ';
   return {
     tool: 'corrupt',
-    parts: [`A balance ${where}`, choice, ` is corrupted${describeStart(context)}${end}`],
+    parts: [`A balance ${where}`, choice, ` is corrupted ${nameMoment(first)}${end}`],
   };
-}
-
-/** The user knows when their own fault began. */
-function describeStart({ fault, isPrepared }: FaultContext): string {
-  const [{ atMs }] = fault.causes;
-  return isPrepared && atMs > 0 ? ` after ${nameTime({ atMs })}` : '';
 }
 
 function replicaChoice(

@@ -97,6 +97,16 @@ export function nameTime({ atMs }: Place): string {
   return inMs(toMicroseconds(atMs < 10 ? atMs : Math.round(atMs)));
 }
 
+/** "at the start", "at 20 ms" */
+export function nameMoment(place: Place): string {
+  return place.atMs === 0 ? 'at the start' : `at ${nameTime(place)}`;
+}
+
+/** "from the start", "from 20 ms on" */
+export function nameStart(place: Place): string {
+  return place.atMs === 0 ? 'from the start' : `from ${nameTime(place)} on`;
+}
+
 export function toPlace({ atMs, after }: Place): Place {
   return { atMs, ...(after !== undefined && { after }) };
 }
