@@ -69,7 +69,7 @@ describe('acting', () => {
     }
   }, 60_000);
 
-  it('in the past keeps what came before and leaves the later interventions to the other branch', async () => {
+  it('in the past keeps what came before, and the later interventions too', async () => {
     const { engine, at } = await openScenario('fault-free');
     const places: number[] = [];
     let now = at;
@@ -81,13 +81,19 @@ describe('acting', () => {
     const [, second = 0] = places;
     const before = await engine.feed(0, second);
     const changed = good(await engine.intervene(second, { do: 'crash', replica: 3 }));
-    expect(changed.info.interventions.map(({ text }) => text)).toEqual([
+    expect(changed.info.interventions.map(({ text }) => text).slice(0, 3)).toEqual([
       'R0 crashes',
       now.info.interventions[1]?.text,
       'R3 crashes',
     ]);
     const { session } = changed.info.session as { session: { commands: readonly { do: string }[] } };
-    expect(session.commands.map(({ do: verb }) => verb)).toEqual(['crash', 'corrupt', 'crash']);
+    expect(session.commands.map(({ do: verb }) => verb)).toEqual([
+      'crash',
+      'corrupt',
+      'crash',
+      'partition',
+      'submit',
+    ]);
     expect(await engine.feed(0, second)).toEqual(before);
     await expectReproducible(engine, changed);
   });

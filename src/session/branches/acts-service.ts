@@ -24,7 +24,7 @@ import { commandsInFlight } from './drops-in-flight.ts';
 import { forkRun } from './fork.ts';
 import { cursorAfterAct, type Intervention, isBefore, placeCommand } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
-import { keepLaterActs, losesFuture } from './later-acts.ts';
+import { keepLaterActs } from './later-acts.ts';
 
 export const actsService = (session: OpenSession) => ({
   /**
@@ -65,8 +65,8 @@ async function intervene(
   const { command: intervention, remark } = completePayment(run, cursor, asked);
   const command = placeCommand(run.recording, cursor, intervention);
   const kept = interventions.filter((other) => isBefore(other, command));
-  const forks = losesFuture(session, cursor);
-  const isPart = joins && !forks && kept.at(-1)?.atMs === command.atMs;
+  const losesFuture = cursor < branches.current.seen;
+  const isPart = joins && !losesFuture && kept.at(-1)?.atMs === command.atMs;
   const checked = withInterventions(run.session, [...kept, isPart ? { ...command, joins: true } : command]);
   if ('problem' in checked) return checked;
   const acts = checked.interventions;
@@ -90,7 +90,7 @@ async function intervene(
     },
   };
   if (isPart) branches.join(next, visit);
-  else branches.act(next, visit, forks);
+  else branches.act(next, visit, losesFuture);
   const moved = movedTo(session, await (early ? openingCursor(next) : cursorAfterAct(next, cursor)));
   return withSideEffects(moved, `${remark ?? ''} ${whole.sideEffects}`.trim());
 }

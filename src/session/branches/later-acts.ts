@@ -2,9 +2,8 @@
  * An act at the playhead leaves the user's later acts in place. Every such act ends with a call from here.
  */
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
-import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { forkedAt, type PageSession } from '../run/page-session.ts';
+import type { PageSession } from '../run/page-session.ts';
 import type { Problem } from '../run/problem.ts';
 import { isBefore, isPreselection, placeCommand } from './intervention.ts';
 
@@ -33,10 +32,4 @@ export async function keepLaterActs(
   if (later.length === 0) return { session: changed, sideEffects: '' };
   const { repeatLaterActs } = await import('./without/repeat-later.ts');
   return repeatLaterActs(run, cursor, changed, later);
-}
-
-/** True if an act at the cursor replaces events that the user has seen or noted. They stay as a branch. */
-export function losesFuture({ run, branches }: OpenSession, cursor: number): boolean {
-  const losesNotes = forkedAt(run.session, cursor).notes.length < run.session.notes.length;
-  return cursor < branches.current.seen || losesNotes;
 }

@@ -1,6 +1,6 @@
 /** Opens the branches of a session file again, each with its place in the tree and its acts to undo. */
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
-import type { SavedBranch } from '../../core/scenario/types.ts';
+import type { SavedBranch, ScenarioCommand } from '../../core/scenario/types.ts';
 import { limits } from '../limits.ts';
 import { loadSession } from '../loading/load-session.ts';
 import type { KeptBranch, Visit } from '../open/branches.ts';
@@ -82,5 +82,21 @@ async function restoreHistory(
   // The parent has since undone a restart.
   if (!isSameRun(parent.run.session, run.session)) return acts;
   const [first, ...later] = acts.filter((visit) => visit.cursor >= cursor);
-  return first === undefined ? [] : [{ ...first, ...toParent }, ...later];
+  if (first === undefined) return [];
+  return [{ ...first, ...toParent }, ...withoutInherited(later, run.session, parent.run.session)];
+}
+
+/** A branch has taken over the later acts of its parent. They are no steps of its Undo, and outlast it. */
+function withoutInherited(acts: readonly Visit[], own: PageSession, parent: PageSession): readonly Visit[] {
+  // Messages have other numbers in another branch.
+  const identify = (command: ScenarioCommand): string =>
+    [command.atMs, command.do, 'replica' in command && command.replica].join();
+  const ofParent = new Set(parent.interventions.map(identify));
+  return acts.flatMap((visit) => {
+    const before = visit.session.interventions;
+    const [command, ...rest] = own.interventions.slice(before.length);
+    if (command === undefined || ofParent.has(identify(command))) return [];
+    const inherited = rest.filter((other) => other.atMs > command.atMs && ofParent.has(identify(other)));
+    return { ...visit, session: { ...visit.session, interventions: [...before, ...inherited] } };
+  });
 }

@@ -6,7 +6,6 @@ import { isSameStatement } from '../../core/kernel/choice.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { Intervention } from '../branches/intervention.ts';
 import { describeIntervention } from '../branches/intervention-words.ts';
-import { losesFuture } from '../branches/later-acts.ts';
 import { actionKind } from '../frames/action-kind.ts';
 import type { ChoiceAnswer } from '../frames/liar-choice.ts';
 import { movedTo } from '../local-view/shown.ts';
@@ -85,7 +84,7 @@ async function actBefore(
     parts: 1,
     kind: parts[0] && actionKind(parts[0]),
   };
-  branches.act(next.run, { session: run.session, cursor, act }, losesFuture(session, cursor));
+  branches.act(next.run, { session: run.session, cursor, act }, cursor < branches.current.seen);
   // The instant may have fewer commands than before.
   branches.current.seen = next.cursor;
   return withSideEffects(movedTo(session, await preselect(session, next.cursor)), next.sideEffects);

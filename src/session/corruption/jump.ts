@@ -8,7 +8,7 @@ import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { isBusy } from '../../core/sim/clients.ts';
 import { type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
-import { keepLaterActs, losesFuture } from '../branches/later-acts.ts';
+import { keepLaterActs, listLaterActs } from '../branches/later-acts.ts';
 import { freeClients, nextPayment } from '../faults/payments.ts';
 import { toolDelayMs } from '../faults/plan.ts';
 import type { JumpKind } from '../frames/corruption.ts';
@@ -26,6 +26,8 @@ import { readStory, type Story } from './story.ts';
 
 interface Continuation {
   readonly run: PageRun;
+  /** False if the jump is tried without the user's later acts. */
+  readonly keepsLater: boolean;
   /** Names the later acts that no longer apply. */
   readonly sideEffects: string;
 }
@@ -44,18 +46,22 @@ export async function jumpToNextMoment(session: OpenSession, cursor: number): Pr
   if (!jump || story === null) return { problem: 'expected a corruption that has not ended, found none' };
   const commands =
     jump.kind === 'restart' ? planRestart(frame, story) : planRead(run, frame, jump.kind, story.holding);
-  const tried = await runTrial({ run, sideEffects: '' }, cursor, jump.kind, commands);
-  const trial = 'problem' in tried ? tried : await liftDelay(tried, commands);
+  const tryJump = async (keepsLater: boolean): Promise<Trial | Problem> => {
+    const tried = await runTrial({ run, keepsLater, sideEffects: '' }, cursor, jump.kind, commands);
+    return 'problem' in tried ? tried : liftDelay(tried, commands);
+  };
+  // After Back, the same jump finds its commands in place. It needs no new branch, and ends where it did.
+  const alone = await tryJump(false);
+  const needsLater = !('problem' in alone) && !isInPlace(run, alone) && listLaterActs(run, cursor).length > 0;
+  const trial = needsLater ? await tryJump(true) : alone;
   if ('problem' in trial) return trial;
   const end = trial.target ?? trial.run.length;
-  const changed = forkedAt(trial.run.session, cursor);
-  // After Back, the same jump finds its commands in place, and needs no new branch.
-  const isUnchanged = isSameData(run.session.interventions, changed.interventions);
-  if (trial.target === null || !isUnchanged) {
+  if (!isInPlace(run, trial)) {
+    const changed = forkedAt(trial.run.session, cursor);
     const next = await session.begin(changed, { run: trial.run, cursor: end });
     await next.extend(() => next.length >= end);
     const act = { first: jump.label, parts: 1, kind: 'jump' } as const;
-    branches.act(next, { session: run.session, cursor, act }, losesFuture(session, cursor));
+    branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
   } else await run.extend(() => run.length >= end);
   const moved = withSideEffects(movedTo(session, end, alarmAt(session.run, end - 1)), trial.sideEffects);
   if (trial.target !== null) return moved;
@@ -125,19 +131,25 @@ async function liftDelay(trial: Trial, commands: readonly Intervention[]): Promi
 
 /** A copy of the run with these commands at the cursor. */
 async function continueWith(
-  { run, sideEffects }: Continuation,
+  { run, keepsLater, sideEffects }: Continuation,
   cursor: number,
   commands: readonly Intervention[],
 ): Promise<Continuation | Problem> {
   const added = commands.map((command) => placeCommand(run.recording, cursor, command));
   const changed = withInterventions(run.session, [...listActsBefore(run.session, run, cursor), ...added]);
   if ('problem' in changed) return changed;
-  const whole = await keepLaterActs(run, cursor, changed);
+  const whole = await keepLaterActs(run, cursor, changed, keepsLater ? listLaterActs(run, cursor) : []);
   if ('problem' in whole) return whole;
   const common = run.recording.log.index.instantStart(cursor - 1);
   const next = await PageRun.begin(whole.session, null, { run, cursor: common });
   await next.extend(() => next.length >= cursor + added.length);
-  return { run: next, sideEffects: `${sideEffects} ${whole.sideEffects}`.trim() };
+  return { run: next, keepsLater, sideEffects: `${sideEffects} ${whole.sideEffects}`.trim() };
+}
+
+/** True if the open run has the trial's acts already, up to its target. */
+function isInPlace(open: PageRun, { run, target }: Trial): boolean {
+  if (target === null) return false;
+  return isSameData(listActsBefore(open.session, run, target), listActsBefore(run.session, run, target));
 }
 
 /** The acts of a session that take effect before this cursor of a run. */

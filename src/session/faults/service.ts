@@ -9,7 +9,7 @@ import { commandsInFlight } from '../branches/drops-in-flight.ts';
 import { forkRun } from '../branches/fork.ts';
 import { cursorAfterAct, type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
 import { describeIntervention } from '../branches/intervention-words.ts';
-import { keepLaterActs, losesFuture } from '../branches/later-acts.ts';
+import { keepLaterActs } from '../branches/later-acts.ts';
 import type { Fault } from '../frames/fault-tools.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem, withSideEffects } from '../open/call.ts';
@@ -77,7 +77,7 @@ export async function applyFault(
   const next = await forkRun(session, forkedAt(whole.session, cursor), cursor);
   const kind = parts[0] && kindAt(run, cursor, parts[0]);
   const act = { first: describeIntervention(next, kept.length, cursor), parts: parts.length, kind };
-  branches.act(next, { session: run.session, cursor, act }, losesFuture(session, cursor));
+  branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
   const isEarly = changed.interventions.every(isBeforeStart);
   const playhead = await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor));
   const moved = withSideEffects(movedTo(session, playhead), whole.sideEffects);

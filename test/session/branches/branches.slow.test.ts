@@ -99,16 +99,15 @@ describe('branches', () => {
     expect(entered).toContain(1);
   });
 
-  it('keep what would have been replaced although nobody has seen it', async () => {
+  it('are not needed for a planned act that nobody has seen, because it stays', async () => {
     const session = {
       version: 1,
       session: { scenario: 'fault-free', commands: [{ atMs: 300, do: 'crash', replica: 1 }] },
     };
     good(await engine.open({ kind: 'json', value: session }, 'inline', 20));
     const acted = good(await engine.intervene(20, { do: 'crash', replica: 3 }));
-    expect(acted.info.branches).toHaveLength(2);
-    const kept = good(await engine.switchBranch(1, 20));
-    expect(kept.info.session).toMatchObject({ session: { commands: [{ do: 'crash', replica: 1 }] } });
+    expect(acted.info.branches).toHaveLength(1);
+    expect(acted.info.session).toMatchObject({ session: { commands: [{ replica: 3 }, { replica: 1 }] } });
   });
 
   it('show the same simulated time side by side, the same event as long as there is one', async () => {

@@ -47,7 +47,7 @@ describe('lost messages', () => {
     const once = commandsOf(page);
     await choose(page, 0, 'How long', /this view/);
     expect(page.now().frame.rules).toEqual([{ pattern: { type: 'COMMIT', view: 0, from: [0], to: [3] } }]);
-    await choose(page, 0, 'How long', 'from now on');
+    await choose(page, 0, 'How long', 'from 60 ms on');
     expect(page.now().frame.rules).toEqual([{ pattern: { type: 'COMMIT', from: [0], to: [3] } }]);
     await page.play(1);
     await choose(page, 0, 'How long', 'until now');
