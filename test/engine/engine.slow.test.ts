@@ -95,7 +95,8 @@ describe('acting', () => {
       'submit',
     ]);
     expect(await engine.feed(0, second)).toEqual(before);
-    await expectReproducible(engine, changed);
+    const played = await engine.move(changed.frame.cursor, { kind: 'time', target: now.frame.at });
+    await expectReproducible(engine, good(played));
   });
 
   it('is taken back by undo and done again by redo, with the same trace', async () => {
