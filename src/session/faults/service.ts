@@ -3,6 +3,7 @@
  */
 
 import { hasTrait } from '../../core/kernel/commands/traits.ts';
+import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { movedBeforeStart } from '../branches/acts-service.ts';
 import { commandsInFlight } from '../branches/drops-in-flight.ts';
@@ -50,14 +51,52 @@ export async function applyFault(
   fault: Fault,
 ): Promise<Moved | Problem> {
   const { run, branches } = session;
-  const now = placeCommand(run.recording, cursor, { do: '' });
-  const kept = run.session.interventions.filter((other) => isBefore(other, now));
-  const ofVoter = await planLieOfVoter(run, cursor, fault, (plan) => withPlan(run, cursor, kept, plan));
+  const planned = await planSession(run, cursor, fault);
+  if ('problem' in planned) return planned;
+  const { changed, kept, showsLie } = planned;
+  const parts = changed.interventions.slice(kept.length);
+  const joined = 'tool' in fault && parts.length === 1 ? joinLastTarget(run, changed) : changed;
+  const whole = await keepLaterActs(run, cursor, joined);
+  if ('problem' in whole) return whole;
+  const next = await forkRun(session, forkedAt(whole.session, cursor), cursor);
+  const kind = parts[0] && kindAt(run, cursor, parts[0]);
+  const act = { first: describeIntervention(next, kept.length, cursor), parts: parts.length, kind };
+  branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
+  const isEarly = changed.interventions.every(isBeforeStart);
+  const playhead = await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor));
+  const moved = withSideEffects(movedTo(session, playhead), whole.sideEffects);
+  if (showsLie || parts.some(hasOneSide) || moved.frame.act === undefined) return moved;
+  const [headline] = lieSentences(parts, moved.frame);
+  return { ...moved, frame: { ...moved.frame, act: `${headline} ${noSecondValueSentence(moved.frame)}` } };
+}
+
+interface PlannedSession {
+  readonly changed: PageSession;
+  /** The earlier actions. Those after the cursor are gone. */
+  readonly kept: readonly ScenarioCommand[];
+  /** False for a lie whose trial has shown no second value. */
+  readonly showsLie: boolean;
+}
+
+/**
+ * The session with the fault at the cursor. Challenges are graded with it, so a change here needs a new
+ * version of their tools (docs/internals/releases.md).
+ * @param now a time before the next event, if the clock has gone on since the last one
+ */
+export async function planSession(
+  run: PageRun,
+  cursor: number,
+  fault: Fault,
+  now: TimeUs = 0,
+): Promise<PlannedSession | Problem> {
+  const place = placeCommand(run.recording, cursor, { do: '' }, now);
+  const kept = run.session.interventions.filter((other) => isBefore(other, place));
+  const ofVoter = await planLieOfVoter(run, cursor, fault, (plan) => withPlan(run, cursor, kept, plan, now));
   const plans = ofVoter === null ? planFault(run, cursor, fault) : [ofVoter];
   if ('problem' in plans) return plans;
   const candidates: PageSession[] = [];
   for (const plan of plans) {
-    const candidate = await withPlan(run, cursor, kept, plan);
+    const candidate = await withPlan(run, cursor, kept, plan, now);
     if ('problem' in candidate) return candidate;
     candidates.push(candidate);
   }
@@ -70,20 +109,7 @@ export async function applyFault(
   const own = plans.findIndex(([first]) => first?.as === 'equivocate');
   const changed = candidates[chosen ?? Math.max(0, own)];
   if (changed === undefined) return { problem: 'expected at least one command, found none' };
-  const parts = changed.interventions.slice(kept.length);
-  const joined = 'tool' in fault && parts.length === 1 ? joinLastTarget(run, changed) : changed;
-  const whole = await keepLaterActs(run, cursor, joined);
-  if ('problem' in whole) return whole;
-  const next = await forkRun(session, forkedAt(whole.session, cursor), cursor);
-  const kind = parts[0] && kindAt(run, cursor, parts[0]);
-  const act = { first: describeIntervention(next, kept.length, cursor), parts: parts.length, kind };
-  branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
-  const isEarly = changed.interventions.every(isBeforeStart);
-  const playhead = await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor));
-  const moved = withSideEffects(movedTo(session, playhead), whole.sideEffects);
-  if (chosen !== null || parts.some(hasOneSide) || moved.frame.act === undefined) return moved;
-  const [headline] = lieSentences(parts, moved.frame);
-  return { ...moved, frame: { ...moved.frame, act: `${headline} ${noSecondValueSentence(moved.frame)}` } };
+  return { changed, kept, showsLie: chosen !== null };
 }
 
 /** The session with the plan's commands at the cursor, and with those for the messages that they catch. */
@@ -92,12 +118,13 @@ async function withPlan(
   cursor: number,
   kept: readonly ScenarioCommand[],
   plan: readonly Intervention[],
+  now: TimeUs,
 ): Promise<PageSession | Problem> {
   const withParts = (parts: readonly Intervention[]): PageSession | Problem =>
     withInterventions(run.session, [
       ...kept,
       ...parts.map((part, at) =>
-        placeCommand(run.recording, cursor, at > 0 ? { ...part, joins: true } : part),
+        placeCommand(run.recording, cursor, at > 0 ? { ...part, joins: true } : part, now),
       ),
     ]);
   const checked = withParts(plan);

@@ -17,7 +17,6 @@ const everyCommand = [
   'src/explore/minimise/candidates/commands.ts',
   'src/explore/minimise/candidates/candidates.ts',
   'src/explore/swarm/draw/keep.ts',
-  'src/features/teaching/editor/service/wording.ts',
   'src/features/course/script/service/acts.ts',
 ];
 const ofLinks = ['src/core/sim/world/links.ts', 'src/session/branches/acts-service.ts'];

@@ -1,6 +1,6 @@
 /** The default of each fault tool, with its cure and its undo. */
 import { describe, expect, it } from 'vitest';
-import { listCures } from '../../../src/app/stage/fault-overlay/cures.ts';
+import { listCures } from '../../../src/session/frames/cures.ts';
 import { FAULT_TOOLS, partitionOff, whyUnavailable } from '../../../src/session/frames/fault-tools.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';

@@ -12,6 +12,7 @@ import {
   useEffect,
   useMemo,
 } from 'react';
+import { type Cure, listCures, listTakeovers, nameCure } from '../../../session/frames/cures.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectCanChoose } from '../../store/state/choosing.ts';
@@ -27,7 +28,6 @@ import { computeFences, computeSides } from '../links/sides.ts';
 import { fateMarks } from '../messages/fates.ts';
 import type { MessageLayer } from '../messages/message-layer.ts';
 import type { StageScene } from '../messages/use-message-layer.ts';
-import { type Cure, listCures, listTakeovers } from './cures.ts';
 import { BUTTON, type ButtonPlace, placeButtons, type WantedPlace } from './places.ts';
 import { MatrixTargets, RingTargets } from './targets.tsx';
 import './fault-overlay.css';
@@ -84,7 +84,7 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
   return (
     <>
       {cures.map((cure, at) => {
-        const [place, name, Icon] = [places[at], fullName(cure), CURE_ICONS[cure.label]];
+        const [place, name, Icon] = [places[at], nameCure(cure), CURE_ICONS[cure.label]];
         const text = place === undefined ? name : place.hasText && shortName(cure);
         return (
           <Button
@@ -145,13 +145,7 @@ function usePlaces(
 }
 
 function shortName(cure: Cure): string {
-  return cure.replicas.length === 1 ? cure.label : fullName(cure);
-}
-
-function fullName({ label, replicas }: Cure): string {
-  if (replicas.length === 0) return `${label} the network`;
-  const who = replicas.length > 1 ? `all ${replicas.length}` : `R${replicas[0]}`;
-  return label.includes(' ') ? `${label} (${who})` : `${label} ${who}`;
+  return cure.replicas.length === 1 ? cure.label : nameCure(cure);
 }
 
 /** The replica, the freer end of a partition's line, or the middle of a cut link. */

@@ -1,5 +1,6 @@
 /** A challenge while it is played: the player's turns, and what the engine says about them. */
 import type { Digest, ReplicaId, Slot } from '../../../../core/kernel/ids.ts';
+import type { Gesture } from '../../lessons/model/gestures.ts';
 import type { Score } from './score.ts';
 
 /** What the player pressed: one of the three buttons below, or an offer, such as "R1: Crash". */
@@ -22,6 +23,8 @@ export interface Offer {
   readonly choice: string | null;
   /** Why it is forbidden; null if it is not. */
   readonly refused: string | null;
+  /** Present if it is in no menu, because the player clicks this target with this tool. */
+  readonly gesture?: Gesture;
 }
 
 export interface ChecklistItem {

@@ -2,6 +2,8 @@
 
 import { readNumber } from '../../../../core/scenario/formats/numbers.ts';
 import { normaliseId } from '../../../../core/scenario/ids.ts';
+import { sentenceCase } from '../../../../core/text/names.ts';
+import { FAULT_TOOLS, type FaultTool } from '../../../../session/frames/fault-tools.ts';
 import type { CourseFile } from '../../path/model/path.ts';
 import { type Details, readDetails } from '../../script/model/details.ts';
 import { limits } from '../../script/model/limits.ts';
@@ -38,6 +40,8 @@ export interface Challenge extends CourseFile {
   readonly waitMs: number;
   /** What one try may use. */
   readonly budget: Score;
+  /** The sandbox's tools that the player may use. */
+  readonly tools: readonly FaultTool[];
   readonly tries: number;
   /** The slot that the pictures show. Null lets them follow the run. */
   readonly slot: number | null;
@@ -88,7 +92,7 @@ const SECTIONS = ['Goal', 'Acts', 'Adversary', 'Commentary', 'Explanations', 'Re
 const SCENE = ['scenario', 'with', 'flaw', 'do', 'until', 'let', 'check', 'show'];
 const CARD = ['says', 'level', 'protocol', 'lesson', 'licence', 'language'];
 const WORDS = ['task', 'how', 'question', 'answer', 'note', 'slot', 'details', 'success'];
-const RULES = ['end', 'wait', 'liars', 'moves', 'tries', 'seed', 'par'];
+const RULES = ['end', 'wait', 'tools', 'liars', 'moves', 'tries', 'seed', 'par'];
 const ACT = ['for', 'which', 'types', 'if', 'most', 'say'];
 const EXPLANATION = ['when', 'if', 'missed', 'hopeless', 'explain', 'focus', 'details'];
 
@@ -114,6 +118,7 @@ export function readChallenge(file: CourseFile): Challenge {
   if (answer !== undefined) requireLine(head, 'question');
   const flaw = singleLine(head.lines, 'flaw');
   const scene = head.lines.filter(({ key }) => SCENE.includes(key));
+  const tools = parseTools(singleLine(head.lines, 'tools'));
   return {
     ...file,
     title: short(head).text,
@@ -132,13 +137,14 @@ export function readChallenge(file: CourseFile): Challenge {
       liars: parseNumber(singleLine(head.lines, 'liars'), 0, MAX.liars) ?? 0,
       moves: parseNumber(singleLine(head.lines, 'moves'), 1, MAX.moves) ?? 50,
     },
+    tools,
     tries: parseNumber(singleLine(head.lines, 'tries'), 1, MAX.tries) ?? 1,
     slot: parseNumber(singleLine(head.lines, 'slot'), 1, MAX.slot) ?? null,
     details: readDetails(singleLine(head.lines, 'details')),
     head,
     scene: scene.map((line) => (line === flaw ? { ...line, key: 'with' } : line)),
     flaw,
-    ...classifySections(head, sections),
+    ...classifySections(head, sections, tools),
   };
 }
 
@@ -172,7 +178,7 @@ export function inOrder(
     );
 }
 
-function classifySections(head: ScriptLine, sections: readonly ScriptLine[]) {
+function classifySections(head: ScriptLine, sections: readonly ScriptLine[], tools: readonly FaultTool[]) {
   const misconceptions = sections.filter(({ text }) => /^Misconception(:|$)/.test(text));
   const named = new Map<string, ScriptLine>();
   for (const line of sections.filter((section) => !misconceptions.includes(section))) {
@@ -190,9 +196,12 @@ function classifySections(head: ScriptLine, sections: readonly ScriptLine[]) {
   for (const { lines, text } of [solution ?? [], misconceptions].flat())
     checkKeys(lines, ['move', 'until'], `in "## ${text.slice(0, 13)}"`);
   const goal = items('Goal', 1, MAX.items).map(parseGoalItem);
+  const acts = items('Acts', tools.length > 0 ? 0 : 1, MAX.acts);
+  const twin = acts.find(({ text }) => tools.some((tool) => sentenceCase(tool) === text));
+  if (twin !== undefined) throw expectedError('a label that no tool has', twin.text, twin.line);
   return {
     goal,
-    acts: items('Acts', 1, MAX.acts).map((line) => parseAct(line, [...ACT, 'until'], MAX_TURNS)),
+    acts: acts.map((line) => parseAct(line, [...ACT, 'until'], MAX_TURNS)),
     adversary: items('Adversary', 0, MAX.acts).map((line) => parseAct(line, ['if', 'most'], 1)),
     commentary: items('Commentary', 0, MAX.items).map(parseComment),
     explanations: items('Explanations', 0, MAX.explanations).map((line) => parseExplanation(line, goal)),
@@ -242,6 +251,13 @@ function parseAct(label: ScriptLine, keys: readonly string[], defaultMax: number
     if (!text.includes(blank) && lines.some((candidate) => candidate.text.includes(blank)))
       throw expectedError(`${blank} in the label too`, text, line);
   return { label, steps, most: parseNumber(singleLine(lines, 'most'), 1, MAX_TURNS) ?? defaultMax };
+}
+
+/** In the order of the toolbar. */
+function parseTools(given: ScriptLine | undefined): readonly FaultTool[] {
+  const names = given?.text.split(',').map((name) => ({ ...given, text: name.trim().toLowerCase() })) ?? [];
+  const tools = names.map((name) => parseWord(name, FAULT_TOOLS));
+  return FAULT_TOOLS.filter((tool) => tools.includes(tool));
 }
 
 function parsePar({ text, line }: ScriptLine): Score {

@@ -44,7 +44,7 @@ const current = object({
     /** Finds the challenge in a course, also if its file was renamed. */
     title: v.optional(text(limits.titleCharacters), ''),
     seed: whole,
-    /** The `rulesId` of a built-in challenge, or the digest of an assigned round's situations. */
+    /** The `rulesId` of a challenge that is built in or has tools, or the digest of a round's situations. */
     rules: v.exactOptional(text(64)),
     /** Only for an assigned round: the version of its generator. The default is 1. */
     roundVersion: v.exactOptional(whole),

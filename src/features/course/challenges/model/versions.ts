@@ -6,11 +6,12 @@ import { sha256Hex } from '../../../../core/kernel/crypto/hash.ts';
 import type { ScriptLine } from '../../script/model/lines.ts';
 import type { Challenge, ChallengeAct } from './challenge.ts';
 import { exactKey } from './seed.ts';
+import { TOOLS_VERSION } from './tools.ts';
 
 /** These lines are only shown or checked. They do not change what a turn does. */
 const WORDS = ['say', 'show', 'check'];
 
-/** True if both have the same scene, limits, goal, acts and adversary. */
+/** True if both have the same scene, limits, tools, goal, acts and adversary. */
 export function haveSameRules(a: Challenge, b: Challenge): boolean {
   return rulesId(a) === rulesId(b);
 }
@@ -40,6 +41,7 @@ export function rulesId({
   endMs,
   waitMs,
   budget,
+  tools,
   tries,
   seed,
   goal,
@@ -54,6 +56,7 @@ export function rulesId({
     rules(goal.map(({ claim }) => claim)),
     acts.map(actRules),
     adversary.map(actRules),
+    ...(tools.length > 0 ? [[TOOLS_VERSION, ...tools]] : []),
   ];
   const text = JSON.stringify([endMs, waitMs, budget, tries, seed, lines]);
   return sha256Hex(new TextEncoder().encode(text)).slice(0, 16);

@@ -3,7 +3,7 @@ import { rulesAfter } from '../../../../core/kernel/commands/standing-rules.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { singleCommands } from '../../../../core/scenario/operators.ts';
 import { refuseCommand } from '../../../../core/sim/faults.ts';
-import { endpointName, formatCount } from '../../../../core/text/names.ts';
+import { endpointName } from '../../../../core/text/names.ts';
 import { type Intervention, placeCommand } from '../../../../session/branches/intervention.ts';
 import type { Frame } from '../../../../session/frames/frame.ts';
 import { type ScriptLine, singleLine } from '../../script/model/lines.ts';
@@ -18,7 +18,8 @@ import type { ChallengeAct } from '../model/challenge.ts';
 import type { Offer } from '../model/challenge-state.ts';
 import { findLiars } from './deceit.ts';
 import { parseEffect } from './effects.ts';
-import { type GameState, isSpent } from './state.ts';
+import { type GameState, hasMovesLeft, isSpent, whyOverBudget } from './state.ts';
+import { listToolOffers } from './tools.ts';
 
 /** An act for one replica, type and choice. */
 export interface ActVariant extends Omit<Offer, 'refused'> {
@@ -35,7 +36,7 @@ export async function listOffers(game: GameState): Promise<readonly Offer[]> {
     const offer = offers.has(variant.turn) ? null : await createOffer(game, variant);
     if (offer !== null) offers.set(offer.turn, offer);
   }
-  return [...offers.values()];
+  return [...offers.values(), ...(game.outcome === null ? listToolOffers(game) : [])];
 }
 
 /** @param types the choices for `{type}` where an act names none; default: those in flight */
@@ -90,12 +91,9 @@ export function liarsAfter(
 }
 
 function overBudget(game: GameState, act: ChallengeAct, commands: readonly Intervention[]): string | null {
-  const { liars, moves } = game.challenge.budget;
-  if (game.moves.length >= moves) return `A try has at most ${formatCount(moves, 'move')}.`;
-  if (isSpent(game, act)) return `You may do that only ${act.most === 1 ? 'once' : `${act.most} times`}.`;
-  return liarsAfter(game, commands).length > liars
-    ? `You may have only ${formatCount(liars, 'liar')}.`
-    : null;
+  const spent = `You may do that only ${act.most === 1 ? 'once' : `${act.most} times`}.`;
+  if (hasMovesLeft(game) && isSpent(game, act)) return spent;
+  return whyOverBudget(game, liarsAfter(game, commands));
 }
 
 function createVariant(

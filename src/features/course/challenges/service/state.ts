@@ -1,5 +1,6 @@
 /** A game after some turns. It is a value, so Undo and the search can go on from any earlier one. */
 import type { ReplicaId, TimeUs } from '../../../../core/kernel/ids.ts';
+import { formatCount } from '../../../../core/text/names.ts';
 import type { ScriptState } from '../../script/service/script-state.ts';
 import type { Challenge, ChallengeAct } from '../model/challenge.ts';
 import type { ChecklistItem, LiarEvidence, PlayerTurn, TryOutcome, Words } from '../model/challenge-state.ts';
@@ -57,6 +58,17 @@ export function newTry(scene: ScriptState): Try {
 
 export function isSpent({ used }: Try, act: ChallengeAct): boolean {
   return used.filter((other) => other === act).length >= act.most;
+}
+
+export function hasMovesLeft({ challenge, moves }: GameState): boolean {
+  return moves.length < challenge.budget.moves;
+}
+
+/** Why the player may not make another move, after which these replicas would be liars. Null if they may. */
+export function whyOverBudget(game: GameState, liars: readonly ReplicaId[]): string | null {
+  const { budget } = game.challenge;
+  if (!hasMovesLeft(game)) return `A try has at most ${formatCount(budget.moves, 'move')}.`;
+  return liars.length > budget.liars ? `You may have only ${formatCount(budget.liars, 'liar')}.` : null;
 }
 
 export function computeScore({ counted, liars, moves, outcome }: GameState): Score {

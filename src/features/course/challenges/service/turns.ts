@@ -17,6 +17,7 @@ import { judgeGame } from './goal.ts';
 import { describeLateLie } from './late-lie.ts';
 import { type ActVariant, createOffer, liarsAfter, listOffers, listVariants } from './offers.ts';
 import { type GameState, isSpent, newTry } from './state.ts';
+import { afterToolMove, findToolMove } from './tools.ts';
 
 interface RunPosition {
   readonly cursor: number;
@@ -40,6 +41,8 @@ export async function afterTurn(before: GameState, turn: PlayerTurn): Promise<Ga
     if (offer !== null)
       throw new NotNow(`expected an allowed action, found ${show(turn)} (${offer.refused})`);
   }
+  const move = findToolMove(game, turn);
+  if (move !== undefined) return judgeGame(await afterToolMove(game, move));
   throw await notOffered(game, turn);
 }
 

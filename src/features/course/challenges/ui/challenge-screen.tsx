@@ -9,7 +9,7 @@ import { useHash, useReadRoute } from '../../../../app/routes/use-route.ts';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
 import type { OpenFaultMenu } from '../../../../app/store/state/state.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
-import { NotLoaded } from '../../../../app/widgets/lazy-part.tsx';
+import { lazyPart, NotLoaded } from '../../../../app/widgets/lazy-part.tsx';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { useResolved } from '../../../../app/widgets/use-resolved.ts';
 import { Frame, NotOpen, type Press } from '../../frame/ui/frame.tsx';
@@ -59,6 +59,8 @@ import { asksPrediction, Narration, ownAnnouncement, Task } from './task.tsx';
 import './challenge.css';
 
 const ALL: CourseLink = { label: 'All challenges', hash: '#/challenges' };
+
+const ChallengeTools = lazyPart(() => import('./tools.tsx'), 'ChallengeTools');
 
 type Change = PlayState<GameView>['change'];
 
@@ -207,10 +209,11 @@ function Played({ game: played, course, isHomework, busy, change }: PlayedProps)
                 onOthers={openMenu}
               />
             )}
+            {challenge.tools.length > 0 && <ChallengeTools game={game} isReady={isSeen} change={change} />}
             <Seats game={game} onOpen={openMenu} />
             <Offers
               language={challenge.language}
-              offers={standing.offers.filter(({ replica }) => replica === null)}
+              offers={listOtherOffers(game).filter(({ replica }) => replica === null)}
               onTurn={press}
             />
           </Task>
@@ -339,6 +342,11 @@ function Table({ game, menu, setMenu, onReplica, press, isInert }: TableProps) {
   const { store } = usePage();
   const replicas = useUi((state) => state.info?.replicas ?? 0);
   const { evidence, outcome } = game.standing;
+  const clickReplica = (replica: number, anchor: Element) => {
+    const { activeTool, actions } = store.getState();
+    if (activeTool !== null) void actions.pickTarget({ kind: 'replica', replica });
+    else if (!isJudged(game) && game.challenge.acts.length > 0) onReplica?.({ replica, anchor });
+  };
   const look = (replica: number) => {
     setMenu(null);
     void store.getState().actions.setLocalView(replica);
@@ -347,7 +355,7 @@ function Table({ game, menu, setMenu, onReplica, press, isInert }: TableProps) {
     <div className={evidence === null ? 'challenge-table' : 'challenge-table has-evidence'} inert={isInert}>
       <GamePicture
         game={game}
-        onReplica={onReplica && ((replica, anchor) => !isJudged(game) && onReplica({ replica, anchor }))}
+        onReplica={onReplica && clickReplica}
         marked={menu === null ? [] : [menu.replica]}
       />
       {evidence !== null && <Evidence {...evidence} replicas={replicas} isOpen={outcome === null} />}

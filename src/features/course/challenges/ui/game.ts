@@ -217,8 +217,8 @@ export function writeHandIn(
   const predictions = possible === undefined ? {} : { possible };
   const [id, title] = [challenge.id, titleOfSeed(challenge, seed)];
   const handIn = { name, challenge: id, title, seed, turns, hints, predictions, verdict };
-  // The id of a teacher's challenge already identifies its text.
-  const rules = isCustomId(id) ? undefined : game.rules;
+  // The id of a teacher's challenge already identifies its text, but not the version of its tools.
+  const rules = isCustomId(id) && challenge.tools.length === 0 ? undefined : game.rules;
   return { version: 2, handIn: rules === undefined ? handIn : { ...handIn, rules } };
 }
 

@@ -83,5 +83,5 @@ function nameSubject({ about, isStanding, besides }: Subject): string {
 /** The offers that the ring does not show. */
 export function listOtherOffers({ standing, lying }: GameView): readonly Offer[] {
   const drawn = new Set(lying?.lies.flatMap(({ moves }) => moves.map(({ turn }) => turn)));
-  return standing.offers.filter(({ turn }) => !drawn.has(turn));
+  return standing.offers.filter(({ turn, gesture }) => gesture === undefined && !drawn.has(turn));
 }

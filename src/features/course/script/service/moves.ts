@@ -4,7 +4,7 @@ import { groupDigits } from '../../../../core/text/names.ts';
 import { type Intervention, placeCommand } from '../../../../session/branches/intervention.ts';
 import { cursorAt, moveFrom } from '../../../../session/playback/moves.ts';
 import { PageRun } from '../../../../session/run/page-run.ts';
-import { withInterventions } from '../../../../session/run/page-session.ts';
+import { type PageSession, withInterventions } from '../../../../session/run/page-session.ts';
 import { limits } from '../model/limits.ts';
 import { expectedError, Mistake, NotNow } from '../model/mistake.ts';
 import type { Spend } from './budget.ts';
@@ -29,6 +29,11 @@ export async function afterCommands(
   const changed = withInterventions(session, [...session.interventions, ...added]);
   if ('problem' in changed)
     throw new Mistake(changed.problem.replace(/, at \/commands\/\d+(\/|$)/, ', at /'));
+  return afterChange(place, changed);
+}
+
+/** The same for a session that differs from the run's own from the cursor on. */
+export async function afterChange(place: RunPosition, changed: PageSession): Promise<RunPosition> {
   const run = await PageRun.begin(changed, null, place);
   const cursor = await afterInstant(run, place.cursor);
   for (const event of run.recording.slice(place.cursor, cursor))

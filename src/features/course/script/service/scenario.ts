@@ -6,7 +6,7 @@ import { loadCatalogued } from '../../../../assembly/on-demand/load.ts';
 import { isRecord } from '../../../../core/kernel/form.ts';
 import { normaliseId } from '../../../../core/scenario/ids.ts';
 import { loadPackFor, loadSession } from '../../../../session/loading/load-session.ts';
-import type { PageSession } from '../../../../session/run/page-session.ts';
+import { type PageSession, withInterventions } from '../../../../session/run/page-session.ts';
 import type { ScriptLine } from '../model/lines.ts';
 import { expectedError, Mistake, requireOneOf } from '../model/mistake.ts';
 import { atLine } from './at-line.ts';
@@ -38,7 +38,7 @@ const changes: readonly (readonly [RegExp, (text: string, before: unknown) => ob
 ];
 
 /** What a scenario says of its own run is not true of a changed one, and a lesson gives its own names. */
-export const UNTOLD = { story: null, names: null, captions: null, conclusion: null, expect: null };
+const UNTOLD = { story: null, names: null, captions: null, conclusion: null, expect: null };
 
 /** `scenario: bank` is a run of PBFT in which only account 1 has money, and nothing happens yet. */
 const BANK = {
@@ -54,7 +54,7 @@ const BANK = {
 export async function loadScenarioSession(
   scenario: ScriptLine,
   withs: readonly ScriptLine[],
-  { replicas, seed, keepClientIds }: Variation,
+  variation: Variation,
 ): Promise<PageSession> {
   const isOwn = scenario.text.startsWith('{');
   const id = normaliseId(scenario.text);
@@ -63,8 +63,33 @@ export async function loadScenarioSession(
   const source = await atLine(scenario, () =>
     isOwn ? parseObject(scenario.text) : findSource(requireOneOf('a scenario', loadedIds(), base), known),
   );
-  let value = applyMergePatch(source, { ...(!isOwn && UNTOLD), seed, protocol: { replicas } });
-  value = applyMergePatch(value, patch);
+  const { replicas, seed } = variation;
+  const varied = applyMergePatch(source, { ...(!isOwn && UNTOLD), seed, protocol: { replicas } });
+  return loadWithChanges(applyMergePatch(varied, patch), scenario, withs, variation);
+}
+
+/** The same for the session of a link, which keeps its names and its actions. */
+export async function varySession(
+  linked: PageSession,
+  scenario: ScriptLine,
+  withs: readonly ScriptLine[],
+  variation: Variation,
+): Promise<PageSession> {
+  const { replicas, seed = linked.seed } = variation;
+  const patch = { ...UNTOLD, names: undefined, seed, protocol: { replicas } };
+  const session = await loadWithChanges(applyMergePatch(linked.scenario, patch), scenario, withs, variation);
+  const acted = withInterventions(session, linked.interventions);
+  if (!('problem' in acted)) return acted;
+  throw new Mistake(`${acted.problem} of the link`, (withs.at(-1) ?? scenario).line);
+}
+
+async function loadWithChanges(
+  source: unknown,
+  scenario: ScriptLine,
+  withs: readonly ScriptLine[],
+  { keepClientIds }: Variation,
+): Promise<PageSession> {
+  let value = source;
   for (const line of withs) {
     await loadPackFor(value);
     value = applyMergePatch(value, await atLine(line, () => parseChange(line.text, value)));

@@ -42,7 +42,7 @@ export const QUESTIONS = {
   ].join('\n'),
 } as const;
 
-export function askLines(question: string, claim: string, run: readonly string[]): string {
+function askLines(question: string, claim: string, run: readonly string[]): string {
   const answers = `- Yes.\n  right if: ${claim}\n- No.\n  right if: not ${claim}`;
   return [`ask: ${question}`, answers, ...run, 'explain: Explain what happened and why.'].join('\n');
 }

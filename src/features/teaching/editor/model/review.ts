@@ -50,8 +50,6 @@ export interface Example {
   readonly means: string;
 }
 
-export type DraftKind = 'lesson' | 'lecture' | 'challenge';
-
 /** Any error but a `Mistake` is thrown again. */
 export function toFinding(kind: ReviewFinding['kind'], error: unknown): ReviewFinding {
   if (!(error instanceof Mistake)) throw error;
@@ -70,6 +68,6 @@ export function solutionLines(turns: readonly PlayerTurn[]): string {
   return lines.join('\n');
 }
 
-export function formatDeliveries(count: number): string {
+function formatDeliveries(count: number): string {
   return `${count} ${count === 1 ? 'delivery' : 'deliveries'}`;
 }

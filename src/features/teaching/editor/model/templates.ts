@@ -1,5 +1,6 @@
 /**
- * Goals, acts and rules that fit every protocol. The editor's menus offer them, and drafts are made of them.
+ * Goals, acts and rules that fit every protocol. The editor's menus offer them, and so does the form that
+ * makes a challenge.
  */
 
 export interface GoalTemplate {
@@ -33,7 +34,7 @@ export function goalsWith(view: string): readonly GoalTemplate[] {
   ];
 }
 
-/** It stands in a draft whose moves reach none of these goals. It lets a try last to its end. */
+/** Drafts that were stored with 0.8.0 or earlier may have this in place of a goal. */
 export const NO_GOAL = goal(
   'No goal fits your moves. Insert one, or write it here.',
   'at the end: a client waits',

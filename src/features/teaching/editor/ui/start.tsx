@@ -25,7 +25,8 @@ export function Start({ problem }: { readonly problem: string | null }) {
       <div className="cards large">
         <ToolCard figure="run" title="Start from a run">
           <p className="flex-fill">
-            Crash replicas, cut links and pin notes in the sandbox. Then press “Teach with it”.
+            Cause some faults in the sandbox. Then press “Teach with it” to make a challenge or slides of
+            them.
           </p>
           <div className="actions">
             <a className="button primary" href={SANDBOX}>

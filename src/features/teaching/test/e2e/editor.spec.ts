@@ -26,6 +26,9 @@ test(
       await crash(page, 2);
       await button(page, 'Teach with it').click();
       await page.getByRole('button', { name: /^Make a challenge/ }).click();
+      await expect(finding(page)).toHaveAttribute('data-finding', 'no click');
+      await expectNoAxeViolations(page.getByRole('dialog'));
+      await button(page, 'Create the challenge').click();
       await expect(file(page)).toHaveValue(/par: 2 moves[\s\S]*move: R2: Crash/);
       await replace(page, /^task: .*/m, `task: ${TASK}`);
       await expect(preview(page).getByRole('heading', { level: 1 })).toHaveText(TASK);
@@ -47,8 +50,8 @@ test(
       await page.reload();
       for (const replica of [0, 3]) {
         await expect(preview(page).locator('main')).toHaveAttribute('data-busy', 'false');
+        await expect(preview(page).locator('.fault-targets g').first()).toBeAttached();
         await preview(page).locator(`[data-replica="${replica}"]`).press('Enter');
-        await preview(page).getByRole('button', { name: 'Crash', exact: true }).click();
       }
       for (let waits = 0; waits < 5; waits++) {
         await expect(preview(page).locator('main')).toHaveAttribute('data-busy', 'false');
@@ -100,7 +103,7 @@ test(
       await expect(file(page)).toHaveValue(/^===/m);
       await file(page).fill('# Week 1\ntext: Welcome.');
       await button(page, 'Lesson or challenge').click();
-      await page.getByRole('button', { name: /^My challenge/ }).click();
+      await page.getByRole('button', { name: /^PBFT: Keep a client/ }).click();
       await expect(page.locator('main')).toHaveAttribute('data-busy', 'false');
       await button(page, 'Copy the students’ link').click();
       await expect(page.getByText('Copied.')).toBeVisible();
@@ -109,7 +112,15 @@ test(
       await expectNoAxeViolations(page);
       await page.getByRole('link', { name: 'Start' }).click();
       await waitUntilIdle(page);
-      await pressTurns(page, ['R1: Crash', 'R2: Crash', ...Array(5).fill('Wait')]);
+      // No replica stands out as one of the teacher's targets.
+      await expect(page.locator('.fault-targets g:not(.is-chosen)')).toHaveCount(4);
+      await expect(page.getByRole('region', { name: 'Text' })).not.toContainText(/R\d/);
+      for (const replica of [1, 2]) {
+        await page.locator(`[data-replica="${replica}"]`).press('Enter');
+        await expect(button(page, `Recover R${replica}`)).toBeVisible();
+        await waitUntilIdle(page);
+      }
+      await pressTurns(page, Array(5).fill('Wait'));
       await expect(judgement(page)).toHaveAttribute('data-outcome', 'solved');
       await button(page, 'To the course').click();
       await expect(page.getByRole('heading', { name: '1 of 1 done' })).toBeVisible();

@@ -1,14 +1,21 @@
-/** A run of the sandbox becomes a file that plays the same run. */
+/** A run of the sandbox becomes a challenge, which hides the teacher's targets and is graded by replay. */
 
 import { expect, it } from 'vitest';
 import { pageOnFake } from '../../../../../test/support/app/page-on-fake.ts';
+import { decodeLink } from '../../../../core/scenario/links/encoding.ts';
+import { readLink } from '../../../../core/scenario/links/link.ts';
 import { createEngine } from '../../../../engine/engine.ts';
-import { PageRun } from '../../../../session/run/page-run.ts';
-import { readSession } from '../../../../session/run/page-session.ts';
+import { partitionOff } from '../../../../session/frames/fault-tools.ts';
 import { readChallenge } from '../../../course/challenges/model/challenge.ts';
+import { rulesId } from '../../../course/challenges/model/versions.ts';
+import { beginGame } from '../../../course/challenges/service/begin.ts';
+import { judge } from '../../../course/challenges/service/judge.ts';
+import { runRehearsal } from '../../../course/challenges/service/play-solution.ts';
 import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
-import { lessonCalls } from '../../../course/lessons/ui/calls.ts';
+import { writeHandIn } from '../../../course/challenges/ui/game.ts';
+import { customId, forStudents } from '../../../course/path/model/custom-file.ts';
 import { editorCalls } from '../../editor/ui/calls.ts';
+import { replaySubmission } from '../../grading/service/replay.ts';
 
 const engine = createEngine();
 
@@ -23,85 +30,132 @@ async function inSandbox(id: string, doings: readonly unknown[]) {
     else if (typeof action === 'function') await action(store.getState());
     else await actions.intervene(action);
   }
-  const { info } = store.getState();
-  const cursor = store.getState().frame?.cursor ?? 0;
-  return { session: info.session, cursor };
+  const { info, frame } = store.getState();
+  return { session: info.session, cursor: frame.cursor };
 }
 
-async function draft(kind, { session, cursor }): Promise<string> {
-  const made = await editorCalls(engine).draftOf(kind, session, cursor);
+function click(tool: string, replica: number, more = {}) {
+  return ({ actions }) => actions.applyFault({ tool, target: { kind: 'replica', replica }, ...more });
+}
+
+function cutOff(...side: number[]) {
+  return ({ actions, frame }) => actions.applyFault({ commands: [partitionOff(side, frame)] });
+}
+
+async function draft({ session, cursor }, chosen = {}) {
+  const made = await editorCalls(engine).draftChallenge(session, cursor, chosen);
   expect(made).not.toHaveProperty('problem');
-  return made.text;
+  return made;
 }
 
-async function eventsOf(session: unknown, cursor: number) {
-  const run = await PageRun.begin(readSession({ kind: 'json', value: session }), null, null);
-  await run.extend(() => run.length >= cursor);
-  // A command also says how many events of its instant were done, which differs within one phrase.
-  return run.recording.slice(0, cursor).filter(({ kind }) => kind !== 'command');
+function movesOf(text: string): string[] {
+  return text.match(/(?<=^move: ).*/gm) ?? [];
 }
 
-const dropFirst = ({ actions, frame }) => actions.intervene({ do: 'drop', message: frame.inFlight[0].id });
+/** The session in the line `scenario:`. */
+function sceneOf(text: string) {
+  const { body } = readLink(/^scenario: (.*)/m.exec(text)[1]);
+  return decodeLink(body.number, body.data).session.session;
+}
 
-it('a lecture says the acts in plain words, and ends in the same run', async () => {
-  const run = await inSandbox('first-light', [
-    ({ actions }) => actions.restart({ replicas: 7, seed: 5 }),
-    2,
-    dropFirst,
-    { do: 'cut', from: 1, to: 2 },
-    { do: 'cut', from: 2, to: 1 },
-    1,
-    { do: 'lose-disk', replica: 3 },
-    { do: 'link', from: 0, to: 4, lossRate: 0.5 },
-    2,
-  ]);
-  const text = await draft('lecture', run);
-  expect(text.match(/^(with|do): .*/gm)).toEqual([
-    'with: 7 replicas',
-    'with: seed 5',
-    expect.stringMatching(/^do: drop [A-Z-]+ from R\d to R\d$/),
-    'do: cut R1 from R2',
-    'do: wipe R3',
-    expect.stringMatching(/^do: \{"do": "link"/),
-  ]);
-  const { shot } = await lessonCalls(engine).lessonStep(text, {}, text.match(/^## /gm).length);
-  expect(await eventsOf(shot.session, shot.to)).toEqual(await eventsOf(run.session, run.cursor));
+/** Each tool has two runs with other targets, and the same goal. */
+const RUNS = {
+  crash: ['proving-ground', (id) => [1, click('crash', id), click('crash', 3)]],
+  lie: ['raft-first', (id) => [4, click('lie', id, { byHand: true })]],
+  corrupt: ['first-light', (id) => [1, click('corrupt', id)]],
+  partition: ['proving-ground', (id) => [1, cutOff(id, 3)]],
+  delay: ['proving-ground', (id) => [1, click('delay', id), click('delay', 3)]],
+  drop: ['proving-ground', (id) => [1, click('drop', id), click('drop', 3)]],
+};
+
+it.each(Object.keys(RUNS))('a challenge with the tool %s shows no target of the teacher', async (tool) => {
+  const [scenario, doings] = RUNS[tool];
+  const one = await draft(await inSandbox(scenario, doings(1)));
+  const other = await draft(await inSandbox(scenario, doings(2)));
+  expect(one).toMatchObject({ settings: { tools: [tool] }, hasSolution: true, isWonByWaiting: false });
+  expect(movesOf(one.text)).not.toEqual(movesOf(other.text));
+
+  // The link, and so the screen, is the same whichever target the teacher chose.
+  const text = forStudents(one.text);
+  expect(forStudents(other.text)).toBe(text);
+  expect(sceneOf(text).commands).toEqual([]);
+  const { offers, words, checklist } = await challengeCalls(engine).playChallenge(text, undefined, []);
+  expect(JSON.stringify([words, checklist])).not.toMatch(/R\d/);
+  const onReplicas = offers.filter(({ gesture }) => /^\d+$/.test(gesture.target));
+  expect(onReplicas).toHaveLength(scenario === 'raft-first' ? 3 : 4);
+
+  const challenge = readChallenge({ id: customId(text), text: one.text });
+  const { turns, scene } = await runRehearsal(await beginGame(challenge), challenge.solution);
+  const game = { seed: scene.run.session.seed, turns, hints: 0, rules: rulesId(challenge) };
+  const handIn = writeHandIn(challenge, game, 'Ada', 'solved');
+  const grade = (file) => replaySubmission(file, challenge, { judge, loadEarlierTexts: () => [] });
+  expect(await grade(handIn)).toEqual({
+    challenge,
+    grade: { ok: true, value: expect.objectContaining({ solved: true }) },
+  });
+  const waited = { ...handIn, handIn: { ...handIn.handIn, turns: Array(5).fill('Wait') } };
+  expect((await grade(waited)).grade.value.solved).toBe(false);
+  // A hand-in from another version of the tools is left to the teacher.
+  expect(handIn.handIn.rules).toBe(rulesId(challenge));
+  const foreign = { ...handIn, handIn: { ...handIn.handIn, rules: '0123456789abcdef' } };
+  expect((await grade(foreign)).rulesMismatch).toBe('unknown');
 });
 
-it.each(['lie', 'corrupt', 'delay', 'drop'])(
-  'a fault of the tool %s becomes a lecture and a challenge',
-  async (tool) => {
-    const useTool = ({ actions }) => actions.applyFault({ tool, target: { kind: 'replica', replica: 0 } });
-    const run = await inSandbox('first-light', [useTool, 3]);
-    const text = await draft('lecture', run);
-    expect(text).toMatch(/^do: /m);
-    const { shot } = await lessonCalls(engine).lessonStep(text, {}, text.match(/^## /gm).length);
-    const sentIn = async (session, cursor) =>
-      (await eventsOf(session, cursor)).flatMap(({ sent }) => sent.map(({ to, message }) => [to, message]));
-    expect(await sentIn(shot.session, shot.to)).toEqual(await sentIn(run.session, run.cursor));
-    expect(await draft('challenge', run)).toMatch(/^move: /m);
-  },
-);
-
-it('notes become captions of any length, and a lesson ends with a question', async () => {
-  const long = 'word '.repeat(40).trim();
-  const notes = [
-    { cursor: 9, text: 'Look at\n{this}.' },
-    { cursor: 20, text: long },
-  ];
-  const session = { version: 1, session: { scenario: 'first-light', commands: [], notes } };
-  const text = await draft('lesson', { session, cursor: 60 });
-  expect((await lessonCalls(engine).lessonStep(text, {}, 2)).shot.caption).toBe('Look at (this).');
-  expect(text).toContain(`say: ${long}`);
-  expect(text).toMatch(/^## .*\d ms$/m);
-  expect(
-    (await lessonCalls(engine).lessonStep(text, {}, 3)).answers.filter(({ isRight }) => isRight),
-  ).toHaveLength(1);
+it('a later start puts the earlier faults into the scene', async () => {
+  const run = await inSandbox('proving-ground', [1, click('crash', 1), 1, click('crash', 2)]);
+  const first = await draft(run);
+  expect([first.starts.length, first.settings.start, first.settings.moves]).toEqual([3, 1, 2]);
+  const last = await draft(run, { start: 2 });
+  expect(sceneOf(last.text).commands).toMatchObject([{ do: 'crash', replica: 1 }]);
+  expect(movesOf(last.text)).toEqual(['R2: Crash']);
+  const beginning = await draft(run, { start: 0 });
+  expect(readChallenge({ id: '', text: beginning.text }).solution.lines[0].text).toBe('1 delivery');
 });
 
-it('a challenge gets its menu, its solution, its par, and a goal that doing nothing misses', async () => {
-  const crashes = [1, { do: 'crash', replica: 1 }, 1, { do: 'crash', replica: 2 }];
-  const text = await draft('challenge', await inSandbox('proving-ground', crashes));
+it('the payments after the start arrive by themselves, and a cure is a move', async () => {
+  const pay = { do: 'pay' };
+  const run = await inSandbox('proving-ground', [8, cutOff(0), pay, 8, { do: 'heal' }, pay, 1, cutOff(0, 1)]);
+  const { text, hasSolution } = await draft(run, { goal: 'A client still waits at the end' });
+  const { commands, scenario } = sceneOf(text);
+  expect(commands).toMatchObject([{ do: 'submit' }]);
+  expect(JSON.stringify(scenario).match(/"submit"/g)).toHaveLength(1);
+  expect([hasSolution, movesOf(text)]).toEqual([true, ['Cut off R0', 'Heal the network', 'Cut off R0, R1']]);
+});
+
+it('single messages are targets too', async () => {
+  const dropProposal =
+    (to) =>
+    ({ actions, frame }) => {
+      const { id } = frame.inFlight.find(
+        (flight) => flight.to === to && flight.summary.type === 'PRE-PREPARE',
+      );
+      return actions.applyFault({ tool: 'drop', target: { kind: 'message', id } });
+    };
+  const run = await inSandbox('proving-ground', [1, dropProposal(1), dropProposal(2), click('crash', 0)]);
+  const { text, settings } = await draft(run);
+  expect(settings.tools).toEqual(['crash', 'drop']);
+  expect(movesOf(text)).toEqual(['R0: Drop PRE-PREPARE to R1', 'R0: Drop PRE-PREPARE to R2', 'R0: Crash']);
+});
+
+it('the form learns when waiting or a first click wins, and when the moves fail', async () => {
+  const firstMoves = async (run) => editorCalls(engine).tryFirstMoves((await draft(run)).text);
+  const crashed = await inSandbox('proving-ground', [click('crash', 0)]);
+  expect(await draft(crashed, { goal: 'A client is answered' })).toMatchObject({ isWonByWaiting: true });
+  expect(await firstMoves(crashed)).toEqual({ possible: 4, tried: 4, winners: ['R0: Crash'], sureTools: [] });
+  expect(await firstMoves(await inSandbox('raft-first', [4, click('lie', 2)]))).toMatchObject({
+    sureTools: ['Lie'],
+  });
+  const split = await inSandbox('proving-ground', [cutOff(0, 1)]);
+  expect(await firstMoves(split)).toMatchObject({ tried: 4, winners: [] });
+  expect(await draft(split, { tools: ['crash'] })).toMatchObject({ hasSolution: false });
+  const { session, cursor } = await inSandbox('proving-ground', [2]);
+  expect(await editorCalls(engine).draftChallenge(session, cursor, {})).toHaveProperty('problem');
+});
+
+it('the editor checks the par, the goal and the solution of a draft', async () => {
+  const { text } = await draft(
+    await inSandbox('proving-ground', [1, click('crash', 1), 1, click('crash', 2)]),
+  );
   const { goal, par, solution } = readChallenge({ id: '', text });
   expect([goal[0].claim.text, par]).toEqual(['a client waits', { liars: 0, moves: 2 }]);
   expect(solution.lines.map((line) => line.text)).toEqual(['R1: Crash', '1 delivery', 'R2: Crash']);

@@ -1,16 +1,21 @@
-/** Describes a move that has several effects, because the run's own caption tells only the last of them. */
+/**
+ * Describes a move with a tool or with several effects, because the run's caption tells only the last one.
+ */
 import type { Endpoint } from '../../../../../core/kernel/ids.ts';
 import { endpointNames, formatCount } from '../../../../../core/text/names.ts';
 import type { Intervention } from '../../../../../session/branches/intervention.ts';
-import { joinClauses, listFaults } from '../../../lessons/text/moves.ts';
+import { describeGestures, joinClauses, listFaults } from '../../../lessons/text/moves.ts';
 import { frameAt } from '../../../script/service/reading.ts';
 import { stretchOf } from '../../../script/service/script-state.ts';
 import type { GameState } from '../state.ts';
+import { findToolMove } from '../tools.ts';
 
 /** Empty if the last turn was no such move, or if the run has gone on since. */
 export function describeMove(before: GameState, game: GameState): string {
   const move = game.moves[before.moves.length];
   if (move === undefined || game.elapsed > before.elapsed) return '';
+  const gestures = findToolMove(before, move)?.gestures ?? [];
+  if (gestures.length > 0) return describeGestures(gestures, frameAt(stretchOf(before.scene)), String).move;
   const commands = game.scene.run.session.interventions.slice(before.scene.run.session.interventions.length);
   if (commands.length < 2) return '';
   if (commands.every((command) => command.do === 'drop')) return describeDrops(commands, before);

@@ -6,11 +6,11 @@ import { ToolButton, ToolRow } from '../../../../../app/controls/fault-tools/too
 import { Button } from '../../../../../app/widgets/button.tsx';
 import { LIVE_TEXT } from '../../../../../app/widgets/live-text.ts';
 import { useNamed } from '../../../../../app/widgets/names.ts';
-import type { FaultTool } from '../../../../../session/frames/fault-tools.ts';
 import { shownAnswers } from '../../model/cues.ts';
 import type { PlayedAnswer } from '../../model/played.ts';
 import { answerLanguage, type OpenStep } from '../lesson-actions.ts';
 import { Prose } from '../prose.tsx';
+import { TOOL_HINTS } from './use-held-tool.ts';
 import { useTools } from './use-tools.ts';
 import './task-tools.css';
 
@@ -19,15 +19,6 @@ interface TaskToolsProps {
   /** Draws some of the answers as a list. */
   readonly list: (answers: readonly PlayedAnswer[]) => ReactNode;
 }
-
-const HINTS: Readonly<Record<FaultTool, string>> = {
-  crash: 'Choose a replica in the picture to crash it.',
-  lie: 'Choose a replica in the picture to make it lie.',
-  corrupt: 'Choose a replica in the picture to corrupt its ledger.',
-  partition: 'Choose the replicas to cut off in the picture, or draw a line across the links.',
-  delay: 'Choose a message in the picture to delay it, or a replica to delay what it sends.',
-  drop: 'Choose a message in the picture to drop it, or a replica to drop what it sends.',
-};
 
 export function TaskTools({ open, list }: TaskToolsProps): ReactNode {
   const named = useNamed();
@@ -44,7 +35,7 @@ export function TaskTools({ open, list }: TaskToolsProps): ReactNode {
     ? 'Choose exactly what happens:'
     : action
       ? 'Run it, or add another action first.'
-      : tool && HINTS[tool];
+      : tool && TOOL_HINTS[tool];
   // The lesson's text is a live region. Of a task inside it, only the status is to be announced.
   return (
     <div className="task-tools" data-has-list={hasList} aria-live="off">

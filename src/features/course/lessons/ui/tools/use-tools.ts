@@ -1,11 +1,12 @@
 /** Puts a task's tool in the learner's hand. */
-import { useEffect, useState } from 'react';
-import { usePage, useUi } from '../../../../../app/store/hooks/use-store.ts';
+import { useState } from 'react';
+import { useUi } from '../../../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../../../app/store/state/state.ts';
 import type { Fault, FaultTool } from '../../../../../session/frames/fault-tools.ts';
 import { chosenReplicas, gesturesOf, parseGestures } from '../../model/gestures.ts';
 import type { OpenStep } from '../lesson-actions.ts';
 import { useAttempt } from './use-attempt.ts';
+import { useHeldTool } from './use-held-tool.ts';
 
 interface Tools {
   readonly tool: FaultTool | undefined;
@@ -34,22 +35,11 @@ function useActiveTool(
   tool: FaultTool | undefined,
   onFault: (fault: Fault) => void,
 ): void {
-  const { store } = usePage();
   const hasArrived = useUi((state) => selectCursor(state) >= step.shot.to);
-  useEffect(() => {
-    if (tool === undefined) return;
-    const side = chosenReplicas(parseGestures(place.cue.did ?? ''), tool);
-    const offered = step.tools?.find((other) => other.tool === tool)?.replicas ?? [];
-    // The ring itself marks these faults. With any other tool, a chosen replica keeps a darker halo.
-    const isDrawn = ['crash', 'lie', 'partition'].includes(tool);
-    const replicas = offered.filter((id) => hasArrived && !(isDrawn && side.includes(id)));
-    const hold = (): void => store.setState({ activeTool: { tool, side, task: { replicas, onFault } } });
-    hold();
-    // Opening a run puts the sandbox's tool away, but here it stays in the hand.
-    const stop = store.subscribe(({ activeTool }) => activeTool ?? hold());
-    return () => {
-      stop();
-      store.setState({ activeTool: null });
-    };
-  });
+  const side = tool === undefined ? [] : chosenReplicas(parseGestures(place.cue.did ?? ''), tool);
+  const offered = step.tools?.find((other) => other.tool === tool)?.replicas ?? [];
+  // The ring itself marks these faults. With any other tool, a chosen replica keeps a darker halo.
+  const isDrawn = tool === 'crash' || tool === 'lie' || tool === 'partition';
+  const replicas = offered.filter((id) => hasArrived && !(isDrawn && side.includes(id)));
+  useHeldTool(tool === undefined ? null : { tool, side, task: { replicas, onFault } });
 }

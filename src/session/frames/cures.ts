@@ -1,10 +1,10 @@
 /** The standing faults of a frame, each with the commands that end it. */
 
-import type { StandingRule } from '../../../core/kernel/commands/standing-rules.ts';
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import { ruleSender } from '../../../session/frames/fault-tools.ts';
-import type { FaultCommand, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import type { StandingRule } from '../../core/kernel/commands/standing-rules.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import { ruleSender } from './fault-tools.ts';
+import type { FaultCommand, Frame, ReplicaFrame } from './frame.ts';
 
 export interface Cure {
   readonly label:
@@ -67,4 +67,10 @@ function curesOf({ id: replica, status, behaviour, repairs = [] }: ReplicaFrame)
     behaviour !== 'honest' && cure('Stop lying', { do: 'behave', replica, as: 'honest' }),
     repairs.length > 0 && cure('Repair', ...repairs),
   ].filter((found) => found !== false);
+}
+
+export function nameCure({ label, replicas }: Cure): string {
+  if (replicas.length === 0) return `${label} the network`;
+  const who = replicas.length > 1 ? `all ${replicas.length}` : `R${replicas[0]}`;
+  return label.includes(' ') ? `${label} (${who})` : `${label} ${who}`;
 }
