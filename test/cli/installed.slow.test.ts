@@ -105,6 +105,7 @@ describe('installed from its tarball', { timeout: LONGEST_MS }, () => {
     );
     const grade = setUpAutograder(join(folder, 'gradescope'), join(project, 'autograder'));
     const { handIn } = findReleased(released, 'pay-twice', 4);
+    expect(grade(null, 'a.json', JSON.stringify(handIn))).toEqual({ output: expect.any(String) });
     expect(grade('--challenge pay-twice', 'a.json', JSON.stringify(handIn)).score).toBe(20);
     expect(grade('--stage 1', 'a.ts', readStage(1).start)).toMatchObject({ score: 0 });
     expect(grade('--stage 1', 'a.ts', readStage(1).solution)).toMatchObject({ score: 20 });

@@ -19,7 +19,8 @@ export function setUpAutograder(root, uploaded) {
     rmSync(at('submission'), { recursive: true, force: true });
     mkdirSync(at('submission'));
     writeFileSync(at('submission', name), text);
-    writeFileSync(at('run_autograder'), script.replace(/^ASSIGNMENT=.*/m, `ASSIGNMENT=(${assignment})`));
+    const filled = script.replace(/^ASSIGNMENT=.*/m, `ASSIGNMENT=(${assignment})`);
+    writeFileSync(at('run_autograder'), assignment === null ? script : filled);
     execFileSync('bash', ['run_autograder'], { cwd: root, stdio: 'pipe' });
     return JSON.parse(readFileSync(at('results/results.json'), 'utf8'));
   };

@@ -63,7 +63,6 @@ export function createRoundHandIn(
   answers: readonly number[],
 ): HandIn {
   const turns = answers.flatMap((answer, at) => round.decisions[at]?.choices[answer] ?? []).map(storedText);
-  const verdict = countRight(round, answers) === round.decisions.length ? 'solved' : 'not solved';
   const [seed, rules] = [seedOfName(name, title), roundDigest(round)];
   return {
     version: 2,
@@ -77,7 +76,8 @@ export function createRoundHandIn(
       turns,
       hints: 0,
       predictions: {},
-      verdict,
+      // The student can read the file, so it must not tell whether the answers are right.
+      verdict: 'not solved',
     },
   };
 }

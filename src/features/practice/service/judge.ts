@@ -1,7 +1,8 @@
 /** Grades the hand-in of an assigned round. It draws the round of the student's name again. */
 
+import { encodeLink } from '../../../core/scenario/links/encoding.ts';
 import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
-import { type Grade, UNPLAYED } from '../../course/challenges/model/grade.ts';
+import { type AskedRule, type Grade, UNPLAYED } from '../../course/challenges/model/grade.ts';
 import type { HandIn } from '../../course/challenges/model/hand-in.ts';
 import { seedOfName } from '../../course/challenges/model/seed.ts';
 import { UNNAMED_ROUND_VERSION } from '../migrations/model/round-versions.ts';
@@ -13,6 +14,7 @@ import {
   requestFor,
   roundDigest,
 } from '../model/assigned.ts';
+import type { PracticeRound } from '../model/round.ts';
 import { drawRound } from './round.ts';
 
 export async function judgeRound(file: HandIn, assigned: AssignedRound): Promise<Checked<Grade>> {
@@ -31,9 +33,8 @@ export async function judgeRound(file: HandIn, assigned: AssignedRound): Promise
   const played = answers.length;
   if (played < turns.length) return fail(`answer ${played + 1}, ${show(turns[played])}, was not offered`);
   const [right, { length }] = [countRight(round, answers), round.decisions];
-  const missed = round.decisions.flatMap(({ key, rule }, at) =>
-    at < played && answers[at] !== key ? `“${rule.title}”` : [],
-  );
+  const asked = listAskedRules(round, answers);
+  const missed = asked.filter(({ isFailed }) => isFailed).map(({ title }) => `“${title}”`);
   const because = [
     `${right} of ${length} right`,
     played < length ? `${length - played} not answered` : [],
@@ -43,8 +44,22 @@ export async function judgeRound(file: HandIn, assigned: AssignedRound): Promise
     solved: right === length,
     because: because.flat().join('; '),
     share: right / length,
+    rules: asked,
     score: null,
     played,
     course: [seed, ...turns].join('\n'),
   });
+}
+
+/** Each run opens right after the decision, and follows the replica that made it. */
+function listAskedRules({ decisions, session }: PracticeRound, answers: readonly number[]): AskedRule[] {
+  const link = encodeLink(session);
+  return decisions.slice(0, answers.length).map(({ rule: { id, title, says }, key, cursor, shown }, at) => ({
+    id,
+    title,
+    says,
+    isFailed: answers[at] !== key,
+    run: `#${link}?at=${cursor}&select=R${shown.self}&follow=R${shown.self}`,
+    events: cursor,
+  }));
 }

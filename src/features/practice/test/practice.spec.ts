@@ -10,6 +10,9 @@ import { hasten } from '../../../../test/e2e/support/open.ts';
 import { button, savedBy, textOf } from '../../../../test/e2e/support/page.ts';
 import { visit } from '../../../../test/e2e/support/screens.ts';
 import { ASSIGNED, answersWith, roundOf } from '../../../../test/support/assigned-round.ts';
+import { handInHash } from '../../course/challenges/model/hand-in-link.ts';
+import { createRoundHandIn } from '../model/assigned.ts';
+import { reviewHash } from '../model/review.ts';
 import { drawRound } from '../service/round.ts';
 
 test.use({ reuseContext: false, serviceWorkers: 'allow', reducedMotion: 'reduce' } as object);
@@ -100,7 +103,7 @@ test(
       await visit(page, '#/practice', site.address);
       await expect(page.locator('[data-state=missed]')).toHaveText(rule.title);
     },
-    'an assigned round outlasts a reload, and judges nothing before the submission': async (page) => {
+    'an assigned round outlasts a reload, and judges nothing': async (page) => {
       await visit(page, `#/assign/${ASSIGNED.id}`, site.address);
       await page.getByRole('link', { name: /as a student/ }).click();
       await giveName(page);
@@ -113,19 +116,46 @@ test(
       await expect(page.locator('.course-feedback, cite')).toHaveCount(0);
       await button(page, 'Continue').click();
       for (let at = 1; at < answers.length; at++) await decide(page, at, answers[at]);
-      await expect(button(page, 'Show the answers')).toBeDisabled();
       await expectNoAxeViolations(page);
       handIn = await textOf(await savedBy(button(page, 'Save submission')));
-      await button(page, 'Show the answers').click();
-      await expect(rightAnswers(page)).toHaveCount(3);
+    },
+    'the link of a submission leads its own student back to the round': async (page) => {
+      await visit(page, handInHash(JSON.parse(handIn)), site.address);
+      await expect(button(page, 'Save submission')).toBeVisible();
     },
     'the teacher grades it, and opens its decisions': async (page) => {
       await visit(page, '#/teach/grade', site.address);
       const file = { name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(handIn) };
       await page.getByLabel('Submissions, assignment or class list').setInputFiles(file);
       await expect(page.getByRole('cell', { name: '50 %' })).toBeVisible();
+      await expectNoAxeViolations(page);
       await page.getByRole('link', { name: NAME }).click();
       await expect(rightAnswers(page)).toHaveCount(3);
+    },
+    'the hardest rule opens in a run': async (page) => {
+      await page.goBack();
+      await page
+        .getByRole('link', { name: /^Show it in class/ })
+        .first()
+        .click();
+      await expect(page.locator('.stage [data-replica]').first()).toBeVisible();
+    },
+    'the review opens only for a student who was graded': async (page) => {
+      await visit(page, reviewHash(ASSIGNED, [NAME]), site.address);
+      await page.getByLabel('Your name or id').fill('Somebody Else');
+      await button(page, 'Review').click();
+      await expect(page.locator('form').getByRole('alert')).toContainText('Somebody Else');
+      await page.getByLabel('Your name or id').fill(NAME);
+      await button(page, 'Review').click();
+      await expect(rightAnswers(page)).toHaveCount(3);
+    },
+    'it takes the answers from a file, if the student opens one': async (page) => {
+      await page.reload();
+      const round = await roundOf(NAME);
+      const text = JSON.stringify(createRoundHandIn(ASSIGNED, NAME, round, answersWith(round, 5)));
+      const file = { name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(text) };
+      await page.getByLabel('Your submission').setInputFiles(file);
+      await expect(rightAnswers(page)).toHaveCount(5);
     },
     'a double click does not skip the feedback': async (page) => {
       await visit(page, '#/practice/pbft?version=2&seed=1', site.address);

@@ -1,4 +1,4 @@
-/** The screen of "Be a replica": the overview, a round for practice, or a round that a teacher assigned. */
+/** The screen of "Be a replica": the overview, a round for practice, or an assigned round or its review. */
 
 import { UnknownAddress } from '../../../app/routes/unknown-address.ts';
 import { useHash, useReadRoute } from '../../../app/routes/use-route.ts';
@@ -6,6 +6,7 @@ import { NotOpen } from '../../course/frame/ui/frame.tsx';
 import { Assigned } from './assigned.tsx';
 import { FreeRound, NewRound } from './free-round.tsx';
 import { Overview } from './overview.tsx';
+import { Review } from './review.tsx';
 import { assignedRounds, practiceRoute } from './route.ts';
 
 export function PracticeScreen() {
@@ -14,10 +15,11 @@ export function PracticeScreen() {
   const refuse = (problem: string | null) => <NotOpen navPage="learn" what="round" problem={problem} />;
   if (!read?.ok && !hash.includes('?')) return <UnknownAddress />;
   if (!read?.ok) return refuse(read?.problem ?? null);
-  const { protocol, role, version, chapter, seed, rules, assigned } = read.value;
-  if (assigned !== undefined) {
+  const { protocol, role, version, chapter, seed, rules, assigned, review } = read.value;
+  if (assigned !== undefined || review !== undefined) {
     const found = assignedRounds.find((round) => round.protocol === protocol && round.role === role);
     if (found === undefined) return refuse('expected a protocol and a role before "assigned", found no role');
+    if (review !== undefined) return <Review key={hash} assigned={found} codes={review} />;
     if ((seed ?? rules) === undefined) return <Assigned key={hash} assigned={found} />;
     return refuse('expected "assigned" alone, because the name chooses the round, found "seed" or "rules"');
   }

@@ -30,6 +30,7 @@ export const practiceRoute = defineRoute(
       seed: v.optional(wholeNumber(9)),
       rules: v.optional(matching(ruleList, `up to ${MAX_RULES} names of rules with commas between them`)),
       assigned: v.optional(v.literal('1', '1')),
+      review: v.optional(matching(/^([0-9a-f]{5})+$/, 'the whole link that your teacher sent')),
     },
     'only a protocol and a role',
   ),

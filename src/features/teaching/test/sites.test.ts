@@ -28,6 +28,16 @@ it('the units have each lesson and challenge once', () => {
   expect(ids(readCourse(all.find(({ id }) => id === 'all').text).items)).toEqual(ids(set));
 });
 
+it('a round reports no score, unless an earlier package has marked it', () => {
+  const parts = [{ id: 'round', asks: [true, true], isRound: true }];
+  const resultOf = (text: string) => computeResult(parts, parseWork(text, parts, 'ada'));
+  expect(['round:s-', 'round:ss', 'round:rw'].map(resultOf)).toEqual([
+    { score: null, status: 'incomplete' },
+    { score: null, status: 'completed' },
+    { score: 50, status: 'completed' },
+  ]);
+});
+
 describe('the commands', () => {
   const page = {
     'dist/files.json': '{"index.html":"","sw.js":"","assets/a.js":"","assets/workshop.judge.js":""}',

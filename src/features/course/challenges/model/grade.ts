@@ -12,10 +12,24 @@ export interface Grade extends Judgement {
   readonly score: Score | null;
   /** Only for an assigned round: the share of its decisions that are right. */
   readonly share?: number;
+  /** The rules that it put to the student, if they are known. A rule may come up twice. */
+  readonly rules?: readonly AskedRule[];
   /** How many of its turns were possible. */
   readonly played: number;
   /** Equal for hand-ins with the same acts at the same moments. Empty without an act. */
   readonly course: string;
+}
+
+export interface AskedRule {
+  readonly id: string;
+  readonly title: string;
+  /** The rule in one or two sentences. */
+  readonly says: string;
+  readonly isFailed: boolean;
+  /** The address of a run that shows the rule at work. */
+  readonly run: string;
+  /** How many events of that run come first. Of several runs, the one with the fewest is the clearest. */
+  readonly events?: number;
 }
 
 export const UNPLAYED = { score: null, played: 0, course: '' } as const;

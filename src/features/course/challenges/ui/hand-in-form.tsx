@@ -16,7 +16,7 @@ import { isPractice, NameField, playAs } from './name-form.tsx';
 import { bestHandIn, claimGame, findKeptSolution, findUnclaimedSolution } from './own-work.ts';
 import { player } from './student.ts';
 
-export const LINK_COPIED = 'The link has been copied.';
+const LINK_COPIED = 'The link has been copied.';
 
 export function saveHandIn(file: HandIn): void {
   const text = `${JSON.stringify(file, null, 2)}\n`;

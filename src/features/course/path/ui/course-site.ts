@@ -9,8 +9,8 @@ export type SaveState = 'saving' | 'saved' | 'offline' | 'refused' | 'no-credit'
 
 export interface Reported {
   readonly state: SaveState;
-  /** From 0 to 100. */
-  readonly score: number;
+  /** From 0 to 100, or null if only the teacher may know it. */
+  readonly score: number | null;
   readonly isDone: boolean;
   /** The ids of the package's lessons, challenges and rounds. */
   readonly ids: readonly string[];

@@ -3,6 +3,8 @@
 import type { Cli } from '../../../../cli/cli.ts';
 import { formatColumns } from '../../../../cli/columns.ts';
 import type { Student } from '../model/class/class-list.ts';
+import { buildRuleReports, formatTally, type RuleReport } from '../model/hard-rules.ts';
+import { PUBLISHED } from '../model/remarks.ts';
 import { formatCsv, formatGradescope, onOneLine } from '../model/reports.ts';
 import { earnedPoints, type GradeRow, type PointsOf } from '../model/row.ts';
 import type { GradingContext } from '../model/rows.ts';
@@ -33,11 +35,13 @@ export function printRows(
     onOneLine,
   );
   const exceptions = rows.flatMap((row) => describeException(row, list !== null)).map(onOneLine);
+  const reports = buildRuleReports(rows, assignment.challenges).map(describeRules);
   if (format === undefined) {
     const remarks = read.flatMap(({ name, file, remarks: said }) =>
       said.length === 0 ? [] : onOneLine(`${name}${file && ` (${file})`}: ${said.join('; ')}`),
     );
     const parts = [
+      ...reports,
       trials.size > 0 ? codeTable(read) : table(read),
       protocolRows.listAttacks([...trials.values()]),
       remarks,
@@ -46,7 +50,7 @@ export function printRows(
     ].filter(({ length }) => length > 0);
     cli.out(`${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`);
   } else if (format === '--gradescope')
-    cli.out(formatJson(formatGradescope(rows, assignment.challenges, list !== null, pointsOf)));
+    cli.out(formatJson(formatGradescope(rows, assignment.challenges, list, pointsOf)));
   else {
     const withTrial = (row: GradeRow): object => ({ ...trials.get(row.file), ...toJsonRow(row, pointsOf) });
     cli.out(
@@ -54,7 +58,7 @@ export function printRows(
         ? formatCsv(rows, list !== null, missing, pointsOf)
         : formatJson(read.map(withTrial)),
     );
-    for (const line of [...exceptions, ...sums]) cli.err(`${line}\n`);
+    for (const line of [...reports.flat(), ...exceptions, ...sums]) cli.err(`${line}\n`);
   }
 }
 
@@ -74,13 +78,23 @@ export function printFiles(
   });
   if (format === '--gradescope') {
     const isUnfinished = rows.some(({ file, mayHaveWork }) => mayHaveWork && trials.has(file));
-    cli.out(formatJson(protocolRows.formatGradescope([...trials.values()], points, isUnfinished)));
+    const remarked = [...trials.values()].map((trial) => {
+      const isPublished = rows.some((row) => row.file === trial.file && row.remarks.includes(PUBLISHED));
+      return isPublished ? { ...trial, report: `${trial.report}This code ${PUBLISHED}.\n` } : trial;
+    });
+    cli.out(formatJson(protocolRows.formatGradescope(remarked, points, isUnfinished)));
     return;
   }
   if (format === '--json') cli.out(formatJson(files));
   else cli.out(format === '--csv' ? protocolRows.formatCsv(files, points) : protocolRows.formatText(files));
   const lines = files.flatMap(({ file, remarks }) => remarks.map((remark) => `${file}: ${remark}`));
   for (const line of [...lines, ...notes]) cli.err(`${onOneLine(line)}\n`);
+}
+
+function describeRules({ title, rules, failure, review }: RuleReport): readonly string[] {
+  const lines = formatColumns(rules.map((rule) => [`  ${rule.title}`, `${formatTally(rule)} ${failure}`]));
+  const release = `To release the answers, append this to the page’s address, and send it to the class: ${review}`;
+  return [`What the class found hard in “${onOneLine(title)}”:`, ...lines, ...(review ? [release] : [])];
 }
 
 /** An unreadable file that needs a look is named as bad input. */
@@ -100,6 +114,7 @@ function toJsonRow({ autograderRefusal: _, ...row }: GradeRow, pointsOf: PointsO
   return {
     ...row,
     points: earnedPoints(row, pointsOf),
+    rules: row.rules?.map(({ id, title, isFailed }) => ({ id, title, isFailed })),
     student: row.student && entry(row.student),
     candidates: row.candidates.map(entry),
     team: row.team?.map(entry),

@@ -31,6 +31,10 @@ export interface Assignment<Item extends Titled = Exercise> {
   readonly isGuess?: boolean;
 }
 
+export function findRound(exercises: readonly Titled[], id: string): AssignedRound | undefined {
+  return exercises.filter(isRound).find((round) => round.id === id);
+}
+
 export function isAssignment(text: string): boolean {
   const kind = kindOfText(text);
   return kind === 'challenge' || kind === 'course';

@@ -13,6 +13,8 @@ import { findUnlistedIds, type GradedEntry, senderName } from './typed-names.ts'
 /** The maximum number of others that a remark names. */
 const MAX_NAMED = 3;
 
+export const PUBLISHED = 'equals the published solution';
+
 const RULES_REMARKS = {
   unknown: 'played under rules that this version does not have',
   'solves others': 'solves another version of the challenge, but not the one that it names',
@@ -52,6 +54,7 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
       ...(row.playedInstead ? [] : replayRemarks(graded)),
       !graded.file.ok && graded.file.newer !== undefined && 'it may come from a newer version of Quorumscope',
       owner !== undefined && `has the seed of ${owner}`,
+      graded.isPublished === true && PUBLISHED,
       copy !== undefined && `the same ${graded.task ? 'code' : 'moves'} as ${copy.others}`,
       row.team !== undefined && `group work of ${joinWithAnd(row.team.map(({ name }) => name))}`,
       count > 1 && `one of ${count} submissions with this name`,

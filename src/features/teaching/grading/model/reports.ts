@@ -1,7 +1,10 @@
 /** The rows of a class for a gradebook: as CSV, and as Gradescope's results.json. */
 
 import { csvLine } from '../../../../core/scenario/formats/csv.ts';
-import type { Titled } from './assignment.ts';
+import { reviewHash } from '../../../practice/model/review.ts';
+import { findRound, type Titled } from './assignment.ts';
+import { ATTEMPT_MARK } from './class/attempts.ts';
+import type { ClassList } from './class/class-list.ts';
 import type { MissingPolicy } from './missing/doubts.ts';
 import { findOpenStudents, listSubmissions } from './missing/submitters.ts';
 import { earnedPoints, type GradeRow, type PointsOf, roundPoints } from './row.ts';
@@ -13,6 +16,9 @@ const UNKNOWN_NAME =
   'Type that email address as your name, play again, and submit the new file.';
 
 export const NO_SCORE_YET = 'Your submission has no score yet, because your teacher has to look at it first.';
+
+const FIRST_ATTEMPT_COUNTS =
+  'Only your first attempt at a practice round counts. You will see its score when the grades are published.';
 
 const INCOMPLETE_SCORE =
   'This total is incomplete. Ask your teacher to look at each challenge that has no score yet.';
@@ -73,20 +79,25 @@ export function plainCell(text: string): string {
 
 /**
  * The points for each challenge, by the best hand-in. If a total of 0 may be wrong, there is no score.
- * @param hasClass a hand-in whose name is not in the class list needs a look
+ * A round gets the points of its first attempt, and hides them until the teacher publishes the grades.
+ * @param list a hand-in whose name is not in it needs a look
  */
 export function formatGradescope(
   rows: readonly GradeRow[],
   challenges: readonly Titled[],
-  hasClass: boolean,
+  list: ClassList | null,
   pointsOf: PointsOf,
 ) {
   const mayCount = (row: GradeRow): boolean => row.version !== null && row.autograderRefusal === undefined;
-  const hasUnknownName = (row: GradeRow): boolean => hasClass && row.student === null;
+  const hasUnknownName = (row: GradeRow): boolean => list !== null && row.student === null;
   const counts = (row: GradeRow): boolean => mayCount(row) && !hasUnknownName(row);
   const isInDoubt = (row: GradeRow): boolean =>
     row.mayHaveWork === true || (mayCount(row) && hasUnknownName(row));
-  const said = ({ file, status, because, remarks, autograderRefusal }: GradeRow) => {
+  const hasAnswers = ({ challenge, rules = [] }: GradeRow): boolean =>
+    rules.length > 0 && findRound(challenges, challenge) !== undefined;
+  const said = (row: GradeRow) => {
+    const { file, status, because, remarks, autograderRefusal } = row;
+    if (hasAnswers(row)) return onOneLine(`${file}: received.`);
     if (autograderRefusal !== undefined) return onOneLine(`${file}: ${autograderRefusal}`);
     // The remarks on a missing student are for a teacher who grades a whole class.
     const reasons = status === 'missing' ? [because] : [because, ...remarks];
@@ -98,21 +109,32 @@ export function formatGradescope(
     const output = [...own.map(said), ...advice].join('\n') || 'No submission was found.';
     const earned = own.filter(counts).map((row) => earnedPoints(row, pointsOf));
     const score = Math.max(0, ...earned);
-    return {
+    const test = {
       name: title,
       score: score === 0 && listSubmissions(rows, id).some(isInDoubt) ? undefined : score,
       max_score: pointsOf(id),
       output,
       output_format: 'text',
     };
+    const round = findRound(challenges, id);
+    const first = list?.attempts?.find((attempt) => attempt.title === title);
+    const names = own.filter((row) => counts(row) && hasAnswers(row)).map(({ name }) => name);
+    if (round === undefined || (first === undefined && names.length === 0)) return test;
+    const review = `To review your answers, append this to the page’s address: ${reviewHash(round, names)}`;
+    return {
+      ...test,
+      score: first === undefined ? score : roundPoints(first.share * pointsOf(id)),
+      output: names.length > 0 ? review : output,
+      visibility: 'after_published',
+      extra_data: ATTEMPT_MARK,
+    };
   });
-  const output = rows
-    .filter(({ status, outcome }) => status === 'unreadable' && outcome !== 'ignored')
-    .map(said)
-    .join('\n');
+  const unreadable = rows.filter(({ status, outcome }) => status === 'unreadable' && outcome !== 'ignored');
+  const isHidden = tests.some((test) => 'visibility' in test);
+  const output = [...(isHidden ? [FIRST_ATTEMPT_COUNTS] : []), ...unreadable.map(said)].join('\n');
   const total = roundPoints(tests.reduce((sum, { score = 0 }) => sum + score, 0));
   const isIncomplete = tests.some(({ score }) => score === undefined);
-  if (total === 0 && isIncomplete) {
+  if (total === 0 && isIncomplete && !isHidden) {
     // Gradescope might add up the scores of the other tests.
     const unscored = tests.map((test) => ({ ...test, score: undefined }));
     return { output: `${NO_SCORE_YET}\n${output}`.trim(), output_format: 'text', tests: unscored };

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
 import type { Checked } from '../../../../core/scenario/problem.ts';
-import type { Grade } from '../../../course/challenges/model/grade.ts';
+import type { AskedRule, Grade } from '../../../course/challenges/model/grade.ts';
 import type { Score } from '../../../course/challenges/model/score.ts';
 import type { Exercise, Titled } from './assignment.ts';
 import type { Student } from './class/class-list.ts';
@@ -15,6 +15,8 @@ export interface Graded extends Submission {
   readonly grade: Checked<Grade>;
   /** The rules that it names are `unknown` to this release, or it fails under them but `solves others`. */
   readonly rulesMismatch?: 'unknown' | 'solves others';
+  /** It has the moves or the code of a solution that anybody can look up. */
+  readonly isPublished?: boolean;
 }
 
 /** How a file, a row or a link ended. */
@@ -62,6 +64,7 @@ export interface GradeRow {
    */
   readonly points: number;
   readonly because: string;
+  readonly rules?: readonly AskedRule[] | undefined;
   /** The verdict of the page, as the hand-in states it. */
   readonly claimed: string | null;
   readonly possible: boolean | null;

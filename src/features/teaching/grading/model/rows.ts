@@ -123,7 +123,8 @@ function buildRow(
     const mayHaveWork = hasTurns(file) || undefined;
     return { ...row, outcome: 'needs a look', status: 'unreadable', because: grade.problem, mayHaveWork };
   }
-  const { solved, because, score } = grade.value;
+  const { solved, because, score, rules, share } = grade.value;
+  const { verdict } = file.value.handIn;
   return {
     ...row,
     outcome: list !== null && student === null ? 'needs a look' : 'graded',
@@ -132,7 +133,9 @@ function buildRow(
     status: solved ? 'solved' : 'not solved',
     solved,
     because,
-    claimed: file.value.handIn.verdict,
+    rules,
+    // The page does not judge a round, so its file always says "not solved".
+    claimed: share !== undefined && verdict === 'not solved' ? null : verdict,
     possible: file.value.handIn.predictions.possible ?? null,
     score,
     atPar:
@@ -219,8 +222,8 @@ function shareOf({ grade }: Graded): number | undefined {
 }
 
 /**
- * A round shows its keys after the first hand-in. So of several complete ones, the lowest counts. A late one
- * was not the first if another came in time.
+ * A round allows one try, and a file does not say which was the first. So of several complete ones, the
+ * lowest counts. A late one was not the first if another came in time.
  */
 function compareRounds(a: Graded, b: Graded, byLateness: number): number {
   const answered = ({ grade }: Graded): number =>

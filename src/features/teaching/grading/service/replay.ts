@@ -4,6 +4,7 @@
  */
 import type { Checked } from '../../../../core/scenario/problem.ts';
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
+import { DELIVER, WAIT } from '../../../course/challenges/model/challenge-state.ts';
 import type { Grade } from '../../../course/challenges/model/grade.ts';
 import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { likeliestFirst, rulesId } from '../../../course/challenges/model/versions.ts';
@@ -18,15 +19,17 @@ export interface Replayer {
   readonly builtIn?: readonly Challenge[];
 }
 
-type Replayed = Pick<Graded, 'challenge' | 'grade' | 'rulesMismatch'>;
+type Replayed = Pick<Graded, 'challenge' | 'grade' | 'rulesMismatch' | 'isPublished'>;
 
 export async function replaySubmission(
   file: HandIn,
   current: Exercise | undefined,
   replayer: Replayer,
 ): Promise<Replayed> {
-  if (!file.hasFixedRules && current !== undefined && !isRound(current))
-    return replayChallenge(file, current, replayer);
+  if (!file.hasFixedRules && current !== undefined && !isRound(current)) {
+    const replayed = await replayChallenge(file, current, replayer);
+    return { ...replayed, isPublished: isSolved(replayed) && hasPublishedMoves(file, replayed, replayer) };
+  }
   const grade = await replayer.judge(file, current);
   // The judge refuses a challenge that it lacks, and a round whose situations it cannot draw.
   const isUnknown = !grade.ok && (await namesUnknownRules(file, replayer));
@@ -63,6 +66,22 @@ async function replayOnTexts(
     tried.push({ challenge, grade });
   }
   return tried.reduce((best, next) => (countPlayed(next) > countPlayed(best) ? next : best));
+}
+
+/** Only built-in challenges publish their solutions, but a teacher may have assigned an edited copy. */
+function hasPublishedMoves({ handIn }: HandIn, { challenge }: Replayed, { builtIn = [] }: Replayer): boolean {
+  if (challenge === undefined || isRound(challenge)) return false;
+  const moves = joinMoves(handIn.turns);
+  const isSolution = ({ solution }: Challenge): boolean =>
+    moves === joinMoves(solution?.lines.filter(({ key }) => key === 'move').map(({ text }) => text) ?? []);
+  // An earlier text of a built-in challenge had its own solution.
+  const published = builtIn.some(({ id }) => id === challenge.id) ? [challenge, ...builtIn] : builtIn;
+  return moves !== '' && published.some((text) => text.protocol === challenge.protocol && isSolution(text));
+}
+
+/** How long the player waits between two moves makes no difference. */
+function joinMoves(turns: readonly string[]): string {
+  return turns.filter((turn) => turn !== DELIVER && turn !== WAIT).join('\n');
 }
 
 function countPlayed({ grade }: Replayed): number {

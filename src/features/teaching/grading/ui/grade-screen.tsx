@@ -8,8 +8,12 @@ import { Button } from '../../../../app/widgets/button.tsx';
 import { FileButton } from '../../../../app/widgets/fields/file-button.tsx';
 import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
 import { formatCount, groupDigits } from '../../../../core/text/names.ts';
+import { handInsInLinks } from '../../../course/challenges/model/hand-in-link.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
+import { player } from '../../../course/challenges/ui/student.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
+import { assignedHash } from '../../../practice/ui/route.ts';
+import { isOwnRound } from '../../../practice/ui/saved-answers.ts';
 import { InstallLink, ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { replayableGame } from '../model/spread.ts';
 import { itemsWords } from '../model/summary.ts';
@@ -45,6 +49,8 @@ function GradeView() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: an address is taken once.
   useEffect(() => {
     if (!query.has('example') && !query.has('hand-in')) return;
+    const ownRound = findOwnRound(hash);
+    if (ownRound !== null) return redirect(ownRound);
     if (query.has('example')) change(replaceWith(example()));
     else add([{ path: 'link', file: new Blob([hash]) }]);
     // The address would keep a student's name in the browser's history.
@@ -86,6 +92,14 @@ function GradeView() {
       {inputs.found.length === 0 && <NeededFiles />}
     </ToolScreen>
   );
+}
+
+/** A student who tries the link of their own round gets back to it, and sees no answers. */
+function findOwnRound(hash: string): string | null {
+  const [file] = handInsInLinks(hash);
+  if (!file?.ok || !isOwnRound(file.value)) return null;
+  player.name = file.value.handIn.name;
+  return assignedHash(file.value.handIn.challenge);
 }
 
 const DISCARD = 'You have not saved your decisions about these submissions. Discard them?';

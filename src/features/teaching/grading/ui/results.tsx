@@ -1,6 +1,6 @@
 /**
- * The grades of a class: the sums, what needs a look, the files to save, the ways, and a row for each
- * hand-in.
+ * The grades of a class: the hardest rules, the sums, what needs a look, the files to save, and a row for
+ * each hand-in. If the rules are not known, the class's moves are tallied instead.
  */
 
 import { Check, X } from 'lucide-react';
@@ -13,6 +13,7 @@ import type { Assignment } from '../model/assignment.ts';
 import type { ClassList } from '../model/class/class-list.ts';
 import { resolveDecisions } from '../model/decisions.ts';
 import { buildGradebook, createPointsOf, listItems } from '../model/gradebook/gradebook.ts';
+import { buildRuleReports } from '../model/hard-rules.ts';
 import type { Graded } from '../model/row.ts';
 import { buildRows } from '../model/rows.ts';
 import { groupSolutions } from '../model/spread.ts';
@@ -25,6 +26,7 @@ import {
 } from '../model/summary.ts';
 import { Doubts } from './doubts.tsx';
 import { GradebookPanel } from './gradebook-panel.tsx';
+import { HardRules } from './hard-rules.tsx';
 import type { Inputs } from './inputs.ts';
 import { Save } from './save.tsx';
 import { GRADE, Table, useFirst } from './table.tsx';
@@ -56,12 +58,14 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
     () => list && buildGradebook(rows, list, assignment, { points, columns, missing }),
     [rows, list, assignment, points, columns, missing],
   );
+  const reports = useMemo(() => buildRuleReports(rows, assignment.challenges), [rows, assignment]);
   const unknown = unknownChallengeWords(all);
   const ungraded = guessedAssignmentWords(rows, assignment, 'under “What did you assign?”');
   const guess = guessedEncodingWords(rows, list, 'under Change, beside the list’s name');
   const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
   return (
     <>
+      <HardRules reports={reports} />
       <section className="surface box">
         <h2 aria-live="polite">{formatSummary(rows)}</h2>
         <p className="muted">{formatInputCounts(rows)}</p>
@@ -93,7 +97,8 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
       )}
       {played.map(
         (challenge) =>
-          !isRound(challenge) && (
+          !isRound(challenge) &&
+          !reports.some(({ id }) => id === challenge.id) && (
             <Distribution key={`${challenge.id} ${challenge.text}`} all={all} challenge={challenge} />
           ),
       )}

@@ -30,7 +30,8 @@ export function listSiteSettings(kind: Material['kind']): readonly SiteSetting[]
   return [
     {
       ...attempts,
-      reason: 'Otherwise a student can read the answers, and then get the same questions again.',
+      reason:
+        'Otherwise a student gets the same questions again. The site gets no score, so grade its report here.',
     },
     {
       name: 'Disable preview mode',

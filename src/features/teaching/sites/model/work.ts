@@ -41,6 +41,7 @@ export interface PackagePart {
   readonly id: string;
   /** For each step of a lesson, in the order of their ids, whether it asks. Null for a challenge. */
   readonly asks: readonly Asks[] | null;
+  readonly isRound?: true;
 }
 
 export function stepsWithQuestions({ text }: CourseFile): readonly Asks[] {
@@ -56,8 +57,8 @@ export function stepsWithQuestions({ text }: CourseFile): readonly Asks[] {
 const STATUSES = ['incomplete', 'completed', 'passed'] as const;
 
 export interface ScormResult {
-  /** From 0 to 100. */
-  readonly score: number;
+  /** From 0 to 100. Null for a round, because the student could read its score on the site. */
+  readonly score: number | null;
   readonly status: (typeof STATUSES)[number];
 }
 
@@ -68,11 +69,21 @@ export interface ScormResult {
 export function computeResult(parts: readonly PackagePart[], work: Work): ScormResult {
   const results = listCourses(parts, work).map((course) => scoreParts(course, work));
   const best = STATUSES.findLast((status) => results.some((result) => result.status === status));
-  return { score: Math.max(...results.map(({ score }) => score)), status: best ?? 'incomplete' };
+  const isSecret = parts.some(({ id, isRound }) => isRound && !hasMarks(work.lessons[id]));
+  const score = isSecret ? null : Math.max(...results.map((result) => result.score));
+  return { score, status: best ?? 'incomplete' };
+}
+
+/** A round that an earlier package has marked keeps its score. */
+function hasMarks(outcomes: StepOutcomes = {}): boolean {
+  return Object.values(outcomes).some((outcome) => outcome !== 'seen');
 }
 
 /** All parts weigh the same. A lesson gives the share of its questions that were answered right. */
-function scoreParts(parts: readonly PackagePart[], { lessons, solved }: Work): ScormResult {
+function scoreParts(
+  parts: readonly PackagePart[],
+  { lessons, solved }: Work,
+): ScormResult & { score: number } {
   const all = parts.map(({ id, asks }) => {
     if (asks === null) return { isDone: solved.includes(id), share: Number(solved.includes(id)) };
     const outcomes = asks.map((_, at) => lessons[id]?.[at + 1]);

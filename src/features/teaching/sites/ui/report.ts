@@ -54,7 +54,7 @@ export async function reportTo(
     work = { ...work, lessons: lessonProgress() };
     const [{ text, leftOut }, result] = [serialiseWork(parts, work), computeResult(parts, work)];
     const isBehind =
-      Object.keys(work.earlier?.words ?? {}).length > 0 && result.score < Math.max(1, earlierScore);
+      Object.keys(work.earlier?.words ?? {}).length > 0 && (result.score ?? 0) < Math.max(1, earlierScore);
     if (!isNewer) {
       if (hasCredit) backup.add(text);
       saver.save({ ...toScormValues(text, isBehind ? null : result), ...toInteractions(site, text) });
@@ -100,5 +100,5 @@ function toScormValues(text: string, result: ScormResult | null): ScormValues {
   if (result === null) return kept;
   const { score, status } = result;
   const scores = { 'cmi.core.score.min': '0', 'cmi.core.score.max': '100', 'cmi.core.score.raw': `${score}` };
-  return { ...kept, ...(text !== '' && scores), 'cmi.core.lesson_status': status };
+  return { ...kept, ...(text !== '' && score !== null && scores), 'cmi.core.lesson_status': status };
 }

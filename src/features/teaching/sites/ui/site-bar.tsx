@@ -41,7 +41,8 @@ function describeStatus(reported: Reported | null): string {
   if (state === 'offline') return 'No connection. Keep this page open until your work has been sent.';
   if (state === 'refused') return 'The course site did not accept your last step. Trying again …';
   if (isBehind) return 'This course has changed. The site keeps your earlier work and its score.';
-  const saved = `${isDone ? 'Done and saved' : 'Saved'}: ${score} of 100 points`;
+  const points = score === null ? '' : `: ${score} of 100 points`;
+  const saved = `${isDone ? 'Done and saved' : 'Saved'}${points}`;
   if (leftOut.length === 0) return saved;
   return `${saved}. The site is full, so hand in ${formatCount(leftOut.length, 'challenge')} yourself.`;
 }

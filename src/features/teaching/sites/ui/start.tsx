@@ -30,7 +30,9 @@ export async function startPackage(file: string, engine: EngineApi): Promise<Rea
   const round = assignedRounds.find(({ id }) => id === text.value);
   if (round !== undefined) {
     const hash = assignedHash(round.id) ?? '';
-    const parts = [{ id: round.id, asks: Array.from({ length: DECISIONS }, () => true) }];
+    const parts = [
+      { id: round.id, asks: Array.from({ length: DECISIONS }, () => true), isRound: true } as const,
+    ];
     await startReporting(parts, async (work) => work);
     location.replace(hash);
     return <SiteBar title={round.title} hash={hash} />;

@@ -1,8 +1,12 @@
 /** `grade` with hand-ins of an assigned round of practice. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ASSIGNED, answersWith, roundOf } from '../../../../../test/support/assigned-round.ts';
-import { grade, linkOf } from '../../../../../test/support/grading.ts';
+import { grade, gradeFiles, linkOf } from '../../../../../test/support/grading.ts';
+import { readPlace } from '../../../../app/routes/place.ts';
+import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { createRoundHandIn, roundDigest } from '../../../practice/model/assigned.ts';
+import { mayReview } from '../../../practice/model/review.ts';
+import { judgeRound } from '../../../practice/service/judge.ts';
 import { drawRound } from '../../../practice/service/round.ts';
 
 const rounds = { Ada: await roundOf('Ada'), Ben: await roundOf('Ben'), 'Ada.': await roundOf('Ada.') };
@@ -34,6 +38,83 @@ it('the lowest complete hand-in counts, also in Gradescope', async () => {
   const link = 'https://example.org/#/practice/pbft/follower?assigned=1';
   const { out } = await grade(files, 'a', 'b', 'c', '--challenge', link, '--gradescope');
   expect(JSON.parse(out).score).toBe(0.5);
+});
+
+it('the file is the same for right and wrong answers, except for its turns', () => {
+  expect(handIn('Ada', 6, { turns: [] })).toEqual(handIn('Ada', 0, { turns: [] }));
+});
+
+it('the report counts each student once for each rule, and releases only the rounds that were graded', async () => {
+  const files = { a: handIn('Ada', 2), again: handIn('Ada', 6), b: handIn('Ben', 4) };
+  const { out } = await gradeRound(files, ...Object.keys(files));
+  const tallies = [...out.matchAll(/^ {2}(.+?) +(\d+) of (\d+) /gm)];
+  const titles = (name: string, from: number) =>
+    rounds[name].decisions.slice(from).map(({ rule }) => rule.title);
+  const count = (title: string, ...lists: string[][]) => lists.filter((list) => list.includes(title)).length;
+  const expected = [...new Set([...titles('Ada', 0), ...titles('Ben', 0)])].map((title) => [
+    title,
+    `${count(title, titles('Ada', 2), titles('Ben', 4))}`,
+    `${count(title, titles('Ada', 0), titles('Ben', 0))}`,
+  ]);
+  expect(tallies.map((match) => match.slice(1)).sort()).toEqual(expected.sort());
+  const failures = tallies.map(([, , failed]) => Number(failed));
+  expect(failures).toEqual(failures.toSorted().reverse());
+  const [, codes] = out.match(/\?review=(\w+)/);
+  expect(['ada', 'Ben', 'Cy'].map((name) => mayReview(codes, ASSIGNED, name))).toEqual([true, true, false]);
+});
+
+it('the run of a rule opens at its decision', async () => {
+  const { rules } = (await judgeRound(handIn('Ada', 2), ASSIGNED)).value;
+  const [link, query] = rules[3].run.split('?');
+  const { cursor, shown } = rounds.Ada.decisions[3];
+  expect(link).toBe(`#${encodeLink(rounds.Ada.session)}`);
+  expect(readPlace(query)).toMatchObject({
+    remark: null,
+    place: { at: cursor, selection: { replica: shown.self } },
+  });
+});
+
+describe('on Gradescope', () => {
+  async function submit(file: object, ...earlier: object[]) {
+    const previous_submissions = earlier
+      .map((results, day) => ({ submission_time: `2026-10-0${day + 1}T10:00:00-07:00`, results }))
+      .reverse();
+    const meta = { users: [{ name: 'Ada' }], previous_submissions };
+    const flags = ['--challenge', ASSIGNED.id, '--class', 'meta', '--points', '12', '--gradescope'];
+    return JSON.parse((await gradeFiles({ a: file, meta }, 'a', ...flags)).out);
+  }
+
+  it('the results differ only in a score that is hidden', async () => {
+    const results = [await submit(handIn('Ada', 6)), await submit(handIn('Ada', 0, { verdict: 'solved' }))];
+    expect(results.map(({ score, tests }) => [score, tests[0].visibility])).toEqual([
+      [12, 'after_published'],
+      [0, 'after_published'],
+    ]);
+    const [right, wrong] = results.map((result) => JSON.stringify(result).replace(/"score":\d+/g, ''));
+    expect(right).toBe(wrong);
+  });
+
+  it('a name that does not count reveals nothing either', async () => {
+    const result = await submit(handIn('Ben', 6));
+    expect(result).toEqual(await submit(handIn('Ben', 1)));
+    expect(result.score).toBeUndefined();
+  });
+
+  it.each([0, 2])('the first attempt counts, with %i right answers', async (right) => {
+    const first = await submit(handIn('Ada', right));
+    expect((await submit(handIn('Ada', 6), first)).score).toBe(2 * right);
+    expect((await submit({}, first)).score).toBe(2 * right);
+  });
+
+  it('a wrong file, a wrong name and a failed autograder are no attempts', async () => {
+    const earlier = [await submit({}), await submit(handIn('Ben', 1)), null];
+    expect((await submit(handIn('Ada', 5), ...earlier)).score).toBe(10);
+  });
+
+  it('the first attempt may have been graded by an earlier release, with other points', async () => {
+    const earlier = [3, 6].map((score) => ({ tests: [{ name: ASSIGNED.title, score, max_score: 6 }] }));
+    expect((await submit(handIn('Ada', 6), ...earlier)).score).toBe(6);
+  });
 });
 
 it('a late round does not displace one that was in time', async () => {

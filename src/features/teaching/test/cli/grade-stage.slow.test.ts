@@ -8,6 +8,7 @@ import { unload } from '../../../../../test/support/cli/custom-protocols.ts';
 import { zipOf } from '../../../../../test/support/files.ts';
 import { documentedStage, judge, readStage } from '../../../../../test/support/workshop.ts';
 import { decodeStageLink } from '../../../workshop/model/stage-link.ts';
+import { PUBLISHED } from '../../grading/model/remarks.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'grade-stage-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -37,6 +38,16 @@ it('grades a class at a built-in stage, and at a teacher’s', async () => {
   expect(JSON.parse((await run('try ann.ts --json --goal fork --cores 1')).out).attack.verdict).toBe(
     'agreement',
   );
+}, 300_000);
+
+it('remarks on a published solution, also with other comments and names', async () => {
+  const { solution } = readStage(1);
+  mkdirSync(join(cwd, 'copy'));
+  write('copy/ed.ts', `// My own work\n${solution.replace(/\bme\b/g, 'self')}`);
+  const [row] = JSON.parse((await run('grade copy --stage 1 --json --cores 1')).out);
+  expect(row).toMatchObject({ passed: true, remarks: [PUBLISHED] });
+  const { tests } = JSON.parse((await run('grade copy --stage 1 --gradescope --cores 1')).out);
+  expect(tests[0].output).toContain(PUBLISHED);
 }, 300_000);
 
 it('grades a file that Notepad saved, and does not take the stage’s file for a student’s', async () => {

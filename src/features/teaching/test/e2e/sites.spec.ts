@@ -145,7 +145,7 @@ test(
       await page.goto(`${site.address}quorumscope/#/lesson/one-decision`);
       await waitUntilIdle(page);
     },
-    'a round of practice goes on at the next visit, and is scored only at its end': async (page) => {
+    'a round of practice goes on at the next visit, and tells the site no score': async (page) => {
       await page.goto('./#/assign/lecture-3');
       await expect(page.locator('option:checked')).toContainText('Lecture 3');
       await page.goto(`./#/assign/${ASSIGNED.id}`);
@@ -155,12 +155,13 @@ test(
       let frame = await launch(page, site.address, 'round', 's17');
       await decide(frame, 0, answers[0]);
       const begun = await leave(page);
-      expect(begun).toMatchObject({ score: '0', status: 'incomplete' });
+      expect(begun).toMatchObject({ score: '', status: 'incomplete' });
       frame = await launch(page, site.address, 'round', 's17', begun);
       for (let at = 1; at < answers.length; at++) await decide(frame, at, answers[at]);
-      await expect(button(frame, 'Show the answers')).toBeEnabled();
+      await expect(frame.getByRole('banner').getByRole('status')).toHaveText('Done and saved');
       const done = await leave(page);
-      expect(done).toMatchObject({ score: '50', status: 'completed' });
+      expect(done).toMatchObject({ score: '', status: 'completed' });
+      expect(done.suspend_data).toContain(`${ASSIGNED.id}:ssssss`);
       const [file] = handInsInLinks(done.suspend_data);
       expect((await judgeRound(file.value, ASSIGNED)).value.share).toBe(0.5);
     },

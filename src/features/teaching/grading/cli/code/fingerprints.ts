@@ -47,6 +47,12 @@ export function computeFingerprints(texts: readonly string[], given: GivenCode):
   });
 }
 
+/** True if the two differ at most in their layout, comments and names. */
+export function isSameCode(a: string, b: string): boolean {
+  const normalise = (text: string): string => numberNames(parseProgram(text).tokens).join(' ');
+  return normalise(a) === normalise(b);
+}
+
 function parseProgram(text: string): Program {
   const tokens: readonly string[] = text.replace(COMMENT, ' ').match(TOKEN) ?? [];
   // Renaming a variable does not make the code around it new.

@@ -20,10 +20,10 @@ import type { Submission } from '../../model/sources/submission.ts';
 import { isMissingPath } from '../inputs.ts';
 import type { Judge, Judged } from '../judge.ts';
 import { findConflict, findContradiction } from './contradictions.ts';
-import { computeFingerprints, type GivenCode } from './fingerprints.ts';
+import { computeFingerprints, type GivenCode, isSameCode } from './fingerprints.ts';
 import { blameFlags, toProtocolRow } from './protocol.ts';
 import { type ProtocolRow, toRow } from './protocol-rows.ts';
-import { listStageCode, loadStage, type NamedStage, toStageRow } from './stage.ts';
+import { listBuiltInStages, listStageCode, loadStage, type NamedStage, toStageRow } from './stage.ts';
 import { collectModules, selectProtocols } from './submissions.ts';
 
 const usual: Readonly<Record<string, number>> = {
@@ -143,6 +143,7 @@ async function judgeAll(
   const texts = [...trials.keys()].map((item) => Object.values(collectModules(item, all, cli)).join('\n'));
   const digests = computeFingerprints(texts, readGivenCode(cli, stage));
   const fingerprints = new Map([...trials.keys()].map((item, at) => [item, digests[at]]));
+  const solutions = listBuiltInStages(cli).flatMap(({ solution }) => solution ?? []);
   return all.map((item) => {
     const trial = trials.get(item);
     const base = { ...item, challenge: undefined, task };
@@ -151,7 +152,8 @@ async function judgeAll(
     if (status === 'not judged') return { ...base, trial, grade: refuse(because) };
     // Without a stage, a failing file may be the teacher's unchanged starting code.
     const course = stage || passed ? (fingerprints.get(item) ?? '') : '';
-    return { ...base, trial, grade: accept({ ...UNPLAYED, solved: passed, because, course }) };
+    const isPublished = passed && solutions.some((solution) => isSameCode(solution, item.code?.text ?? ''));
+    return { ...base, trial, isPublished, grade: accept({ ...UNPLAYED, solved: passed, because, course }) };
   });
 }
 

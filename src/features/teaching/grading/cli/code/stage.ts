@@ -39,13 +39,17 @@ export function loadStage(cli: Cli, name: string): Checked<NamedStage> {
     : refuse(`${stage.problem} of ${name}`);
 }
 
-/** A student may have taken code from this stage, or from the solution of any built-in one. */
-export function listStageCode(cli: Cli, own: WorkshopStage): readonly string[] {
-  const builtIn = (cli.listFolder(join(cli.root ?? '.', FOLDER)) ?? []).flatMap((file) => {
+export function listBuiltInStages(cli: Cli): readonly NamedStage[] {
+  return (cli.listFolder(join(cli.root ?? '.', FOLDER)) ?? []).flatMap((file) => {
     const stage = loadStage(cli, file.replace('.stage.txt', ''));
     return stage.ok ? stage.value : [];
   });
-  return [...own.hints, ...[own, ...builtIn].flatMap(({ start, solution }) => [start, solution ?? ''])];
+}
+
+/** A student may have taken code from this stage, or from the solution of any built-in one. */
+export function listStageCode(cli: Cli, own: WorkshopStage): readonly string[] {
+  const stages = [own, ...listBuiltInStages(cli)];
+  return [...own.hints, ...stages.flatMap(({ start, solution }) => [start, solution ?? ''])];
 }
 
 /** The part of a file's own process. As on the page, the file can import nothing but the kit. */

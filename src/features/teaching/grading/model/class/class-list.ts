@@ -12,6 +12,7 @@ import { accept, type Checked, refuse, show } from '../../../../../core/scenario
 import { kindOfText } from '../../../../course/path/model/custom-file.ts';
 import { limits } from '../limits.ts';
 import type { CourseSiteName } from '../sources/sender.ts';
+import { type Attempt, readAttempts } from './attempts.ts';
 import { type ClassColumns, chosenNames, detectColumns, nameVariants } from './columns.ts';
 import { guessEncoding } from './guess-encoding.ts';
 import { isKnownHeading } from './headings.ts';
@@ -64,6 +65,8 @@ export interface ClassList {
   readonly encoding: string | null;
   /** The encoding is not Unicode, and the teacher has not chosen it. */
   readonly isGuess?: boolean;
+  /** Only Gradescope lists them, for its one student. */
+  readonly attempts?: readonly Attempt[];
   /** The file that `text` was decoded from. */
   readonly bytes?: Uint8Array;
 }
@@ -155,7 +158,8 @@ function ofSubmission(text: string): Checked<ClassList> {
   const rows = read.output.users.map(({ name, sid, email }) =>
     [name, sid ?? '', email ?? ''].map((cell) => String(cell).replace(/[\s"]+/g, ' ')).join('\t'),
   );
-  return ofText(['name\tsid\temail', ...rows].join('\n'), 'utf-8', {});
+  const list = ofText(['name\tsid\temail', ...rows].join('\n'), 'utf-8', {});
+  return list.ok ? accept({ ...list.value, attempts: readAttempts(json.value.value) }) : list;
 }
 
 function ofText(text: string, encoding: string | null, choices: ClassListChoices): Checked<ClassList> {

@@ -1,0 +1,73 @@
+/** What the class found hard: a bar for each rule, and a run in which the lecturer can show it. */
+
+import { useState } from 'react';
+import { Button } from '../../../../app/widgets/button.tsx';
+import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
+import { compareRules, formatTally, type RuleReport } from '../model/hard-rules.ts';
+import { useFirst } from './table.tsx';
+
+/** The number shown until the user asks for all. */
+const FIRST_RULES = 6;
+
+export function HardRules({ reports }: { readonly reports: readonly RuleReport[] }) {
+  const [hardest] = reports.flatMap(({ rules }) => rules).sort(compareRules);
+  if (hardest === undefined) return null;
+  return (
+    <section className="grading-rules surface box" aria-label="What the class found hard">
+      <div>
+        <h2>{hardest.failed > 0 ? `The hardest rule was “${hardest.title}”.` : 'Nobody missed a rule.'}</h2>
+        {hardest.failed > 0 && <p className="muted">{hardest.says}</p>}
+      </div>
+      {reports.map((report) => (
+        <Report key={report.id} report={report} />
+      ))}
+    </section>
+  );
+}
+
+function Report({ report: { title, rules, failure, review } }: { readonly report: RuleReport }) {
+  const [shown, more] = useFirst(rules, FIRST_RULES, 'rule');
+  return (
+    <>
+      <h3>{title}</h3>
+      <ul>
+        {shown.map((rule) => (
+          <li key={rule.id}>
+            <span title={rule.says}>{rule.title}</span>
+            <span className="grading-share" aria-hidden="true">
+              <i style={{ width: `${(100 * rule.failed) / rule.asked}%` }} />
+            </span>
+            <span>
+              <b>{formatTally(rule)}</b> {failure}
+            </span>
+            <a className="button" href={rule.run} aria-label={`Show it in class: ${rule.title}`}>
+              Show it in class
+            </a>
+          </li>
+        ))}
+      </ul>
+      <div className="actions">
+        {more}
+        {review !== null && <ReviewLink key={review} hash={review} />}
+      </div>
+    </>
+  );
+}
+
+function ReviewLink({ hash }: { readonly hash: string }) {
+  const link = new URL(hash, location.href).href;
+  const [isCopied, setCopied] = useState<boolean | null>(null);
+  const offer = 'Students see no answers until you send them this link.';
+  const outcome = isCopied ? 'The link has been copied. It opens each student’s own review.' : COPY_REFUSED;
+  return (
+    <>
+      <Button onClick={async () => setCopied(await copyText(link))}>Copy the link to the answers</Button>
+      <span className="hint" role="status">
+        {isCopied === null ? offer : outcome}
+      </span>
+      {isCopied === false && (
+        <input className="input" aria-label="Link to the answers" readOnly value={link} />
+      )}
+    </>
+  );
+}
