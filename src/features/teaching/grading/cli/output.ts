@@ -93,7 +93,7 @@ export function printFiles(
 
 function describeRules({ title, rules, failure, review }: RuleReport): readonly string[] {
   const lines = formatColumns(rules.map((rule) => [`  ${rule.title}`, `${formatTally(rule)} ${failure}`]));
-  const release = `To release the answers, append this to the page’s address, and send it to the class: ${review}`;
+  const release = `To release the answers, send the class the page’s address followed by ${review}`;
   return [`What the class found hard in “${onOneLine(title)}”:`, ...lines, ...(review ? [release] : [])];
 }
 

@@ -31,7 +31,7 @@ export function listSiteSettings(kind: Material['kind']): readonly SiteSetting[]
     {
       ...attempts,
       reason:
-        'Otherwise a student gets the same questions again. The site gets no score, so grade its report here.',
+        'Otherwise a student gets the same questions again.',
     },
     {
       name: 'Disable preview mode',

@@ -36,7 +36,7 @@ export function AsLink({ material }: { readonly material: Material }) {
       <p>
         Students do not need an account.{' '}
         {kind === 'round'
-          ? 'Each student makes six decisions in a run of their own, and sees no answers until you release them after grading.'
+          ? 'Each student makes six decisions of their own, and sees no answers until you release them.'
           : 'Their progress stays in their browser, and they send you their solution to each challenge.'}
       </p>
       {hasSeeds && (
