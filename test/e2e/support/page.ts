@@ -1,5 +1,5 @@
 /** The page as its visitors meet it: its parts by roles and names, and what everybody does with them. */
-import { readFile } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
 import { type Download, expect, type Locator, type Page } from '@playwright/test';
 
 /** A replica on the stage; its name says everything that its picture shows. */
@@ -201,7 +201,7 @@ export async function savedBy(control: Locator): Promise<Download> {
 }
 
 export async function textOf(download: Download): Promise<string> {
-  return readFile(await download.path(), 'utf8');
+  return (await buffer(await download.createReadStream())).toString();
 }
 
 /** Gives the page a file, as its picker would. */

@@ -30,8 +30,7 @@ export function listSiteSettings(kind: Material['kind']): readonly SiteSetting[]
   return [
     {
       ...attempts,
-      reason:
-        'Otherwise a student gets the same questions again.',
+      reason: 'Otherwise a student gets the same questions again.',
     },
     {
       name: 'Disable preview mode',

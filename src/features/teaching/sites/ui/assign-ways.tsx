@@ -90,8 +90,10 @@ export function AsScorm({ material }: { readonly material: Material }) {
   return (
     <ToolCard figure="grades" title="For a course site">
       <p>
-        Upload the package as SCORM 1.2. The site stores each student’s score and progress, and the moves of
-        about ten challenges.
+        Upload the package as SCORM 1.2.{' '}
+        {kind === 'round'
+          ? 'The site stores each student’s answers.'
+          : 'The site stores each student’s score and progress, and the moves of about ten challenges.'}
       </p>
       <SaveZip
         label="Save the SCORM package"
@@ -99,10 +101,17 @@ export function AsScorm({ material }: { readonly material: Material }) {
         needs={isInScorm}
         make={(page) => scormZip(page, material)}
       />
-      <p className="hint">
-        <strong>A student can forge the score that a browser reports.</strong> If the grade matters, export
-        the site’s data and <a href="#/teach/grade">grade the moves again</a>.
-      </p>
+      {kind === 'round' ? (
+        <p className="hint">
+          <strong>The site gets no score, because students could read it there.</strong> Export its data, and{' '}
+          <a href="#/teach/grade">grade the answers</a>.
+        </p>
+      ) : (
+        <p className="hint">
+          <strong>A student can forge the score that a browser reports.</strong> If the grade matters, export
+          the site’s data and <a href="#/teach/grade">grade the moves again</a>.
+        </p>
+      )}
       <ToolCommand>scorm {isBuiltIn ? id : `mine.${kind}.txt`}</ToolCommand>
     </ToolCard>
   );

@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { expect, type Page } from '@playwright/test';
 import { serve } from '../../../../../scripts/static-server.mjs';
 import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
@@ -54,7 +55,7 @@ test.afterAll(async () => {
 });
 
 async function zipBy(page: Page, label: string): Promise<Uint8Array> {
-  return readFileSync(await (await savedBy(button(page, label))).path());
+  return buffer(await (await savedBy(button(page, label))).createReadStream());
 }
 
 test(
