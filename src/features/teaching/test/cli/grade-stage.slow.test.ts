@@ -90,12 +90,12 @@ it('takes a zip to the gradebook, where a copy and code that was not judged get 
   expect(cells).toEqual(['Lab', '20', '0', '', '', '20', '', '']);
   expect([code, err]).toEqual([1, expect.stringContaining('6 files')]);
   expect(JSON.parse(out)).toMatchObject([
-    { late: true, remarks: ['late'] },
+    { late: true, remarks: [PUBLISHED, 'late'] },
     { late: false, remarks: [], verdict: 'agreement' },
     { status: 'not judged', outcome: 'needs a look' },
     { status: 'not judged', outcome: 'needs a look' },
     { equal: 1, outcome: 'graded' },
-    { equal: 1, outcome: 'needs a look', remarks: [expect.stringContaining('ED')] },
+    { equal: 1, outcome: 'needs a look', remarks: [PUBLISHED, expect.stringContaining('ED')] },
     { status: 'missing' },
   ]);
 }, 300_000);

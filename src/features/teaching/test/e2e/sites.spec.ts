@@ -1,6 +1,6 @@
 /** Packages that the page makes of itself: in a real SCORM runtime, and on a plain web server. */
 
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
