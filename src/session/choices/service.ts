@@ -38,6 +38,7 @@ async function choose(session: OpenSession, cursor: number, answer: ChoiceAnswer
 interface AnswerPlan {
   /** The liar's first open choice, before which the parts go. */
   readonly before: OpenChoice;
+  readonly answered: OpenChoice;
   readonly parts: readonly Intervention[];
 }
 
@@ -59,7 +60,7 @@ export function planAnswer(run: PageRun, cursor: number, answer: ChoiceAnswer): 
   const versions = choice.versions.map(({ to, side }) => ({ to, ...(side && { side }) }));
   const shared = answer.bindsFellows && { stands: true, ...(choice.nothing && { nothing: choice.nothing }) };
   const followers = fellows.map((replica) => ({ do: 'choose', replica, ...about, versions, ...shared }));
-  return { before: open[0] ?? answered, parts: [...commands, ...followers] };
+  return { before: open[0] ?? answered, answered, parts: [...commands, ...followers] };
 }
 
 async function stopLying(session: OpenSession, cursor: number, liar: ReplicaId): Promise<Moved | Problem> {

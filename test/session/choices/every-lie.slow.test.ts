@@ -1,17 +1,21 @@
 /** "Try every lie": the groups of the table, and that each tile opens a run with its outcome. */
 import { expect, it } from 'vitest';
 import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
+import { commitsIn } from '../../../src/core/kernel/verdicts/facts.ts';
+import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
 import {
   countFewestHearers,
   groupLies,
   isLateForFewHearers,
 } from '../../../src/session/every-lie/model/groups.ts';
-import { listLies } from '../../../src/session/every-lie/model/lies.ts';
-import { hasKnownEnd } from '../../../src/session/frames/outcome.ts';
+import { listLies, nameWinners } from '../../../src/session/every-lie/model/lies.ts';
+import { isSide } from '../../../src/session/frames/liar-choice.ts';
+import { findHarm, hasKnownEnd } from '../../../src/session/frames/outcome.ts';
 import { listDifferences } from '../../../src/session/outcome/model/aspects.ts';
 import { listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
+import { isSoak } from '../../support/suite.ts';
 
 const cursorOf = (page: Sandbox) => page.now().frame.cursor;
 
@@ -32,14 +36,32 @@ async function tryAll(page: Sandbox) {
   return { tried, groups, sizes };
 }
 
+/** From the trace of the open run: which of the two offered values each honest replica executes first. */
+function readWinners(page: Sandbox, { choices: [choice], letters }): string[] {
+  const offered = choice.options.filter(isSide).map(({ value }) => letters[value]);
+  const { run } = page.session;
+  const firsts = choice.receivers.flatMap(({ replica }) => {
+    const steps = run.recording
+      .slice(0, cursorOf(page))
+      .filter((event) => event.kind === 'replica' && event.replica === replica);
+    const executed = steps.flatMap(commitsIn).flatMap(({ execute }) => execute);
+    const names = executed.map(({ client, timestamp }) => run.letterOfRequest(client, timestamp, run.length));
+    return names.find((name) => offered.includes(name)) ?? [];
+  });
+  return [...new Set(firsts)];
+}
+
 /** Opens each tile, delivers until Play stops, and takes the tile back with one undo. */
 async function expectSameRuns(page: Sandbox, tried): Promise<void> {
   const { frame, info } = page.now();
-  for (const { answer, outcome, isUnsafe } of tried) {
+  for (const lie of tried) {
+    const { answer, outcome } = lie;
     await page.press(page.engine.choose(frame.cursor, answer));
     expect(listChoices(page)).toEqual([]);
     if (outcome.ending !== 'unanswered') await page.play();
-    expect(page.now().frame.broken?.kind === 'always').toBe(isUnsafe);
+    expect(page.now().frame.broken?.kind === 'always').toBe(findHarm(outcome)?.kind === 'always');
+    if (outcome.did === null && hasKnownEnd(outcome))
+      expect(nameWinners(lie), JSON.stringify(answer.hears)).toEqual(readWinners(page, frame));
     expect(listDifferences(outcome, (await page.engine.outcome()).outcome)).toEqual(
       hasKnownEnd(outcome) ? [] : ['unknown-end'],
     );
@@ -58,25 +80,25 @@ it('finds no fork with one liar among four PBFT replicas, and two with a second 
   const page = await lieAsLeader('first-light', 0);
   const { interventions } = page.now().info;
   const one = await tryAll(page);
-  expect(one.sizes).toEqual({ 'on-time': 2, behind: 12, late: 13, violated: 0 });
-  expect(countFewestHearers(one.groups, LETTERS)).toBe(2);
+  expect(one.sizes).toEqual({ 'on-time': 8, convicted: 6, late: 13, violated: 0 });
+  expect(countFewestHearers(one.tried, LETTERS, 20_000)).toBe(2);
   expect([1, 2].map((needed) => isLateForFewHearers(one.groups, needed))).toEqual([false, true]);
   await expectSameRuns(page, one.tried);
 
   await page.press(page.engine.addLiar(cursorOf(page), 0, 1));
   const two = await tryAll(page);
-  expect(two.groups[0].lies.map(({ answer, decided }) => [answer.hears, decided])).toEqual([
+  expect(two.groups[0].lies.map((lie) => [lie.answer.hears, nameWinners(lie)])).toEqual([
     [{ 2: 'a', 3: 'b' }, ['A', 'B']],
     [{ 2: 'b', 3: 'a' }, ['B', 'A']],
   ]);
-  expect(countFewestHearers(two.groups, LETTERS)).toBe(1);
+  expect(countFewestHearers(two.tried, LETTERS, 20_000)).toBe(1);
   await expectSameRuns(page, two.tried);
   await page.press(page.engine.undo());
   expect(page.now().info.interventions).toEqual(interventions);
 });
 
 it.each([
-  ['tendermint-payment', 0, { late: 13, violated: 0 }],
+  ['tendermint-payment', 0, { late: 17, violated: 0 }],
   ['raft-first', 2, { violated: 5 }],
   ['generals-honest', 0, { attack: 7, retreat: 20, violated: 0 }],
 ])('groups the lies in %s, and opens the runs that it has tried', async (id, leader, sizes) => {
@@ -88,6 +110,51 @@ it.each([
     page,
     table.groups.flatMap(({ lies }) => lies.slice(0, 2)),
   );
+});
+
+it('names the rivals of the lie while an earlier payment is under way', async () => {
+  const page = await sandbox('first-light', 18);
+  await takeLiar(page, 0);
+  await playToChoice(page, 'PRE-PREPARE');
+  const { tried, sizes } = await tryAll(page);
+  expect(new Set(tried.flatMap(nameWinners))).toEqual(new Set(['B', 'C']));
+  expect(sizes.late).toBe(13);
+});
+
+const SEEDS = Array.from({ length: isSoak ? 40 : 4 }, (_, seed) => seed);
+
+it.each(SEEDS)('opens the run of each tile if the lie begins at a random moment: seed %i', async (seed) => {
+  const rng = createRng(seed);
+  const [id, leader, proposal] = [
+    ['first-light', 0, 'PRE-PREPARE'],
+    ['raft-first', 2, 'APPEND-ENTRIES'],
+  ][seed % 2];
+  const page = await sandbox(id);
+  // Alice's payment is under way once the leader has proposed it.
+  while (
+    !page
+      .now()
+      .frame.inFlight.some(({ summary }) => summary.type === proposal && summary.digest && !summary.hollow)
+  )
+    await page.play(1);
+  await page.press(
+    page.engine.move(cursorOf(page), {
+      kind: 'event',
+      target: cursorOf(page) + rng.pick('events', [0, 1, 2, 3, 5, 8, 13]),
+    }),
+  );
+  await takeLiar(page, leader);
+  await playToChoice(page, proposal);
+  const { tried } = await tryAll(page);
+  await expectSameRuns(page, tried);
+});
+
+it('tries fewer lies in a large cluster, and none in a hopeless one', async () => {
+  const [choice] = listChoices(await lieAsLeader('first-light', 0));
+  const countLies = (length: number) =>
+    listLies({ ...choice, receivers: Array.from({ length }, (_, id) => ({ replica: id + 1 })) }, 1).answers
+      .length;
+  expect([15, 40, 127].map(countLies)).toEqual([81, 12, 0]);
 });
 
 it.each([

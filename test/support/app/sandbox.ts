@@ -6,10 +6,11 @@ import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { chosenValues, firstValues } from '../../../src/app/controls/lies/parameters.ts';
 import { captionForFrame } from '../../../src/app/picture/caption/content.ts';
 import { captionWords } from '../../../src/app/picture/caption/words.ts';
-import { createEngine } from '../../../src/engine/engine.ts';
+import { engineForSession } from '../../../src/engine/engine.ts';
+import { createSession } from '../../../src/engine/first-calls.ts';
 import * as registry from '../../../src/protocols/registry.ts';
 import type { Intervention } from '../../../src/session/branches/intervention.ts';
-import type { RetentionLimits } from '../../../src/session/limits.ts';
+import { limits, type RetentionLimits } from '../../../src/session/limits.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
 import { good } from '../pages.ts';
 
@@ -22,7 +23,8 @@ export const firstScenarios: readonly string[] = Object.values(registry).flatMap
 const MAX_DELIVERIES = 400;
 
 export async function sandbox(id: string, cursor?: number, keeping?: RetentionLimits) {
-  const engine = createEngine(null, keeping);
+  const session = createSession(null, keeping ?? limits);
+  const engine = engineForSession(session);
   let now: Moved = good(await engine.open({ kind: 'catalogue', id }, 'inline', cursor));
   const deliver = async (): Promise<boolean> => {
     const before = now.frame.cursor;
@@ -31,6 +33,7 @@ export async function sandbox(id: string, cursor?: number, keeping?: RetentionLi
   };
   return {
     engine,
+    session,
     now: () => now,
     /** Makes the call that a control makes, and shows its answer. */
     async press(call: Promise<Moved | { problem: string }>): Promise<void> {

@@ -7,7 +7,7 @@ import {
   isLateForFewHearers,
   type LieGroup,
 } from '../../../session/every-lie/model/groups.ts';
-import { listLies } from '../../../session/every-lie/model/lies.ts';
+import { listLies, nameWinners } from '../../../session/every-lie/model/lies.ts';
 import {
   describeGroup,
   explainCount,
@@ -58,10 +58,10 @@ function Table({ choice, frame }: TableProps): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new table takes the focus.
   useEffect(() => heading.current?.focus(), [choice.receivers.length]);
 
-  const isDone = tried.length === answers.length;
+  const isDone = problem === null && tried.length === answers.length;
   const groups = groupLies(tried, delayMs * 1000).filter(({ lies }) => isDone || lies.length > 0);
-  const needed = isDone ? countFewestHearers(groups, letters) : null;
-  const hasFork = tried.some(({ decided }) => decided.length > 1);
+  const needed = isDone ? countFewestHearers(tried, letters, delayMs * 1000) : null;
+  const hasFork = tried.some((lie) => nameWinners(lie).length > 1);
   const count = needed === null ? null : explainCount(needed, choice.receivers.length, hasFork);
   const explainsLate = count !== null && isLateForFewHearers(groups, needed ?? 0);
   const reason = explainsLate ? `${count} ${tableNotes.late}` : count;
@@ -86,7 +86,7 @@ function Table({ choice, frame }: TableProps): ReactNode {
             <AddLiarButton choice={choice} frame={frame} />
           </Group>
         ))}
-        <p className="lie-limits">{tableNotes.noProof}</p>
+        {problem === null && <p className="lie-limits">{tableNotes.noProof}</p>}
       </div>
     </section>
   );

@@ -3,7 +3,10 @@ import { ArrowRight, VolumeX } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { TriedLie } from '../../../session/every-lie/model/groups.ts';
+import { nameWinners } from '../../../session/every-lie/model/lies.ts';
+import { describeLie } from '../../../session/every-lie/text/table.ts';
 import type { OptionId } from '../../../session/frames/liar-choice.ts';
+import { findHarm } from '../../../session/frames/outcome.ts';
 import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
 import { ValueChip } from '../../parts/value-chip.tsx';
 import { useActions } from '../../store/hooks/use-store.ts';
@@ -19,13 +22,16 @@ interface TileProps {
 export const LieTile = memo(function LieTile({ lie, letters, showsDecision }: TileProps): ReactNode {
   const named = useNamed();
   const { choose, coverStage } = useActions();
-  const { answer, decided } = lie;
+  const { answer } = lie;
+  const winners = nameWinners(lie);
+  // In a fork of one payment and a no-op, the payment has not won.
+  const decided = findHarm(lie.outcome)?.property === 'agreement' && winners.length < 2 ? [] : winners;
   const heard = Object.entries(answer.hears).map(([id, option]) => ({
     name: named(`R${id}`),
     letter: letters.get(option) ?? null,
   }));
   const told = heard.map(({ name, letter }) => `${letter ?? 'nothing'} to ${name}`).join(', ');
-  const label = `Send ${told}. Decided: ${joinWithAnd(decided) || 'nothing'}.`;
+  const label = `Send ${told}. Decided: ${joinWithAnd(winners) || 'nothing'}. ${named(describeLie(lie))}`;
   const open = (): void => {
     document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
     coverStage(null);

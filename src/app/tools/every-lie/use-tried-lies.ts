@@ -1,6 +1,7 @@
 /** Asks the engine for one lie after the other, so that other calls get their turn in between. */
 import { useEffect, useState } from 'react';
 import type { TriedLie } from '../../../session/every-lie/model/groups.ts';
+import { tableNotes } from '../../../session/every-lie/text/table.ts';
 import type { ChoiceAnswer } from '../../../session/frames/liar-choice.ts';
 import { useEngine } from '../../store/hooks/use-store.ts';
 
@@ -24,6 +25,8 @@ export function useTriedLies(cursor: number, answers: readonly ChoiceAnswer[]): 
         const result = await engine.tryLie(cursor, answer).catch(() => ({ problem: FAILED }));
         if (isStale) return;
         if ('problem' in result) return setTrial({ answers, tried: [], problem: result.problem });
+        if (tried.length === 0 && result.outcome.ending === 'limit')
+          return setTrial({ answers, tried, problem: tableNotes.tooLong });
         tried = [...tried, { ...result, answer }];
         setTrial({ answers, tried, problem: null });
       }
@@ -33,5 +36,6 @@ export function useTriedLies(cursor: number, answers: readonly ChoiceAnswer[]): 
       isStale = true;
     };
   }, [engine, cursor, answers]);
+  if (answers.length === 0) return { answers, tried: [], problem: tableNotes.tooLarge };
   return trial?.answers === answers ? trial : { answers, tried: [], problem: null };
 }

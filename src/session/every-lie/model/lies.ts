@@ -1,7 +1,6 @@
 /** Lists the ways in which a liar can share out its two proposals and its silence among the receivers. */
-import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { type ChoiceAnswer, isSide, type LiarChoice, type OptionId } from '../../frames/liar-choice.ts';
-import type { Outcome } from '../../frames/outcome.ts';
+import { listDecided, type Outcome, type RequestOutcome } from '../../frames/outcome.ts';
 import { lieLimits } from './limits.ts';
 
 export interface LieList {
@@ -12,21 +11,37 @@ export interface LieList {
 
 export interface LieResult {
   readonly outcome: Outcome;
-  /** The different values that honest replicas decide first after the lie, in the order of the replicas. */
-  readonly decided: readonly string[];
-  /** How long the first request that is answered after the lie has waited. Null if there is none. */
-  readonly wait: TimeUs | null;
-  /** True if an honest replica still lacks that decision a moment after the answer. */
-  readonly leavesBehind: boolean;
-  /** True if the run has ended with a violation of safety, and not of liveness. */
-  readonly isUnsafe: boolean;
+  /** The requests of the two proposals, as indexes into the outcome's. */
+  readonly contested: readonly number[];
 }
 
-/** Each answer stands, so its run stops at no further choice and can end in only one way. */
+/** The request that each honest replica has executed first, of those that the lie is about. */
+export function listWinners({
+  outcome: { replicas, requests },
+  contested,
+}: LieResult): readonly RequestOutcome[] {
+  const firsts = replicas.flatMap(({ isHonest, log }) =>
+    isHonest ? (log.find((index) => contested.includes(index)) ?? []) : [],
+  );
+  return [...new Set(firsts)].flatMap((index) => requests[index] ?? []);
+}
+
+/** The names of the values that have won, in the order of the replicas. */
+export function nameWinners(lie: LieResult): readonly string[] {
+  return lie.outcome.did === null
+    ? listWinners(lie).flatMap(({ name }) => name ?? [])
+    : listDecided(lie.outcome);
+}
+
+/**
+ * Each answer stands, so its run stops at no further choice and can end in only one way. There are none if
+ * the cluster is too large to try them.
+ */
 export function listLies({ liar, about, options, receivers }: LiarChoice, seed: number): LieList {
   const possible = options.filter((option) => !option.cannot && (isSide(option) || option.id === 'silence'));
   const ids = possible.map(({ id }) => id);
   const isSample = ids.length ** receivers.length > lieLimits.lies;
+  if (receivers.length > lieLimits.receivers) return { answers: [], isSample };
   const rows = isSample ? drawRows(ids, receivers.length, seed) : listRows(ids, receivers.length);
   const answers = rows.map((row): ChoiceAnswer => {
     const hears = Object.fromEntries(
@@ -47,9 +62,10 @@ function listRows(ids: Row, length: number): readonly Row[] {
 
 function drawRows(ids: Row, length: number, seed: number): readonly Row[] {
   const draw = createDraw(seed);
+  const size = Math.min(lieLimits.lies, Math.floor(lieLimits.work / length ** 2));
   const uniform = ids.map((id): Row => Array.from({ length }, () => id));
   const rows = new Map(uniform.map((row) => [row.join(), row]));
-  for (let count = 0; count < lieLimits.draws && rows.size < lieLimits.lies; count++) {
+  for (let count = 0; count < lieLimits.draws && rows.size < size; count++) {
     const row = Array.from({ length }, () => ids[draw(ids.length)] as OptionId);
     rows.set(row.join(), row);
   }

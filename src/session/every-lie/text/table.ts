@@ -1,15 +1,22 @@
 /** The words of the table of lies. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { formatCount, plural } from '../../../core/text/names.ts';
-import { markValue } from '../../narration/text/values.ts';
+import { answerTime } from '../../frames/outcome.ts';
+import { markValue, withoutMarks } from '../../narration/text/values.ts';
 import { formatTime } from '../../outcome/text/outcome.ts';
+import { summariseOutcome } from '../../outcome/text/report.ts';
 import type { GroupKind, LieGroup } from '../model/groups.ts';
+import type { LieResult } from '../model/lies.ts';
+import { lieLimits } from '../model/limits.ts';
 
 const TITLES: Readonly<Record<GroupKind, string>> = {
   decided: 'Nothing is decided',
   'on-time': 'On time',
-  behind: 'On time, but somebody falls behind',
+  convicted: 'On time, and a liar is convicted',
+  leader: 'On time, with a change of leader',
   late: 'Late',
+  behind: 'Somebody stays behind',
+  invariant: 'An invariant fails',
   unanswered: 'Somebody is left waiting',
   limit: 'Too long to try to the end',
   violated: 'Safety is violated',
@@ -21,13 +28,21 @@ export function nameGroup({ kind, value, lies }: LieGroup): string {
   return value === null ? TITLES[kind] : `Everybody decides ${markValue(value)}`;
 }
 
-/** "13 runs, answered after 540 ms to 820 ms" */
-export function describeGroup({ kind, lies }: LieGroup): string {
+/** "13 runs, slowest answer after 540 ms to 820 ms" */
+export function describeGroup({ lies }: LieGroup): string {
   const runs = formatCount(lies.length, 'run');
-  const waits = lies.flatMap(({ wait }) => wait ?? []);
-  if (waits.length === 0 || !['on-time', 'behind', 'late'].includes(kind)) return runs;
+  const outcomes = lies.map(({ outcome }) => outcome);
+  const isAnswered = outcomes.every(({ ending, did }) => ending === 'finished' && did === null);
+  if (lies.length === 0 || !isAnswered) return runs;
+  const waits = outcomes.map(answerTime);
   const times = new Set([Math.min(...waits), Math.max(...waits)].map(formatTime));
-  return `${runs}, first answer after ${[...times].join(' to ')}`;
+  return `${runs}, slowest answer after ${[...times].join(' to ')}`;
+}
+
+/** The whole outcome of one tile, as "How does it end?" would tell it. */
+export function describeLie({ outcome }: LieResult): string {
+  const { result, told } = summariseOutcome(outcome, null);
+  return withoutMarks([result, ...told].join(' '));
 }
 
 /** The headline of a complete table. */
@@ -54,6 +69,8 @@ export function explainCount(needed: number, receivers: number, hasFork: boolean
 }
 
 export const tableNotes = {
+  tooLarge: `The cluster is too large to try every lie. Choose at most ${lieLimits.receivers + 1} replicas`,
+  tooLong: 'This run is too long to try every lie, even if everybody hears the same',
   sample: 'There are too many to try, so this is a random sample, which says nothing about the rest.',
   late: 'If no value gets a quorum, a new leader chooses.',
   tiles: 'Each tile is a real run. Choose one to watch it.',
