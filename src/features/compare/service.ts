@@ -11,6 +11,7 @@ import { offerIds } from '../../core/scenario/ids.ts';
 import { show } from '../../core/scenario/problem.ts';
 import type { Pack } from '../../protocols/pack.ts';
 import { defineCall, type Problem } from '../../session/open/call.ts';
+import { readRecord } from '../../session/outcome/record.ts';
 import { begin, pageEvents } from './begin.ts';
 import { findMissingFeature, toContender, usualContenders } from './model/contenders.ts';
 import { createProbes } from './model/differences.ts';
@@ -70,12 +71,7 @@ async function measureOneDecision(id: string, script: CompareScript): Promise<Me
   if ('problem' in run) return run;
   const { engine, host } = run.assembly;
   await drive(engine, host, () => true);
-  const faulty = source.commands?.flatMap((command) => ('replica' in command ? command.replica : []));
-  // A sender need not decide.
-  const deciders = [...engine.state.replicas.keys()].filter(
-    (candidate) => candidate > 0 && !faulty?.includes(candidate),
-  );
-  const measures = measureDecision(events, deciders);
+  const measures = measureDecision(events, readRecord(run.assembly));
   const ending = classifyEnding(run.assembly, { isAnswered: measures.latency.value !== null });
   return { measures, ending, session: run.session };
 }

@@ -120,7 +120,7 @@ interface MilestoneHit {
 interface CompareRange {
   readonly shared: number;
   readonly until: TimeUs;
-  /** True if one protocol runs in both. Otherwise only results of clients and violations are compared. */
+  /** True if one protocol runs in both. Otherwise only answers, decisions and violations are compared. */
   readonly same: boolean;
 }
 
@@ -171,7 +171,7 @@ function milestonesFrom(run: PageRun, { shared, until, same }: CompareRange): Ma
 function collectMilestones(run: PageRun, shared: number, same: boolean): MilestoneHit[] {
   const { log } = run.recording;
   const { work, viewChanges } = log;
-  const { viewWord } = run.assembly.manifest;
+  const { viewWord, spec } = run.assembly.manifest;
   const at = (cursor: number) => ({ cursor, at: log.index.timeOf(cursor - 1) });
   const executed = work.executions.slice(work.executionsUpTo(shared)).flatMap((execution) => {
     const { replica, slot, digest, cursor } = execution;
@@ -201,5 +201,6 @@ function collectMilestones(run: PageRun, shared: number, same: boolean): Milesto
     const milestone = { does: 'violates', property: broken.property } as const;
     return [{ ...at(cursor), key: `violated ${broken.property}`, where: null, milestone, outcome: '' }];
   });
-  return [...(same ? [...executed, ...accepted, ...entered] : accepted), ...violated];
+  const results = spec?.values ? executed : accepted;
+  return [...(same ? [...executed, ...accepted, ...entered] : results), ...violated];
 }

@@ -46,6 +46,8 @@ export interface RequestOutcome {
   readonly name: string | null;
   /** Null while it queues behind an earlier request of its client. */
   readonly sentAt: TimeUs | null;
+  /** The only replica that its client asks. Null if the client follows the protocol's rule. */
+  readonly onlyTo: ReplicaId | null;
   /** From sending to the answer. Null without an answer. */
   readonly wait: TimeUs | null;
   /** Where an honest replica has executed it, and what the ledger made of it. Null if none has. */

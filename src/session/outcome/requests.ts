@@ -41,7 +41,7 @@ function listRequests({ engine, application }: Assembly): RequestOutcome[] {
   const answers = new Map(counts.acceptedRequests.map((answer) => [idOf(answer), answer]));
   const repeats = new Map<string, number>();
   return clients.flatMap(({ id: client, queue, outstanding }) =>
-    queue.map(({ operation }, index): RequestOutcome => {
+    queue.map(({ operation, to }, index): RequestOutcome => {
       const timestamp = index + 1;
       const answer = answers.get(idOf({ client, timestamp }));
       const open = outstanding?.request.timestamp === timestamp ? outstanding : null;
@@ -56,6 +56,7 @@ function listRequests({ engine, application }: Assembly): RequestOutcome[] {
         timestamp,
         name: null,
         sentAt: answer ? answer.at - answer.latency : (open?.sentAt ?? null),
+        onlyTo: to ?? null,
         wait: answer?.latency ?? null,
         slot: executed?.slot ?? null,
         result: executed === undefined ? null : isRefused ? 'refused' : 'done',

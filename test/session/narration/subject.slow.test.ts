@@ -91,7 +91,7 @@ it.each(firstScenarios)(
     expect(page.now().frame.subject.replica).toBe(1);
     await page.play(5);
     const sides = { here: 'Here', there: 'There' };
-    expect(compareOutcomes(await compare(page), sides)).not.toMatch(/undefined|null|NaN/);
+    expect(JSON.stringify(compareOutcomes(await compare(page), sides))).not.toMatch(/undefined|null|NaN/);
   },
 );
 

@@ -59,7 +59,8 @@ it('tells what the crash of the leader costs, and leaves the open run as it is',
   good(await page.engine.leaveOutFault(cursor, '1'));
   const { here, there } = await page.engine.outcomesBeside(WITHOUT_FAULT);
   expect([here, there]).toEqual([outcome, usual]);
-  says(compareOutcomes({ here, there }, { here: 'With it', there: 'Without it' }));
+  const { result, told } = compareOutcomes({ here, there }, { here: 'With it', there: 'Without it' });
+  says([result, ...told].join(' '));
 });
 
 it('leaves out each of two faults that take the quorum away', async () => {

@@ -1,16 +1,17 @@
 /** "How does it end?" The answer is hidden until it is asked for or reached, so a class can predict it. */
 import { FastForward } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { divergenceWords, WITH_AND_WITHOUT } from '../../../session/branches/text/differences.ts';
 import type { Consequence, OutcomeReport } from '../../../session/frames/outcome-report.ts';
 import { describeEffect, listCaveats, summariseReport } from '../../../session/outcome/text/report.ts';
+import { SummaryText } from '../../parts/summary-text.tsx';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { goToTime } from '../../store/playback/go-to-time.ts';
 import { selectHasEnded } from '../../store/playback/run-end.ts';
-import { Button, LinkButton } from '../../widgets/button.tsx';
+import { Button } from '../../widgets/button.tsx';
 import { LIVE_TEXT } from '../../widgets/live-text.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { getOutcomeStore } from './outcome-store.ts';
@@ -63,16 +64,9 @@ export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutco
 
 function Answer({ report }: { readonly report: OutcomeReport }): ReactNode {
   const named = useNamed();
-  const [isExpanded, setExpanded] = useState(false);
-  const { result, told, rest } = summariseReport(report);
   return (
     <>
-      <strong>{withChips(result)}</strong> {withChips([...told, ...(isExpanded ? rest : [])].join(' '))}{' '}
-      {rest.length > 0 && (
-        <LinkButton aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-          {isExpanded ? 'Show less' : `Show ${rest.length} more`}
-        </LinkButton>
-      )}{' '}
+      <SummaryText summary={summariseReport(report)} />{' '}
       <span className="hint">{named(listCaveats(report).join(' '))}</span>
     </>
   );

@@ -26,7 +26,7 @@ export function sideWords(beside: Beside | null): SideWords | undefined {
   return beside?.without && WITH_AND_WITHOUT;
 }
 
-/** The result of a comparison in one sentence. */
+/** Where the two traces part. Empty for two protocols, which share no events. */
 export function comparedWords({ comparison, info, without }: Beside): string {
   if (comparison === null) return 'Comparing …';
   const { differences, shared, until } = comparison;
@@ -36,12 +36,8 @@ export function comparedWords({ comparison, info, without }: Beside): string {
     if (first === undefined) return `This fault changes nothing that a replica sends or executes${far}.`;
     return `First difference: ${divergenceWords(first.what, WITH_AND_WITHOUT)}`;
   }
-  if (info !== undefined) {
-    if (differences.length === 0) return `Clients get the same answers at the same times${far}.`;
-    const answers = formatCount(differences.length, 'answer comes', 'answers come');
-    return `${answers} at another time, or on one side only${far}.`;
-  }
-  if (differences.length === 0) return `No difference${far}.`;
+  if (info !== undefined) return '';
+  if (differences.length === 0) return `Both runs have the same events${far}.`;
   return `The same up to event ${shared}; then ${formatCount(differences.length, 'difference')}${far}.`;
 }
 

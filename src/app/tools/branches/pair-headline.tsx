@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { SideWords } from '../../../session/branches/text/differences.ts';
 import { compareOutcomes } from '../../../session/outcome/text/comparison.ts';
 import { listAssumptions } from '../../../session/outcome/text/report.ts';
-import { withChips } from '../../parts/value-chip.tsx';
+import { SummaryText } from '../../parts/summary-text.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { selectHasEnded, selectOutcomeKey } from '../../store/playback/run-end.ts';
@@ -26,7 +26,7 @@ export function PairHeadline({ branch, sides, tellsFuture }: PairHeadlineProps):
   const assumptions = listAssumptions([outcomes.here, outcomes.there]);
   return (
     <p className="pair-headline">
-      {withChips(compareOutcomes(outcomes, sides))}{' '}
+      <SummaryText summary={compareOutcomes(outcomes, sides)} />{' '}
       <span className="hint">{named(assumptions.join(' '))}</span>
     </p>
   );

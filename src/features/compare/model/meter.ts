@@ -4,7 +4,7 @@ import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Message } from '../../../core/kernel/message.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { Envelope, TraceEvent } from '../../../core/kernel/trace.ts';
-import { decides } from '../../../core/sim/event-predicates.ts';
+import { answerTime, type Outcome } from '../../../session/frames/outcome.ts';
 import type { Measurement, RunMeasurements } from './result.ts';
 import type { MeasuredScript } from './rows.ts';
 
@@ -169,20 +169,9 @@ function longestGap(moments: readonly Moment[]): Measurement {
   return gaps.reduce((longest, gap) => (gap.value > longest.value ? gap : longest));
 }
 
-/**
- * Measures a protocol with inputs by the rules for a log. The last decision stands for the answer.
- * @param deciders the replicas that must decide. Unless all do, nothing is measured.
- */
-export function measureDecision(
-  events: readonly TraceEvent[],
-  deciders: readonly ReplicaId[],
-): MeasuredScript['measures'] {
-  const decisions = deciders.map((replica) =>
-    events.find((event) => event.kind === 'replica' && event.replica === replica && decides(event)),
-  );
-  const last = decisions.includes(undefined)
-    ? null
-    : Math.max(...decisions.map((decision) => decision?.at ?? 0));
+/** Measures a protocol with inputs by the rules for a log. The last decision stands for the answer. */
+export function measureDecision(events: readonly TraceEvent[], outcome: Outcome): MeasuredScript['measures'] {
+  const last = outcome.ending === 'finished' ? answerTime(outcome) : null;
   const sent = events.flatMap(({ at, sent }) => (at < (last ?? 0) ? sent : []));
   const messages = last === null ? null : sent.filter(({ from, to }) => from !== to).length;
   return { latency: { value: last, cursor: 0 }, messages: { value: messages, cursor: 0 } };

@@ -101,7 +101,7 @@ function about(ids: readonly ReplicaId[], one: string, many: string): string {
 }
 
 /** "B and C", or "2 requests" if some have no letter of their own. */
-function nameRequests(requests: readonly RequestOutcome[]): string {
+export function nameRequests(requests: readonly RequestOutcome[]): string {
   const names = new Set(requests.flatMap(({ name }) => name ?? []));
   if (names.size === requests.length && names.size <= MAX_NAMED)
     return joinWithAnd([...names].map(markValue));

@@ -6,7 +6,7 @@ import { listConsequences, listDifferences, listNews } from '../model/aspects.ts
 import { describeAspect, describeResult, isInResult } from './outcome.ts';
 
 /** A summary names this many consequences, and offers the rest. */
-const MAX_TOLD = 3;
+export const MAX_TOLD = 3;
 
 /** Whole sentences, in which the names of values are marked. */
 export interface Summary {
