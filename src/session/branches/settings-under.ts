@@ -24,7 +24,7 @@ export interface SettingsUnder {
 export function settingsUnder(open: Scenario, id: string, script: readonly ScenarioCommand[]): SettingsUnder {
   const { manifest, usual } = describeProtocol(open.protocol.id);
   const other = describeProtocol(id);
-  const { own: { inputs, ...own } = {}, ...shared } = open.protocol.options;
+  const { own = {}, ...shared } = open.protocol.options;
   const { own: otherOwn, ...otherShared } = other.usual?.protocol.options ?? {};
 
   const changedShared = listChanged(shared, (name) => Reflect.get(usual?.protocol.options ?? shared, name));
@@ -32,8 +32,10 @@ export function settingsUnder(open: Scenario, id: string, script: readonly Scena
     own,
     (name) => usual?.protocol.options.own?.[name] ?? manifest.options?.[name]?.default,
   );
-  const commonOwn = changedOwn.filter(({ name, value }) => isSameTime(other.manifest.options?.[name], value));
-  const allOwn = { ...otherOwn, ...toOptions(commonOwn), ...(inputs !== undefined && { inputs }) };
+  const commonOwn = changedOwn.filter(
+    ({ name, value }) => name === 'inputs' || isSameTime(other.manifest.options?.[name], value),
+  );
+  const allOwn = { ...otherOwn, ...toOptions(commonOwn) };
   const options = {
     ...(usual && other.usual ? otherShared : shared),
     ...toOptions(changedShared),
@@ -73,9 +75,9 @@ function listChanged(written: object, usualOf: (name: string) => unknown): reado
     .map(([name, value]) => ({ name, value }));
 }
 
-/** Times may have fractions, which have no canonical form. */
+/** A single input may be written as a number or as a digit. */
 function isSameValue(a: unknown, b: unknown): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
+  return JSON.stringify(a) === JSON.stringify(b) || (typeof a !== 'object' && `${a}` === `${b}`);
 }
 
 function toOptions(settings: readonly Setting[]): object {

@@ -43,7 +43,8 @@ export function watchEnding(run: HoldingRun, start: number): () => Ending | null
     if (engine.ended === 'quiet' || (holds && hasOnlyHeldMessages(run))) return judgeRest(assembly);
     if (engine.ended !== null || isTooLong()) return 'limit';
     const { events, nextCommand } = engine.state;
-    if (!engine.atRest || events < start || nextCommand < plan.commands.length) return null;
+    // Before its first event, a run without clients looks as idle as one that is over.
+    if (!engine.atRest || events < Math.max(1, start) || nextCommand < plan.commands.length) return null;
     return isDone() ? judgeRest(assembly) : findStall();
   };
   return () => {

@@ -37,7 +37,8 @@ it.runIf(has('streamlet', 'jolteon'))('a crash has the same two outcomes from ei
 it.runIf(has('dolev-strong', 'bracha'))('two broadcasts differ in their decisions', async () => {
   const page = await sandbox('dolev-strong-first');
   const { id, outcomes } = await compareWith(page, 'bracha');
-  expect(listDifferences(outcomes.here, outcomes.there)).toEqual(['delay']);
+  expect(listDifferences(outcomes.here, outcomes.there)).toContain('delay');
+  expect([outcomes.here.ending, outcomes.there.ending]).toEqual(['finished', 'finished']);
   expect(good(await page.engine.compare(id, 1_000_000)).differences).not.toEqual([]);
 });
 

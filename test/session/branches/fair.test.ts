@@ -57,3 +57,18 @@ it.each(others)('%s names a changed option and a written message that it does no
   const { unplayed, interventions } = good(underProtocol(lying, id));
   expect([unplayed.forgers, interventions.length]).toEqual([[0], 1]);
 });
+
+const broadcasts = loaded.packs
+  .map(({ definition }) => definition)
+  .filter(({ spec }) => spec?.solves === 'broadcast');
+
+it.each(broadcasts)('$id keeps its own input, unless the user has chosen one', ({ id }) => {
+  for (const from of broadcasts) {
+    const usual = good(underProtocol(open(from.id), id));
+    expect(usual.scenario.protocol).toEqual(open(id).scenario.protocol);
+    const input =
+      1 - Number(open(from.id).scenario.protocol.options.own?.inputs ?? from.options.inputs.default);
+    const chosen = good(underProtocol(good(restartSession(open(from.id), { inputs: [input] })), id));
+    expect(chosen.unplayed.carried).toContainEqual({ name: 'inputs', value: input });
+  }
+});

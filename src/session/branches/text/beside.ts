@@ -42,7 +42,7 @@ export function unplayedWords(
 /** "the request timeout of 250 ms" */
 function describeSetting({ name, value }: Setting): string {
   if (name === 'replicas') return `the cluster of ${value} replicas`;
-  if (typeof value === 'boolean' || typeof value === 'string')
+  if (name === 'inputs' || typeof value === 'boolean' || typeof value === 'string')
     return `the setting “${nameSetting(name)}: ${value}”`;
   const ranges = timeRanges(value).map(({ min, max }) => (min === max ? `${min}` : `${min} to ${max}`));
   return `the ${nameSetting(name)} of ${ranges.join(', ')}${name.endsWith('Ms') ? ' ms' : ''}`;
