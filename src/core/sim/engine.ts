@@ -9,6 +9,7 @@ import type { SimCommand } from '../kernel/commands/types.ts';
 import type { Digest, Hex, ReplicaId, TimeUs } from '../kernel/ids.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
 import { runClient } from './client-turns.ts';
+import { createClient } from './clients.ts';
 import { applyCommand } from './commands.ts';
 import { awaitsView } from './elections.ts';
 import { refuseChange, refuseCommand, toHostControl, warnOfChange } from './faults.ts';
@@ -104,8 +105,12 @@ export class Engine implements Core {
     return cloneState(this.state, (item) => isNeeded(this.state, item));
   }
 
+  /** The mark may be from a run in which later commands add other clients. Those have done nothing yet. */
   restore(mark: EngineState): void {
+    const { clients } = this.setup.plan;
     this.state = cloneState(mark);
+    this.state.clients = clients.map((client, index) => mark.clients[index] ?? createClient(client));
+    this.state.network.connectClients(clients.length);
     this.instant = null;
     this.awaiting = null;
     this.ended = null;

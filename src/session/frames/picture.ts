@@ -79,14 +79,21 @@ export interface LedgerReaders {
 
 const up: ReplicaPicture = { status: 'up', behaviour: 'honest', timers: new Map() };
 
+const idleClient: ClientPicture = {
+  submitted: 0,
+  accepted: 0,
+  rejected: 0,
+  timestamp: 0,
+  operation: '',
+  replies: [],
+  result: null,
+};
+
 export function firstPicture(
   replicas: number,
-  clients: readonly ClientId[],
   cut: readonly (readonly [Endpoint, Endpoint])[],
   links: readonly LinkPicture[] = [],
 ): Picture {
-  const request = { timestamp: 0, operation: '', replies: [], result: null };
-  const nobody: ClientPicture = { submitted: 0, accepted: 0, rejected: 0, ...request };
   return {
     cursor: 0,
     at: 0,
@@ -95,12 +102,17 @@ export function firstPicture(
     held: new Set(),
     altered: new Set(),
     replicas: new Array<ReplicaPicture>(replicas).fill(up),
-    clients: new Map(clients.map((id) => [id, nobody])),
+    clients: new Map(),
     replyLogs: new Map(),
     cuts: new Set(cut.map(([from, to]) => linkName(from, to))),
     links: new Map(links.map((link) => [linkName(link.from, link.to), link])),
     groups: [],
   };
+}
+
+/** A folded picture has only the clients that have acted, so that runs with other clients can share it. */
+export function withClients(picture: Picture, clients: readonly ClientId[]): Picture {
+  return { ...picture, clients: new Map(clients.map((id) => [id, picture.clients.get(id) ?? idleClient])) };
 }
 
 export function copyPicture(picture: Picture): Picture {
@@ -169,8 +181,7 @@ function foldClient(
   { isRefusal, accountOf }: LedgerReaders,
 ): void {
   const { action, client } = event;
-  const before = picture.clients.get(client);
-  if (before === undefined) return;
+  const before = picture.clients.get(client) ?? idleClient;
   if (action.kind === 'submitted') {
     const { timestamp, operation } = action;
     const submitted = before.submitted + 1;

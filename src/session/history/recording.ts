@@ -2,10 +2,10 @@
  * The memory of a run. All events are read through this class. It simulates forgotten events again from the
  * checkpoint before them and checks the trace hash (ADR 9). `log` holds what stays known about the whole run.
  */
-import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { ClientId, Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import type { ReplicaState } from '../../core/replica/replica.ts';
-import { copyPicture, type Picture } from '../frames/picture.ts';
+import { copyPicture, type Picture, withClients } from '../frames/picture.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
 import { lastUpTo } from './last-up-to.ts';
 import { LightRange } from './light-range.ts';
@@ -16,6 +16,8 @@ import { Residency, type Segment } from './segments.ts';
 /** Functions that restore what the recording has forgotten. */
 export interface ReplayHooks extends EventReaders {
   readonly keeping: RetentionLimits;
+  /** Those that the pictures show. */
+  readonly clients: readonly ClientId[];
   /** Simulates a completed segment again and checks its trace hash. */
   readonly simulateAgain: (segment: Segment) => RecordedRange;
   /** The trace hash of all events so far. */
@@ -174,6 +176,10 @@ export class Recording {
   }
 
   pictureAt(cursor: number): Picture {
+    return withClients(this.foldUpTo(cursor), this.remaking.clients);
+  }
+
+  private foldUpTo(cursor: number): Picture {
     if (cursor === this.length) return this.growing.lastPicture();
     const segment = this.segmentAt(cursor);
     if (segment.start.cursor === cursor) return copyPicture(segment.picture);

@@ -23,7 +23,13 @@ export function remakingOf(
     stepAgain: (before, event) => host.stepAgain(before, event),
   };
   const simulateAgain = createAgain(assembly, commands, reading, keeping.eventsPerCheckpoint);
-  return { ...reading, keeping, simulateAgain, traceHash: () => engine.traceHash };
+  return {
+    ...reading,
+    keeping,
+    clients: clientsShown(assembly),
+    simulateAgain,
+    traceHash: () => engine.traceHash,
+  };
 }
 
 export function firstRecording(
@@ -40,6 +46,6 @@ export function firstRecording(
   );
   const log = new RunLog(manifest, plan.replicas, valueNames, plan.network.requestBytes);
   log.verdicts.begin(engine.state.monitor);
-  const picture = firstPicture(plan.replicas, clientsShown(assembly), cut, links);
+  const picture = firstPicture(plan.replicas, cut, links);
   return Recording.begin(log, createCheckpoint(assembly, 0), picture, remaking);
 }

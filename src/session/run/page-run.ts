@@ -112,8 +112,7 @@ export class PageRun {
     const before = after?.run.recording;
     const remaking = remakingOf(assembly, commands, before?.keeping ?? keeping);
     const checkpoint = before?.checkpointBefore(after?.cursor ?? 0);
-    // A checkpoint has no place for a client that a command adds.
-    if (before !== undefined && checkpoint?.engine.clients.length === assembly.plan.clients.length) {
+    if (before !== undefined && checkpoint !== undefined) {
       run = new PageRun(session, assembly, before.upTo(checkpoint, remaking), workers);
       run.resume(checkpoint);
       run.first = after?.run.first ?? null;

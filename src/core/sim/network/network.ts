@@ -45,14 +45,14 @@ export function startOf({ at, upload, late = 0 }: Sending): TimeUs {
 }
 
 export class Network {
-  private readonly size: number;
+  private readonly usual: NetworkLink;
   private links: readonly NetworkLink[];
   /** The group of each replica. A replica r in no group has −1 − r. Empty without a partition. */
   private groupOf: readonly number[] = [];
   private numbers: Uint32Array;
   /** The replicas that are down or paused. */
   private stopped: readonly ReplicaId[] = [];
-  protected readonly keys: LinkKeys;
+  protected keys: LinkKeys;
 
   private readonly replicas: number;
   private readonly gst: Gst | undefined;
@@ -60,20 +60,30 @@ export class Network {
   constructor(replicas: number, clients: number, seed: number, config: NetworkConfig) {
     this.gst = config.gst;
     this.replicas = replicas;
-    this.size = replicas + clients;
-    const usual: NetworkLink = {
+    this.usual = {
       delay: config.delay,
       lossRate: config.lossRate,
       duplicateRate: config.duplicateRate,
       bandwidthMbps: config.bandwidthMbps,
       cut: false,
     };
-    const links: NetworkLink[] = new Array<NetworkLink>(this.size * this.size).fill(usual);
+    const links = new Array<NetworkLink>((replicas + clients) ** 2).fill(this.usual);
     for (const { from, to, ...changes } of config.links)
-      links[this.index(from, to)] = { ...usual, ...changes };
+      links[this.index(from, to)] = { ...this.usual, ...changes };
     this.links = links;
-    this.numbers = new Uint32Array(this.size * this.size);
-    this.keys = new LinkKeys(seed, this.size, replicas);
+    this.numbers = new Uint32Array(links.length);
+    this.keys = new LinkKeys(seed, links.length, replicas);
+  }
+
+  /** Adds the links of the clients that it does not have yet. */
+  connectClients(clients: number): void {
+    const length = (this.replicas + clients) ** 2;
+    if (length <= this.links.length) return;
+    const { links, numbers } = this;
+    this.links = Array.from({ length }, (_, index) => links[index] ?? this.usual);
+    this.numbers = new Uint32Array(length);
+    this.numbers.set(numbers);
+    this.keys = new LinkKeys(this.keys.seed, length, this.replicas);
   }
 
   /**
@@ -205,8 +215,13 @@ export class Network {
     return min === max ? min : integerBetween(drawAt(this.keys.of(purpose, index), number), min, max);
   }
 
+  /**
+   * Szudzik's pairing: the links among the first k endpoints get the first k² indexes, however many follow.
+   */
   protected index(from: Endpoint, to: Endpoint): number {
-    return this.place(from) * this.size + this.place(to);
+    const sender = this.place(from);
+    const receiver = this.place(to);
+    return sender < receiver ? receiver * receiver + sender : sender * sender + sender + receiver;
   }
 
   protected arrival(sentAt: TimeUs, delay: TimeUs): TimeUs {
@@ -224,26 +239,28 @@ type Purpose = 'delay' | 'loss' | 'duplicate' | 'again' | 'gossip';
 class LinkKeys {
   private readonly made = new Map<Purpose, Float64Array>();
 
-  private readonly seed: number;
-  private readonly size: number;
+  readonly seed: number;
+  private readonly links: number;
   private readonly replicas: number;
 
-  constructor(seed: number, size: number, replicas: number) {
+  constructor(seed: number, links: number, replicas: number) {
     this.seed = seed;
-    this.size = size;
+    this.links = links;
     this.replicas = replicas;
   }
 
   of(purpose: Purpose, index: number): number {
     let keys = this.made.get(purpose);
     if (keys === undefined) {
-      keys = new Float64Array(this.size * this.size).fill(-1);
+      keys = new Float64Array(this.links).fill(-1);
       this.made.set(purpose, keys);
     }
     let key = keys[index] as number;
     if (key < 0) {
-      const from = this.name(Math.floor(index / this.size));
-      key = streamKey(this.seed, `${purpose}/${from}>${this.name(index % this.size)}`);
+      const larger = Math.floor(Math.sqrt(index));
+      const rest = index - larger * larger;
+      const [from, to] = rest < larger ? [rest, larger] : [larger, rest - larger];
+      key = streamKey(this.seed, `${purpose}/${this.name(from)}>${this.name(to)}`);
       keys[index] = key;
     }
     return key;
