@@ -19,8 +19,11 @@ export interface EffectOfFault {
   readonly without: Outcome;
   /** True for a delay that would matter, or would change the leader, only if it were longer. */
   readonly isTooShort: boolean;
-  /** True if it changes nothing only because another fault has the same effect. */
-  readonly isRedundant: boolean;
+  /**
+   * Absent unless the faults have a consequence for which no single one is needed. `enough`: this fault alone
+   * has it too. `spare`: it may only help.
+   */
+  readonly overlap?: 'enough' | 'spare';
 }
 
 /** The first moment at which a replica acts differently than in the run without faults. */

@@ -8,7 +8,7 @@ import type { EffectOfFault, OutcomePair, OutcomeReport } from '../frames/outcom
 import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { listDifferences } from './model/aspects.ts';
+import { type Aspect, isMoreImportant, listDifferences } from './model/aspects.ts';
 import { combineFaults, lengthenDelay, pickFaults } from './other-faults.ts';
 import { type PlayedCopy, playToEnd } from './play-to-end.ts';
 import { readOutcome } from './read-outcome.ts';
@@ -35,7 +35,18 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     const longer = isMild ? lengthenDelay(original.run, fault) : null;
     const withLonger = longer && readOutcome(await playWithout(longer));
     const isTooShort = withLonger !== null && doesLengthMatter(outcome, without, withLonger);
-    effects.push({ id: fault.id, without, isTooShort, isRedundant: false });
+    effects.push({ id: fault.id, without, isTooShort });
+  }
+
+  // Two faults may each be enough for a consequence. Then neither is harmless, though neither is needed.
+  const shared = tried.length === faults.length ? findUnexplained(outcome, usual, effects) : undefined;
+  for (const [index, effect] of effects.entries()) {
+    const [own] = listDifferences(outcome, effect.without);
+    const [first, ...others] = faults.filter(({ id }) => id !== effect.id);
+    if (shared === undefined || first === undefined || (own && isMoreImportant(own, shared))) continue;
+    const alone = readOutcome(await playWithout(await combineFaults(original, [first, ...others])));
+    const isEnough = listDifferences(alone, usual).includes(shared) && !listDifferences(alone, outcome).includes(shared);
+    effects[index] = { ...effect, overlap: isEnough ? 'enough' : 'spare' };
   }
 
   const comparison = sound === played ? null : await compareWithout(played.run, sound.run, 0);
@@ -70,6 +81,17 @@ export async function compareEnds(session: OpenSession, other: PageRun): Promise
   const here = await playOpenRun(session);
   const there = await playBeside(session, here, other);
   return { here: readOutcome(here), there: readOutcome(there) };
+}
+
+/** The main difference from the usual run that remains whichever single fault is left out. */
+function findUnexplained(
+  outcome: Outcome,
+  usual: Outcome,
+  effects: readonly EffectOfFault[],
+): Aspect | undefined {
+  const explained = effects.flatMap(({ without }) => listDifferences(outcome, without));
+  if (explained.includes('harm') || explained.includes('unknown-end')) return undefined;
+  return listDifferences(outcome, usual).find((aspect) => !explained.includes(aspect));
 }
 
 function isSameOutcome(one: Outcome, other: Outcome): boolean {

@@ -5,7 +5,7 @@
 
 import { type Assembly, assemble, assembleAgain, canExecute, loadSigning } from '../../assembly/assemble.ts';
 import type { EffectKind } from '../../core/kernel/effect.ts';
-import type { ClientId, Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { ClientId, Digest, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import type { DescribeContext } from '../../core/kernel/present.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { noFaults } from '../../core/kernel/verdicts/tolerance.ts';
@@ -186,6 +186,17 @@ export class PageRun {
     if (engine.ended === 'limit') this.ended = { kind: 'limit', events: limits.eventsOnPage };
     else if (engine.ended !== null) this.ended = { kind: 'nothing-left' };
     else if (isHeldUp()) this.ended = { kind: 'nothing-left', holdsMessages: true };
+  }
+
+  /** Takes a checkpoint just before this time, unless that is past, so a change there replays nothing. */
+  async checkpointAt(time: TimeUs, maxLength: number): Promise<void> {
+    const { assembly, recording } = this;
+    const { engine } = assembly;
+    const isThere = (): boolean => engine.atRest && (engine.nextTime ?? time) >= time;
+    await this.extend(() => isThere() || this.length >= maxLength);
+    const isNew = recording.checkpointBefore(this.length).cursor < this.length;
+    if (isThere() && engine.state.now < time && isNew)
+      recording.addCheckpoint(() => createCheckpoint(assembly, this.length));
   }
 
   frame(cursor: number): Frame {

@@ -111,6 +111,7 @@ export async function repeatSteps(
 async function takeStep(step: Step, open: PageRun, run: PageRun): Promise<RepeatedAction> {
   if (!('place' in step) && !dependsOnRun(step)) return { commands: step, missing: [] };
   const at = toMicroseconds(placeOf(step).atMs);
+  await run.checkpointAt(at, open.length + limits.eventsToCompare);
   const isReached = (await reach(open, at, open)) && (await reach(run, at, open));
   if ('place' in step) {
     const cursor = findSamePlace(step.place, open, run);

@@ -27,6 +27,7 @@ const ASPECTS = [
   'convicted',
   'repaired',
   'order',
+  'first-leader',
   'next',
 ] as const;
 
@@ -36,7 +37,7 @@ export type Aspect = (typeof ASPECTS)[number];
 const CERTAIN: readonly Aspect[] = ['harm', 'unknown-end', 'invariant', 'convicted'];
 
 /** These mean something only beside another run. */
-const RELATIVE: readonly Aspect[] = ['value', 'delay', 'order'];
+const RELATIVE: readonly Aspect[] = ['value', 'delay', 'order', 'first-leader'];
 
 /** What went wrong or changed in this run. The first is its main consequence. Empty after a plain run. */
 export function listConsequences(outcome: Outcome): readonly Aspect[] {
@@ -60,6 +61,10 @@ export function listNews(outcome: Outcome, usual: Outcome): readonly Aspect[] {
   return ASPECTS.filter((aspect) =>
     (RELATIVE.includes(aspect) ? differences : consequences).includes(aspect),
   );
+}
+
+export function isMoreImportant(one: Aspect, other: Aspect): boolean {
+  return ASPECTS.indexOf(one) < ASPECTS.indexOf(other);
 }
 
 function listJudged(outcomes: readonly Outcome[]): readonly Aspect[] {
@@ -94,7 +99,6 @@ function listFacts(aspect: Aspect, own: Outcome, other: Outcome): readonly (stri
       if (own.did === null) return pairRequests(own, other).map(([{ wait }]) => inWholeMs(wait ?? 0));
       return listDecided(own).length > 0 && listDecided(other).length > 0 ? [inWholeMs(answerTime(own))] : [];
     case 'leader': {
-      // Which replica wins the first election is no change of leader.
       const { replica = '', view = '' } = own.leaders.at(-1) ?? {};
       return own.leaderChanges === 0 ? [] : [own.leaderChanges, replica, view];
     }
@@ -103,6 +107,12 @@ function listFacts(aspect: Aspect, own: Outcome, other: Outcome): readonly (stri
     case 'order': {
       const common = new Set(listExecuted(other));
       return listExecuted(own).filter((key) => common.has(key));
+    }
+    case 'first-leader': {
+      const isComparable = own.viewWord === other.viewWord && own.leaderChanges + other.leaderChanges === 0;
+      return isComparable && other.leaders.length > 0
+        ? own.leaders.slice(-1).map(({ replica }) => replica)
+        : [];
     }
     case 'next':
       return own.next.kind === 'ready' ? [] : Object.values(own.next);

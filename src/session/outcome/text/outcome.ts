@@ -76,6 +76,8 @@ export function describeAspect(aspect: Aspect, own: Outcome, other: Outcome | nu
       return describeRepair(own);
     case 'order':
       return 'the requests are executed in another order';
+    case 'first-leader':
+      return `the first leader is R${own.leaders.at(-1)?.replica}${other ? `, not R${other.leaders.at(-1)?.replica}` : ''}`;
     case 'next':
       return describeNextRequest(own);
   }
@@ -227,7 +229,7 @@ function describeLag(own: Outcome, other: Outcome | null): string {
   const spared = without(theirs, ours);
   const verb = verbOf(own);
   if (spared.length > 0 && without(ours, theirs).length === 0) {
-    if (own.did === null) return describeSpared(own, spared, 'is not behind', 'are not behind');
+    if (own.did === null) return describeSpared(own, spared, 'keeps up', 'keep up');
     return describeSpared(own, spared, `${verb}s too`, `${verb} too`);
   }
   if (own.did !== null) return about(ours, `never ${verb}s`, `never ${verb}`);
@@ -259,7 +261,7 @@ function describeLeader({ leaders, leaderChanges, replicas, viewWord }: Outcome)
 function describeRepair(outcome: Outcome): string {
   const repaired = listInState(outcome, 'repaired');
   if (repaired.length === 0) return 'no state is repaired';
-  return about(repaired, 'has a sound state again', 'have a sound state again');
+  return about(repaired, 'was corrupted, but is sound again', 'were corrupted, but are sound again');
 }
 
 function describeNextRequest({ next, replicas }: Outcome): string {
@@ -269,7 +271,7 @@ function describeNextRequest({ next, replicas }: Outcome): string {
     case 'no-quorum':
       return 'too few replicas can reach each other to serve a further request';
     case 'unsure':
-      return 'with these faults, a further request might get no answer';
+      return 'with these faults, an answer to a further request is not guaranteed';
     case 'needs-leader': {
       const status = replicas[next.leader]?.status ?? 'crashed';
       const trouble = { crashed: 'is down', paused: 'is paused', up: 'cannot reach a quorum' }[status];

@@ -1,6 +1,6 @@
 /** The answer to "How does it end?", and the few words that follow each fault. */
-import { endpointNames, plural, wholeSentence } from '../../../core/text/names.ts';
-import { hasKnownEnd, type Outcome } from '../../frames/outcome.ts';
+import { endpointNames, plural, sentenceCase, wholeSentence } from '../../../core/text/names.ts';
+import { hasKnownEnd, listInState, type Outcome } from '../../frames/outcome.ts';
 import type { EffectOfFault, OutcomeReport } from '../../frames/outcome-report.ts';
 import { listConsequences, listDifferences, listNews } from '../model/aspects.ts';
 import { describeAspect, describeResult, isInResult } from './outcome.ts';
@@ -19,12 +19,13 @@ export interface Summary {
 
 /** @param usual the same run without faults, if it is known */
 export function summariseOutcome(outcome: Outcome, usual: Outcome | null): Summary {
-  const news = usual === null ? listConsequences(outcome) : listNews(outcome, usual);
+  const consequences = listConsequences(outcome);
+  const news = usual === null ? consequences : listNews(outcome, usual);
   // Nobody asks about a further request while an earlier one waits.
   const relevant = news.filter((aspect) => aspect !== 'next' || outcome.ending === 'finished');
   const further = relevant.filter((aspect) => !isInResult(aspect, outcome));
   const sentences = further.map((aspect) => {
-    const isRelative = aspect === 'delay' || aspect === 'value';
+    const isRelative = !consequences.includes(aspect);
     return wholeSentence(describeAspect(aspect, outcome, isRelative ? usual : null));
   });
   const room = further.length < relevant.length ? MAX_TOLD - 1 : MAX_TOLD;
@@ -75,15 +76,19 @@ export function listAssumptions(outcomes: readonly Outcome[]): readonly string[]
 
 /** "Without it, R1 has a sound state" */
 export function describeEffect(
-  { without, isTooShort, isRedundant }: EffectOfFault,
+  { without, isTooShort, overlap }: EffectOfFault,
   report: OutcomeReport,
 ): string {
   const { outcome } = report;
   const [main] = listDifferences(without, outcome);
+  const others = plural(report.effects.length - 1, 'the other fault is', 'the other faults are');
+  if (overlap === 'enough') return `Enough by itself, but ${others} enough too`;
   if (main === undefined) {
-    if (isRedundant) return 'Another fault has the same effect';
+    if (overlap === 'spare') return `${sentenceCase(others)} enough without it`;
     return isTooShort ? 'Too short to matter' : 'Made no difference';
   }
+  if (main === 'repaired' && listInState(without, main).length < listInState(outcome, main).length)
+    return 'Its damage does not last';
   if (main === 'unknown-end' && !hasKnownEnd(without)) return 'Without it, the end is unknown';
   return `Without it, ${describeAspect(main, without, outcome)}`;
 }
