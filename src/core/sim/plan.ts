@@ -54,3 +54,10 @@ export interface Until {
   readonly afterCommands?: TimeUs;
   readonly events: number;
 }
+
+/** False if the commands only send requests, and all links are alike and reliable. */
+export function hasFaults({ commands, network }: RunPlan): boolean {
+  return (
+    commands.some((command) => command.do !== 'submit') || network.links.length > 0 || network.lossRate > 0
+  );
+}

@@ -25,6 +25,7 @@ import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
 import type { FrameNames } from '../../core/text/display-names.ts';
 import type { Board } from './board.ts';
+import type { Closing } from './closing.ts';
 import type { CorruptionFrame } from './corruption.ts';
 import type { LiarChoice, ReplyChoice } from './liar-choice.ts';
 import type { LoopFrame } from './loop.ts';
@@ -91,6 +92,7 @@ export interface Frame {
   readonly replyChoices?: readonly ReplyChoice[];
   /** What has come of a corrupted ledger. Absent without one, and in a local view. */
   readonly corruption?: CorruptionFrame;
+  readonly closing?: Closing;
   /** What each replica holds. Every frame that goes to the page has it. */
   readonly board?: Board;
   /** By digest: the letters of the values on the ring, and the names of inputs. Empty for an empty value. */

@@ -4,6 +4,7 @@ import { type Assembly, assembleAgain } from '../../assembly/assemble.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { NotReproducible } from '../../core/run/not-reproducible.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
+import type { EngineTurn } from '../../core/sim/engine.ts';
 import { type Checkpoint, type EventReaders, RecordedRange } from './recorded-range.ts';
 import type { Segment } from './segments.ts';
 import { versionAfter } from './versions.ts';
@@ -34,16 +35,22 @@ export function createAgain(
       if (range.end === goal) hash = engine.traceHash;
     };
     while (range.end < goal) {
-      const turn = engine.turn(false);
+      const turn = takeTurn(replayer);
       if (turn === null) break;
-      if (turn.kind === 'control') engine.answer(host.control(turn.control));
-      else if (turn.kind === 'step') engine.answer(host.step(turn.requests));
       const isDue = range.end < goal && range.wantsCheckpoint(eventsPerCheckpoint);
       if (turn.kind === 'rest' && isDue) range.checkpoints.push(createCheckpoint(replayer, range.end));
     }
     if (range.end !== goal || hash !== end?.hash) throw NotReproducible.again(start.cursor, goal);
     return range;
   };
+}
+
+/** Unlike `drive`, this never waits, so it can serve a frame. Null if the run has ended. */
+export function takeTurn({ engine, host }: Assembly): EngineTurn | null {
+  const turn = engine.turn(false);
+  if (turn?.kind === 'control') engine.answer(host.control(turn.control));
+  else if (turn?.kind === 'step') engine.answer(host.step(turn.requests));
+  return turn;
 }
 
 export function createCheckpoint({ engine, host }: Assembly, cursor: number): Checkpoint {

@@ -4,6 +4,7 @@
  */
 
 import { broken } from '../../core/kernel/assert.ts';
+import { hasFaults } from '../../core/sim/plan.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { StopReason } from '../frames/stop.ts';
 import { loopFrameAt } from '../loop/loop-at.ts';
@@ -53,7 +54,9 @@ export function shownAt(
   const { run, view, branches, localView } = session;
   const frame = frameAt(session, cursor, isNarrated);
   const info = runInfo(run, branches);
-  if (view === null) return { frame, info, stopped };
+  const moved = { frame, info, stopped };
+  const closing = isNarrated && hasFaults(run.assembly.plan) ? session.closing : null;
+  if (view === null) return { ...moved, frame: closing?.withClosing(run, moved) ?? frame };
   // A replica cannot know that a property of the whole cluster was violated.
   const known: StopReason | null = stopped?.kind === 'broken' ? { kind: 'unknown' } : stopped;
   return { frame, info: requireLocalView(localView).localInfo(info, view.replica, run), stopped: known };

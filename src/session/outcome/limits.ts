@@ -2,7 +2,7 @@
 export const outcomeLimits = {
   /** The most events that one copy simulates without a new answer, and in all. */
   eventsPerAnswer: { least: 6_000, perLink: 8 },
-  eventsInAll: { least: 20_000, perLink: 8 },
+  eventsInAll: { least: 12_000, perLink: 8 },
   /** A run without a quorum is stuck after this many request timeouts in which nothing was executed. */
   timeoutsToStall: 8,
   /** Any other wait is followed for this many. */

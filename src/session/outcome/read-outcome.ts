@@ -8,7 +8,10 @@ import type { PlayedCopy } from './play-to-end.ts';
 import { readRecord } from './record.ts';
 
 export function readOutcome({ run, ending }: PlayedCopy): Outcome {
-  const record = readRecord(run.assembly, ending);
+  return nameRecord(run, readRecord(run.assembly, ending));
+}
+
+export function nameRecord(run: PageRun, record: Outcome): Outcome {
   const { client } = record;
   return {
     ...record,

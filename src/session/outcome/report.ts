@@ -45,7 +45,8 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     const [first, ...others] = faults.filter(({ id }) => id !== effect.id);
     if (shared === undefined || first === undefined || (own && isMoreImportant(own, shared))) continue;
     const alone = readOutcome(await playWithout(await combineFaults(original, [first, ...others])));
-    const isEnough = listDifferences(alone, usual).includes(shared) && !listDifferences(alone, outcome).includes(shared);
+    const isEnough =
+      listDifferences(alone, usual).includes(shared) && !listDifferences(alone, outcome).includes(shared);
     effects[index] = { ...effect, overlap: isEnough ? 'enough' : 'spare' };
   }
 

@@ -4,6 +4,7 @@ import type { TimeUs } from '../../core/kernel/ids.ts';
 import { isHarm } from '../../core/kernel/verdicts/harm.ts';
 import { drive } from '../../core/run/drive.ts';
 import { isBusy } from '../../core/sim/clients.ts';
+import { hasFaults } from '../../core/sim/plan.ts';
 import { ableReplicas, isCatchingUp } from '../../core/sim/quiet.ts';
 import type { Ending } from '../frames/outcome.ts';
 import { findQuietSince, hasSettled, watchForSilence } from '../playback/outlook.ts';
@@ -93,11 +94,11 @@ function watchLength({ engine, plan }: Assembly, start: number): () => boolean {
 function watchAftermath(run: HoldingRun): () => boolean {
   const { engine, plan } = run.assembly;
   const isSilent = watchForSilence(run.assembly);
-  const hasFaults = plan.commands.some((command) => command.do !== 'submit');
+  const isFaulty = hasFaults(plan);
   let until: TimeUs | null = null;
   return () => {
-    if (!(hasFaults && hasSettled(run)) && !isSilent()) return false;
-    until ??= hasFaults ? findLastTimeout(run.assembly) : 0;
+    if (!(isFaulty && hasSettled(run)) && !isSilent()) return false;
+    until ??= isFaulty ? findLastTimeout(run.assembly) : 0;
     return engine.state.now >= until;
   };
 }

@@ -144,7 +144,7 @@ it.each([
 
 it('claims no end, and no lack of difference, for a run that is too long', async () => {
   const { outcome, usual, effects } = await reportOn({
-    workload: { count: 1000 },
+    workload: { count: 600 },
     commands: [{ atMs: 0, do: 'crash', replica: 3 }],
   });
   expect([outcome.ending, effects, listDifferences(outcome, usual)]).toEqual(['limit', [], ['unknown-end']]);

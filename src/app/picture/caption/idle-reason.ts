@@ -1,6 +1,5 @@
 /** Says why a run rests after a fault, as data: what the frame shows when a move has found nothing to do. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { weightOf } from '../../../core/kernel/members.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { StopReason } from '../../../session/frames/stop.ts';
 import { listUndecided } from '../../../session/frames/undecided.ts';
@@ -38,8 +37,7 @@ export function whyAtRest(frame: Frame, { timing }: RunInfo): IdleReason | null 
   if (clients.some(({ request }) => request?.state === 'waiting')) return null;
   if (replicas.some(({ behaviour, status }) => behaviour === 'collude' && status === 'up'))
     return { kind: areHonestApart(frame) ? 'needs-payments' : 'needs-split' };
-  const absent = replicas.filter(({ status, away }) => status !== 'up' || away).map(({ id }) => id);
-  if (faulty.work === undefined && weightOf(faulty, absent) > faulty.limit) return { kind: 'no-quorum' };
+  if (frame.closing?.next === 'no-quorum') return { kind: 'no-quorum' };
   const sound = replicas.filter((replica) => !isOut(replica));
   const leaders = sound.flatMap(({ glyph }) => glyph?.leaders.flatMap((id) => replicas[id] ?? []) ?? []);
   const [leader] = leaders;

@@ -21,6 +21,7 @@ import { faultWords, needsElection } from '../../../session/narration/text/repli
 import { withoutMarks } from '../../../session/narration/text/values.ts';
 import type { Moved } from '../../../session/open/call.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import type { Aspect } from '../../../session/outcome/model/aspects.ts';
 import { hasUntoleratedLiar, toleranceWords } from '../../format/tolerance.ts';
 import { type CaptionContent, captionForFrame, tellsViolation } from './content.ts';
 import type { IdleReason } from './idle-reason.ts';
@@ -61,7 +62,7 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
   const keyEvent = frame.narration?.facts.some(isKept) ? narrated : [];
   const isEnd = said.kind === 'done' || (said.kind === 'rests' && said.act === null);
   if (isEnd && frame.narration?.facts[0]?.kind === 'replies')
-    return [...narrated, frame.corruption?.outlook ?? ''];
+    return [...narrated, ...consequenceWords(frame, ['corrupted'])];
   switch (said.kind) {
     case 'broken': {
       // Miners do not decide slots, so the scenario's own caption says best what they took back.
@@ -85,7 +86,13 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
     case 'start':
       return startWords(frame, info);
     case 'done':
-      return [...keyEvent, ...doneWords(frame), ...faultWords(frame), verdictWords(frame)];
+      return [
+        ...keyEvent,
+        ...doneWords(frame),
+        ...faultWords(frame),
+        ...consequenceWords(frame),
+        verdictWords(frame),
+      ];
     case 'rests':
       return [...keyEvent, ...restWords(said, frame)];
     case 'narrated':
@@ -167,6 +174,14 @@ function doneWords(frame: Frame): readonly string[] {
   return ['The client has its answer.', result === undefined ? '' : `The result is “${result}”.`];
 }
 
+/** The caption has room for this many. "How does it end?" offers the rest. */
+const MAX_CONSEQUENCES = 2;
+
+function consequenceWords({ closing, corruption }: Frame, told: readonly Aspect[] = []): readonly string[] {
+  const untold = closing?.consequences.filter(({ aspect }) => !told.includes(aspect)) ?? [];
+  return [...untold.slice(0, MAX_CONSEQUENCES).map(({ text }) => text), corruption?.outlook ?? ''];
+}
+
 /** True if the caption has a key event, and tells the decision of every honest replica. */
 function isDecisionTold({ narration, replicas }: Frame): boolean {
   const facts = narration?.facts ?? [];
@@ -187,10 +202,20 @@ function verdictWords({ violated, task, faulty }: Frame): string {
 
 function restWords({ rest, act }: SaidOfKind<'rests'>, frame: Frame): readonly string[] {
   const [outcome = ''] = doneWords(frame);
-  const happened = act === null ? [outcome, ...faultWords(frame)] : split(act);
+  // The reason for the rest already says what a further request would meet.
+  const told: Aspect[] = rest.kind === 'led' ? ['leader'] : [];
+  if (rest.kind === 'no-quorum' || rest.kind === 'leader-not-missed') told.push('next');
+  const consequences = consequenceWords(frame, told);
+  const happened = act === null ? [outcome, ...faultWords(frame), ...consequences] : split(act);
   const reason = reasonWords(rest, frame);
   if (rest.kind === 'no-quorum' && needsElection(frame) && act === null)
-    return ['Nobody can win an election.', ...faultWords(frame), reason, verdictWords(frame)];
+    return [
+      'Nobody can win an election.',
+      ...faultWords(frame),
+      ...consequences,
+      reason,
+      verdictWords(frame),
+    ];
   return [...happened, reason, verdictWords(frame)];
 }
 

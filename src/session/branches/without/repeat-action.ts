@@ -41,6 +41,13 @@ export function dependsOnRun(action: Action): boolean {
 export function repeatAction(action: Action, original: PageRun, other: PageRun): RepeatedAction {
   const at = toMicroseconds(action[0].atMs);
   const cursor = findSamePlace(action[0], original, other);
+  // Frames take time, and a long run repeats many payments.
+  if (action.every((command) => command.do === 'submit')) {
+    const payments = action.map(({ after: _after, ...part }) =>
+      placeCommand(other.recording, cursor, part, at),
+    );
+    return { commands: payments, missing: [] };
+  }
   const before = original.frame(cursorOfPlace(original, action[0]));
   const now = other.frame(cursor);
   const catchesFlights = caughtFlights(action, before);

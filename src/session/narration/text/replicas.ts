@@ -67,8 +67,6 @@ export function faultWords(frame: Frame): readonly string[] {
       ({ status, behaviour }) => status !== 'crashed' && behaviour !== 'honest',
       '{who} {lies|lie}.',
     ),
-    differingHashes(frame),
-    frame.corruption?.outlook ?? '',
   ];
 }
 

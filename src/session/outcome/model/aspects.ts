@@ -27,7 +27,7 @@ const ASPECTS = [
   'convicted',
   'repaired',
   'order',
-  'first-leader',
+  'election',
   'next',
 ] as const;
 
@@ -37,7 +37,7 @@ export type Aspect = (typeof ASPECTS)[number];
 const CERTAIN: readonly Aspect[] = ['harm', 'unknown-end', 'invariant', 'convicted'];
 
 /** These mean something only beside another run. */
-const RELATIVE: readonly Aspect[] = ['value', 'delay', 'order', 'first-leader'];
+const RELATIVE: readonly Aspect[] = ['value', 'delay', 'order', 'election'];
 
 /** What went wrong or changed in this run. The first is its main consequence. Empty after a plain run. */
 export function listConsequences(outcome: Outcome): readonly Aspect[] {
@@ -108,11 +108,10 @@ function listFacts(aspect: Aspect, own: Outcome, other: Outcome): readonly (stri
       const common = new Set(listExecuted(other));
       return listExecuted(own).filter((key) => common.has(key));
     }
-    case 'first-leader': {
+    case 'election': {
+      const leader = own.leaders.at(-1);
       const isComparable = own.viewWord === other.viewWord && own.leaderChanges + other.leaderChanges === 0;
-      return isComparable && other.leaders.length > 0
-        ? own.leaders.slice(-1).map(({ replica }) => replica)
-        : [];
+      return leader && isComparable && other.leaders.length > 0 ? [leader.replica, leader.view] : [];
     }
     case 'next':
       return own.next.kind === 'ready' ? [] : Object.values(own.next);

@@ -76,8 +76,8 @@ export function describeAspect(aspect: Aspect, own: Outcome, other: Outcome | nu
       return describeRepair(own);
     case 'order':
       return 'the requests are executed in another order';
-    case 'first-leader':
-      return `the first leader is R${own.leaders.at(-1)?.replica}${other ? `, not R${other.leaders.at(-1)?.replica}` : ''}`;
+    case 'election':
+      return describeElection(own, other);
     case 'next':
       return describeNextRequest(own);
   }
@@ -218,8 +218,9 @@ function describeCorruption(own: Outcome, other: Outcome | null): string {
   const ours = listInState(own, 'corrupted');
   const theirs = other === null ? [] : listInState(other, 'corrupted');
   const spared = without(theirs, ours);
-  if (spared.length === 0 || without(ours, theirs).length > 0)
-    return about(ours, 'keeps a corrupted state', 'keep a corrupted state');
+  const hit = without(ours, theirs);
+  if (spared.length === 0 || hit.length > 0)
+    return about(hit.length > 0 ? hit : ours, 'keeps a corrupted state', 'keep a corrupted state');
   return describeSpared(own, spared, 'has a sound state', 'have a sound state');
 }
 
@@ -252,10 +253,19 @@ function describeLeader({ leaders, leaderChanges, replicas, viewWord }: Outcome)
   if (leaderChanges === 0 || leader === undefined) return 'the leader is not replaced';
   const place = `${viewWord} ${leader.view}${leader.slot === 0 ? '' : ` of slot ${leader.slot}`}`;
   const count = leaderChanges === 1 ? '' : `, after ${formatLeaderChanges(leaderChanges)}`;
-  const change = `R${leader.replica} takes over as the leader of ${place}${count}`;
+  const change = `R${leader.replica} is the new leader in ${place}${count}`;
   const former = leaders.findLast(({ replica }) => replica !== leader.replica)?.replica;
   if (former === undefined || leader.slot > 0 || !replicas[former]?.isCutOff) return change;
   return `${change}, while the old leader R${former} is cut off and can commit nothing`;
+}
+
+/** Nobody is replaced, but an election has another winner, or has to be repeated. */
+function describeElection({ leaders, viewWord }: Outcome, other: Outcome | null): string {
+  const ours = leaders.at(-1);
+  const theirs = other?.leaders.at(-1);
+  if (ours === undefined || theirs === undefined) return 'nobody is elected';
+  if (ours.replica !== theirs.replica) return `R${ours.replica} is elected instead of R${theirs.replica}`;
+  return `R${ours.replica} leads ${viewWord} ${ours.view} instead of ${viewWord} ${theirs.view}`;
 }
 
 function describeRepair(outcome: Outcome): string {
