@@ -1,7 +1,7 @@
 /**
  * `npm run test:release`: builds the command line of the last release from the git history, and lets it
- * grade the model solution of every current challenge. A teacher's cached page or autograder may be that old,
- * so each solution must get its points or need a look.
+ * grade the model solution of every current challenge, and a personal bank for each rule. A teacher's
+ * cached page or autograder may be that old, so each solution must get its points or need a look.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -23,6 +23,9 @@ import { rulesId } from '../../src/features/course/challenges/model/versions.ts'
 import { beginGame } from '../../src/features/course/challenges/service/begin.ts';
 import { runRehearsal } from '../../src/features/course/challenges/service/play-solution.ts';
 import { trySeed } from '../../src/features/course/challenges/service/seeds.ts';
+import { BANK_RULES, type BankRule } from '../../src/features/teaching/banks/model/banks.ts';
+import { readHomework, writeHomework } from '../../src/features/teaching/banks/model/homework.ts';
+import { robBank } from '../support/banks.ts';
 import { challenges, handInOf, nameWithLiarOf } from '../support/challenges.ts';
 
 /** The commit of 0.8.0. */
@@ -44,10 +47,11 @@ try {
   unpackRelease();
   const results: string[] = [];
   for (const challenge of challenges) results.push(...(await gradeSolution(challenge)));
+  for (const rule of BANK_RULES) results.push(...(await gradeBank(rule)));
   const count = (wanted: string): number => results.filter((result) => result === wanted).length;
   const wrong = results.length - count('full points') - count('needs a look');
   console.log(
-    `\n${commit} graded ${challenges.length} model solutions in two formats: ${count('full points')} got ` +
+    `\n${commit} graded ${results.length / 2} model solutions in two formats: ${count('full points')} got ` +
       `full points, ${count('needs a look')} need a look, and ${wrong} got a wrong grade.`,
   );
   process.exitCode = wrong === 0 ? 0 : 1;
@@ -72,16 +76,25 @@ function unpackRelease(): void {
     symlinkSync(fromRoot('node_modules'), join(folder, 'node_modules'), 'junction');
 }
 
-/** Prints and returns what the gradebook and Gradescope get. */
 async function gradeSolution(challenge: Challenge): Promise<readonly string[]> {
-  const name = await writeHandIn(challenge);
+  return gradeHandIn(challenge.id, await writeHandIn(challenge));
+}
+
+async function gradeBank(rule: BankRule): Promise<readonly string[]> {
+  const file = await robBank('Ada Lovelace', readHomework(writeHomework('Week 3', [rule])));
+  writeFileSync(join(folder, 'hand-in.json'), JSON.stringify(file));
+  return gradeHandIn(`bank: ${rule.id}`, file.handIn.name);
+}
+
+/** Prints and returns what the gradebook and Gradescope get. */
+function gradeHandIn(id: string, name: string): readonly string[] {
   const student = `Participant 1,${name},Submitted for grading,,${POINTS}.00,Yes,-,-,`;
   writeFileSync(join(folder, 'worksheet.csv'), `${WORKSHEET_HEADER}\n${student}\n`);
   // The release cannot be set to a challenge that it lacks, so it is set to one that it has.
-  const assigned = [challenge, ...challenges].find(({ id }) => isReleased(id)) ?? challenge;
-  const gradebook = gradeForGradebook(assigned.id);
-  const gradescope = gradeForGradescope(assigned.id);
-  console.log(`${challenge.id.padEnd(24)} --gradebook: ${gradebook.padEnd(14)} --gradescope: ${gradescope}`);
+  const assigned = [id, ...challenges.map((challenge) => challenge.id)].find(isReleased) ?? id;
+  const gradebook = gradeForGradebook(assigned);
+  const gradescope = gradeForGradescope(assigned);
+  console.log(`${id.padEnd(24)} --gradebook: ${gradebook.padEnd(14)} --gradescope: ${gradescope}`);
   return [gradebook, gradescope];
 }
 

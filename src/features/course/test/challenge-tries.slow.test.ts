@@ -8,10 +8,9 @@ import type { TryAnswer } from '../challenges/model/presentation.ts';
 import { beginGame } from '../challenges/service/begin.ts';
 import { runRehearsal } from '../challenges/service/play-solution.ts';
 import type { GameState } from '../challenges/service/state.ts';
-import { HOMEWORK } from '../path/model/ready-class.ts';
 
 const TRIES = isSoak ? 20 : 4;
-const sample = [...new Set([challenge(HOMEWORK.id), ...everyNth(challenges, 6)])];
+const sample = [...new Set([challenge('lose-a-transfer'), ...everyNth(challenges, 6)])];
 
 const EMPTY_BLANK = /(^|[.?!] )nobody|[{}]|undefined|NaN/;
 const WRONG_NUMBER = /(^|\. )((R\d+, )*R\d+ and R\d+ (was|is|has)|R\d+ (were|are|each))\b/;
@@ -64,14 +63,14 @@ it.for(sample)('the tries of $id get true answers of their own', { timeout: 600_
 });
 
 it('each misconception of the homework is defeated by another event', async () => {
-  const homework = challenge(HOMEWORK.id);
+  const homework = challenge('lose-a-transfer');
   const events = new Set<string>();
   for await (const { answer } of playTries(homework, 0)) if (answer) events.add(answer.event.name);
   expect(events.size).toBe(homework.misconceptions.length);
 });
 
 it('the check tells true clauses from false ones', async () => {
-  const { run, cursor } = (await runRehearsal(await beginGame(challenge(HOMEWORK.id)))).scene;
+  const { run, cursor } = (await runRehearsal(await beginGame(challenge('lose-a-transfer')))).scene;
   const check = (text: string) => checkClauses(text, run, [cursor]).map(({ isTrue }) => isTrue);
   expect(check('R0 and R1 paid Tom. R2 decided A. Susan has not been paid.')).toEqual([true, true, true]);
   for (const lie of [

@@ -4,28 +4,28 @@ import { beginGame } from '../../course/challenges/service/begin.ts';
 import { runRehearsal } from '../../course/challenges/service/play-solution.ts';
 import { afterTurn } from '../../course/challenges/service/turns.ts';
 import { challenges } from '../../course/challenges/ui/built-in.ts';
-import { ANSWER_KEYS, READY_CLASSES } from '../../course/path/model/ready-class.ts';
+import { READY_CLASSES } from '../../course/path/model/ready-class.ts';
 import { listedLessons } from '../../course/path/ui/contents.ts';
+import { assignedRounds } from '../../practice/ui/route.ts';
+import { builtInMaterial } from '../sites/model/material.ts';
 
 const findChallenge = (id) => challenges.find((challenge) => challenge.id === id);
 
 it.each(READY_CLASSES)(
   '$title takes 90 minutes, in the order of the course, and leaves time to discuss each lesson',
-  ({ parts: all, homework }) => {
+  ({ parts: all }) => {
     expect(all.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(90);
     const parts = all.filter(({ kind }) => kind === 'lesson');
     const lessons = listedLessons.filter(({ id }) => parts.some((part) => part.id === id));
     expect(lessons.map(({ id }) => id)).toEqual(parts.map(({ id }) => id));
     for (const [at, { minutes }] of lessons.entries()) expect(minutes).toBeLessThan(parts[at].minutes);
-    expect(lessons.map(({ id }) => id)).toContain(findChallenge(homework).lesson);
   },
 );
 
-it.each(READY_CLASSES)('$title has the solution of its homework as its key', async (plan) => {
-  const homework = findChallenge(plan.homework);
-  const { seed, turns } = ANSWER_KEYS.find(({ id }) => id === plan.homework);
-  const game = await runRehearsal(await beginGame(homework), homework.solution);
-  expect([game.outcome, game.scene.run.session.seed, game.turns]).toEqual(['solved', seed, turns]);
+it('each class ends with homework that differs for each student', () => {
+  const material = builtInMaterial([], [], assignedRounds);
+  const kinds = READY_CLASSES.map(({ homework }) => material.find(({ id }) => id === homework.id)?.kind);
+  expect(kinds).toEqual(['homework', 'round']);
 });
 
 it.each([

@@ -23,7 +23,8 @@ it('the units have each lesson and challenge once', () => {
   const ids = (some) => some.map(({ id }) => id).sort();
   const units = all.filter(({ id }) => id.startsWith('unit-'));
   const set = units.flatMap(({ text }) => readCourse(text).items);
-  expect(ids(set)).toEqual(ids(all.filter(({ kind, id }) => !BANKS.includes(id) && kind !== 'course')));
+  const parts = all.filter(({ kind }) => kind === 'lesson' || kind === 'challenge');
+  expect(ids(set)).toEqual(ids(parts.filter(({ id }) => !BANKS.includes(id))));
   expect(new Set(ids(all)).size).toBe(all.length);
   expect(ids(readCourse(all.find(({ id }) => id === 'all').text).items)).toEqual(ids(set));
 });

@@ -1,6 +1,6 @@
 /** What this feature adds to the page. The first visit loads this file, so the rest comes with `import()`. */
 import type { FeatureUi } from '../../../app/routes/features.ts';
-import { SAVED_DRAFTS } from '../../course/path/ui/saved-work.ts';
+import { SAVED_DRAFTS, SAVED_PROGRESS } from '../../course/path/ui/saved-work.ts';
 
 export const ui: FeatureUi = {
   screens: {
@@ -19,6 +19,13 @@ export const ui: FeatureUi = {
       under: 'teach',
       help: 'teach/homework',
       load: async () => (await import('../sites/ui/assign-screen.tsx')).AssignScreen,
+    },
+    homework: {
+      under: 'challenges',
+      help: 'learn/course',
+      namesReplicas: true,
+      saves: SAVED_PROGRESS,
+      load: async () => (await import('../banks/ui/homework-screen.tsx')).HomeworkScreen,
     },
     grade: {
       address: /^#\/teach\/grade\b/,

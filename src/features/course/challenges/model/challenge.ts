@@ -33,8 +33,11 @@ export interface Challenge extends CourseFile {
   readonly language: string | undefined;
   readonly level: (typeof LEVELS)[number];
   readonly seed: (typeof SEEDS)[number];
+  /** Only where a name chooses one of several files, each with a fixed seed: the seed of that name's file. */
+  readonly seedOf?: (name: string) => number;
   /** The right answer to `question:`, if the file has one. */
   readonly answer: 'yes' | 'no' | undefined;
+  /** A par of no moves is not shown. */
   readonly par: Score;
   readonly endMs: number;
   readonly waitMs: number;

@@ -72,8 +72,8 @@ function brokenRule({ challenge, scene, events, turns: played }: GameState, hand
 async function judgeOutcome(game: GameState, hints: number): Promise<Judgement> {
   const { par, tries } = game.challenge;
   const score = withHints(computeScore(game), hints);
-  if (game.outcome === 'solved')
-    return { solved: true, because: `${scoreWords(score)}; par is ${scoreWords(par)}` };
+  const parWords = par.moves === 0 ? '' : `; par is ${scoreWords(par)}`;
+  if (game.outcome === 'solved') return { solved: true, because: `${scoreWords(score)}${parWords}` };
   if (game.isCutOff) return failure(`a try met the limit of ${groupDigits(limits.tryEvents)} events`);
   const open = (await buildChecklist(game)).find(({ state }) => state !== 'done');
   if (open !== undefined && tries === 1) return failure(`not reached: ${open.text}`);

@@ -54,7 +54,7 @@ import { LieControls, listOtherOffers } from './lie-controls.tsx';
 import { openLies } from './lying.ts';
 import { NameForm, playWith, useNaming } from './name-form.tsx';
 import { GamePicture } from './picture.tsx';
-import { bestSolution, player as student } from './student.ts';
+import { bestSolution, isChosenByName, player as student } from './student.ts';
 import { asksPrediction, Narration, ownAnnouncement, Task } from './task.tsx';
 import './challenge.css';
 
@@ -81,11 +81,11 @@ export function ChallengeScreen() {
   if (found === NOT_BUILT_IN) return <UnknownAddress />;
   if ('problem' in found) return <NotOpen navPage="challenges" what="challenge" problem={found.problem} />;
   const readyClass = READY_CLASSES.find(({ title }) => title === found.course?.up.label);
-  const isPlayedInClass = readyClass !== undefined && readyClass.homework !== id;
+  const isPlayedInClass = readyClass?.parts.some((part) => part.id === id);
   const isAssigned = homework !== undefined || (file !== undefined && !isPlayedInClass);
   // A course site collects the solutions itself.
   const isHomework = isAssigned && student.site === null && !isPreview() && !isEmbedded();
-  return <Opened key={hash} {...found} seed={seed} isHomework={isHomework} />;
+  return <OpenedChallenge key={hash} {...found} seed={seed} isHomework={isHomework} />;
 }
 
 interface OpenedProps extends LinkedFile<Challenge> {
@@ -93,7 +93,7 @@ interface OpenedProps extends LinkedFile<Challenge> {
   readonly isHomework: boolean;
 }
 
-function Opened({ read: challenge, course, seed, isHomework }: OpenedProps) {
+export function OpenedChallenge({ read: challenge, course, seed, isHomework }: OpenedProps) {
   const play = usePlay<GameView>(
     `${challenge.id} ${seed}`,
     (page) => openGame(page, challenge, seed),
@@ -267,9 +267,9 @@ interface ScoresProps {
 }
 
 function Scores({ game, isPending }: ScoresProps) {
-  const { id, par, seed } = game.challenge;
+  const { id, par } = game.challenge;
   // Where the name chooses the run, a practice run is not the student's best.
-  const isNamed = seed === 'by name' && student.name !== '';
+  const isNamed = isChosenByName(game.challenge) && student.name !== '';
   const kept = isNamed ? bestSolution(game.challenge, student.name)?.score : savedProgress(id)?.best;
   const best = isPending ? undefined : kept;
   // The par and a best score could give away the answer.
@@ -277,7 +277,7 @@ function Scores({ game, isPending }: ScoresProps) {
   return (
     <>
       <strong>{scoreWords(scoreWithHints(game))}</strong>
-      {!isAsked && <span>par: {scoreWords(par)}</span>}
+      {!isAsked && par.moves > 0 && <span>par: {scoreWords(par)}</span>}
       {!isAsked && best !== undefined && <span>your best: {scoreWords(best)}</span>}
     </>
   );

@@ -75,7 +75,7 @@ export async function openGame(
 ): Promise<GameView | Problem> {
   await replayEarlierWork(page.engine, challenge);
   const own = player.name === '' ? undefined : ownSeed(challenge, player.name);
-  const seed = challenge.seed === 'fixed' ? undefined : (asked ?? own);
+  const seed = challenge.seed === 'fixed' ? own : (asked ?? own);
   const saved = savedProgress(challenge.id)?.game;
   const resumed = saved && (seed ?? saved.seed) === saved.seed && (await resumeGame(page, challenge, saved));
   if (!resumed) return shown(page, { challenge, seed, turns: [], hints: 0 });

@@ -14,7 +14,7 @@ import type { Solution } from './challenge-progress.ts';
 import { type GameView, openSolution, startAgain } from './game.ts';
 import { isPractice, NameField, playAs } from './name-form.tsx';
 import { bestHandIn, claimGame, findKeptSolution, findUnclaimedSolution } from './own-work.ts';
-import { player } from './student.ts';
+import { isChosenByName, player } from './student.ts';
 
 const LINK_COPIED = 'The link has been copied.';
 
@@ -80,7 +80,7 @@ export function HandInForm({ game, change, isMain = false }: FormProps): ReactNo
   const unclaimed = findUnclaimedSolution(game, name);
   const playOwnRun = () => {
     playAs(game, name);
-    if (game.challenge.seed !== 'by name') change(startAgain);
+    if (!isChosenByName(game.challenge)) change(startAgain);
   };
   const save = () => {
     if (handIn === null) return playOwnRun();
@@ -152,7 +152,7 @@ function contentWords(game: GameView, name: string, file: HandIn | null): string
   if (file?.handIn.verdict === 'solved') return '';
   if (file !== null) return 'This try is not solved yet. You can hand it in anyway.';
   if (name === '') return 'Type the name or id that you played with.';
-  return game.challenge.seed === 'by name'
+  return isChosenByName(game.challenge)
     ? 'This name belongs to a different run. Check its spelling, or play that run.'
     : 'This solution was handed in under another name. Check the spelling, or play your own run.';
 }

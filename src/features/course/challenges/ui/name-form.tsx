@@ -1,5 +1,6 @@
 /** Asks for the student's name. Where the name chooses the run, that happens before the first move. */
 import { useId, useState } from 'react';
+import { create } from 'zustand';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { isPreview } from '../../path/ui/preview.ts';
 import type { GameView } from './game.ts';
@@ -7,6 +8,19 @@ import { fitsName, ownSeed, player } from './student.ts';
 
 /** The challenges that the visitor plays without a name. */
 const practised = new Set<string>();
+
+const useRenames = create(() => 0);
+
+/** For a screen on which the name chooses the whole challenge. */
+export function usePlayerName(): string {
+  useRenames();
+  return player.name;
+}
+
+export function setPlayerName(name: string): void {
+  player.name = name;
+  useRenames.setState((count) => count + 1);
+}
 
 export interface Naming {
   /** No move is possible until the form is answered. */
@@ -30,7 +44,7 @@ export function useNaming(game: GameView): Naming {
   };
   const askAgain = () => {
     practised.delete(challenge.id);
-    player.name = '';
+    setPlayerName('');
     render({});
   };
   const playOwnRun = () => (player.name === '' ? askAgain() : answer(player.name));
@@ -110,8 +124,9 @@ export function isPractice({ challenge, seed }: GameView): boolean {
 
 /** Opens the run of this name, unless it is open. */
 export function playAs(game: GameView, name: string): void {
-  player.name = name;
-  if (isPractice(game)) playWith(ownSeed(game.challenge, name) ?? game.seed);
+  setPlayerName(name);
+  if (game.challenge.seed === 'by name' && isPractice(game))
+    playWith(ownSeed(game.challenge, name) ?? game.seed);
 }
 
 /** The open challenge with another seed. */

@@ -18,12 +18,16 @@ export function handInTo(site: CourseSite): void {
   Object.assign(player, { name: site.student, site });
 }
 
+export function isChosenByName({ seed, seedOf }: Challenge): boolean {
+  return seed === 'by name' || seedOf !== undefined;
+}
+
 /**
  * The seed that a hand-in with this name needs. Undefined if any will do. A game from before a correction
  * of the title keeps its seed.
  */
 export function ownSeed(challenge: Challenge, name: string): number | undefined {
-  if (challenge.seed !== 'by name') return undefined;
+  if (challenge.seed !== 'by name') return challenge.seedOf?.(name);
   const own = keptGames(challenge).find(({ seed, title }) => title && seed === seedOfName(name, title));
   return own?.seed ?? seedOfName(name, challenge.title);
 }
@@ -44,7 +48,7 @@ export function titleOfSeed(challenge: Challenge, seed: number): string {
  * Undefined where the seed or the course site already tells whose it is.
  */
 export function ownerOf(challenge: Challenge, name: string): number | undefined {
-  return challenge.seed === 'by name' || player.site !== null ? undefined : seedOfName(name, '');
+  return isChosenByName(challenge) || player.site !== null ? undefined : seedOfName(name, '');
 }
 
 /** The best one that is known to belong to this name. */

@@ -11,7 +11,7 @@ import { isPreview } from '../../path/ui/preview.ts';
 import { type GameView, isJudged, isPredictionRight } from './game.ts';
 import { useSiteMessage } from './hand-in-form.tsx';
 import { isPractice, type Naming } from './name-form.tsx';
-import { player } from './student.ts';
+import { isChosenByName, player } from './student.ts';
 
 interface TaskProps {
   readonly game: GameView;
@@ -75,7 +75,7 @@ export function Narration({ game, naming }: Pick<TaskProps, 'game' | 'naming'>):
   return (
     <>
       <Words game={game} />
-      {isStart && challenge.seed === 'by name' && <RunNote game={game} naming={naming} />}
+      {isStart && isChosenByName(challenge) && <RunNote game={game} naming={naming} />}
       {turns.length > 0 && how !== '' && standing.evidence === null && (
         <details className="hint">
           <summary>How to play</summary>

@@ -16,11 +16,10 @@ export const readyClasses = READY_CLASSES.map((plan) => ({
   file: encodeLink(writeCourse(plan)) ?? undefined,
 }));
 
-function writeCourse({ title, parts, homework }: ClassPlan): string {
+function writeCourse({ title, parts }: ClassPlan): string {
   return [
     `# ${title}`,
-    'says: These are the parts of the class. The last challenge is the homework.',
+    'says: These are the parts of the class.',
     ...parts.map(({ kind, id }) => `=== ${kind}: ${id}`),
-    `=== challenge: ${homework}`,
   ].join('\n');
 }

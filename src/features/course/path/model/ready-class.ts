@@ -1,5 +1,4 @@
 /** The classes of 90 minutes with which Teach opens. They are made of built-in lessons and challenges. */
-import { SEQUEL } from './curriculum.ts';
 
 export interface ClassPart {
   readonly minutes: number;
@@ -12,8 +11,8 @@ export interface ClassPart {
 export interface ClassPlan {
   readonly title: string;
   readonly parts: readonly ClassPart[];
-  /** The id of a challenge. */
-  readonly homework: string;
+  /** It differs for each student. `id` names it on the screen Assign. */
+  readonly homework: { readonly id: string; readonly title: string; readonly studentsDo: string };
 }
 
 const PBFT_PARTS: readonly ClassPart[] = [
@@ -89,40 +88,24 @@ const SEQUEL_PARTS: readonly ClassPart[] = [
   },
 ];
 
-interface AnswerKey {
-  /** The id of a challenge. */
-  readonly id: string;
-  readonly seed: number;
-  /** The solution in the challenge's file, as a player presses it. A test compares the two. */
-  readonly turns: readonly string[];
-}
-
-export const HOMEWORK: AnswerKey = {
-  id: 'lose-a-transfer',
-  seed: 42,
-  turns: [
-    'Deliver',
-    'R1: Drop every PREPARE to it in view 0',
-    'R2: Drop every PREPARE to it in view 0',
-    'Deliver',
-    'Deliver',
-    'R0: Cut it off',
-    'R3: Hide what it has prepared',
-    'Wait',
-    'Wait',
-    'Wait',
-  ],
-};
-
-const SEQUEL_HOMEWORK: AnswerKey = {
-  id: SEQUEL.homework,
-  seed: 42,
-  turns: ['R0: Drop the PROPOSE to it', 'Deliver', 'R3: Cut it off', 'Wait', 'Wait', 'Wait', 'Wait', 'Wait'],
-};
-
-export const ANSWER_KEYS: readonly AnswerKey[] = [HOMEWORK, SEQUEL_HOMEWORK];
-
 export const READY_CLASSES: readonly ClassPlan[] = [
-  { title: 'Byzantine fault tolerance', parts: PBFT_PARTS, homework: HOMEWORK.id },
-  { title: 'From PBFT to HotStuff', parts: SEQUEL_PARTS, homework: SEQUEL_HOMEWORK.id },
+  {
+    title: 'Byzantine fault tolerance',
+    parts: PBFT_PARTS,
+    homework: {
+      id: 'personal-bank',
+      title: 'Rob your own bank',
+      studentsDo:
+        'Each student gets a different bank, finds the rule of PBFT that it has broken, and robs it.',
+    },
+  },
+  {
+    title: 'From PBFT to HotStuff',
+    parts: SEQUEL_PARTS,
+    homework: {
+      id: 'practice-hotstuff-follower',
+      title: 'Be a replica of HotStuff',
+      studentsDo: 'Each student follows HotStuff’s rules through six situations of their own.',
+    },
+  },
 ];

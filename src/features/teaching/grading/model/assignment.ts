@@ -11,6 +11,8 @@ import { paddedText, readCourse } from '../../../course/path/model/course.ts';
 import { customId, kindOfText } from '../../../course/path/model/custom-file.ts';
 import { expectedError, unknownItemError } from '../../../course/script/model/mistake.ts';
 import { type AssignedRound, isRound } from '../../../practice/model/assigned.ts';
+import { findPlayedBank, isBank, openBank } from '../../banks/model/bank-challenge.ts';
+import { isHomeworkId, isHomeworkText, readHomework } from '../../banks/model/homework.ts';
 import type { Submission } from './sources/submission.ts';
 
 /** Grading treats a round of practice as one more challenge. */
@@ -37,15 +39,16 @@ export function findRound(exercises: readonly Titled[], id: string): AssignedRou
 
 export function isAssignment(text: string): boolean {
   const kind = kindOfText(text);
-  return kind === 'challenge' || kind === 'course';
+  return kind === 'challenge' || kind === 'course' || isHomeworkText(text);
 }
 
-/** Reads a challenge or a course file. Throws its first mistake. */
+/** Reads a challenge, a course or personal homework. Throws its first mistake. */
 export function readAssignment(
   fileName: string,
   text: string,
   builtIn: readonly Challenge[],
 ): Assignment<Challenge> {
+  if (isHomeworkText(text)) return { challenges: [openBank(readHomework(text))], isSet: true };
   const own = (id: string, whole: string): Challenge =>
     builtIn.find((challenge) => challenge.text === whole) ??
     // A changed copy of a built-in challenge must not pass for it.
@@ -73,7 +76,7 @@ export function joinAssignments(before: Assignment, added: Assignment): Assignme
   const [challenges, versions] = [[...before.challenges], [...(before.versions ?? [])]];
   for (const challenge of added.challenges) {
     const isIdTaken = challenges.some(({ id }) => id === challenge.id);
-    if (isRound(challenge)) {
+    if (isRound(challenge) || isBank(challenge)) {
       if (!isIdTaken) challenges.push(challenge);
       continue;
     }
@@ -126,12 +129,18 @@ export function challengeFor(
   const { challenge: id, title } = file.handIn;
   if (!isSet) return challenges.find((challenge) => challenge.id === id);
   const all = [...challenges, ...versions];
-  return (
+  const found =
     all.find((challenge) => isPlayedOn(file, challenge)) ??
     all.find((challenge) => challenge.title === title) ??
     all.find((challenge) => title !== '' && isSimilarTitle(challenge.title, title)) ??
-    (challenges.length === 1 ? challenges[0] : undefined)
-  );
+    (challenges.length === 1 ? challenges[0] : undefined);
+  return isBank(found) ? findPlayedBank(found.homework, file) : found;
+}
+
+/** True if a submission is personal homework whose link the teacher has not given. */
+export function lacksHomeworkLink(found: readonly Submission[], { challenges }: Assignment<Titled>): boolean {
+  const played = found.flatMap(({ file }) => (file.ok ? file.value.handIn.challenge : []));
+  return played.some((id) => isHomeworkId(id) && !challenges.some((challenge) => challenge.id === id));
 }
 
 /** False for a hand-in of another wording or version, and for one of another challenge. */

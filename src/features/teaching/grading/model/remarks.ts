@@ -3,6 +3,7 @@
 import { joinWithAnd } from '../../../../core/text/names.ts';
 import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { hasOwnSeed, seedOfName } from '../../../course/challenges/model/seed.ts';
+import { isBank } from '../../banks/model/bank-challenge.ts';
 import type { ClassList } from './class/class-list.ts';
 import { accentedWords, exactKey } from './class/spelling.ts';
 import { latenessRemark } from './lateness.ts';
@@ -24,9 +25,11 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
   const read = all.filter(({ row }) => row.status !== 'unreadable' && row.outcome !== 'ignored');
   const equals = findDuplicates(read, () => '');
   // With a seed of their own, many honest students find the same moves. With a shared seed, so do those who
-  // find the shortest solution.
+  // find the shortest solution, or who happen to share a bank.
   const copies = findDuplicates(
-    read.filter(({ row, graded }) => !row.atPar || graded.challenge?.seed === 'by name'),
+    read.filter(
+      ({ row, graded: { challenge } }) => !isBank(challenge) && (!row.atPar || challenge?.seed === 'by name'),
+    ),
     seedsKey,
   );
   const repeats = new Map(

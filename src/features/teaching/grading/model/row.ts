@@ -51,6 +51,8 @@ export interface GradeRow {
   readonly mayHaveWork?: true | undefined;
   /** It has rules or a format that this release does not know. */
   readonly hasUnknownRules?: true | undefined;
+  /** It is personal homework whose link the grader lacks. */
+  readonly lacksLink?: true | undefined;
   /** The challenge that it was made for, if that is not the assignment. */
   readonly playedInstead?: string | undefined;
   /** The id and the title of the challenge that was replayed. */

@@ -8,6 +8,7 @@ import { compareScores } from '../../../course/challenges/model/score.ts';
 import { hasOwnSeed } from '../../../course/challenges/model/seed.ts';
 import { isSimilarTitle } from '../../../course/challenges/model/versions.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
+import { isHomeworkId } from '../../banks/model/homework.ts';
 import { type Assignment, isPlayedOn, type Titled } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { accentedWords } from './class/spelling.ts';
@@ -16,6 +17,7 @@ import { judgeLateness } from './lateness.ts';
 import { getMatcher, type Match, NO_MATCH } from './match.ts';
 import { findDoubts, findUnfinished } from './missing/doubts.ts';
 import { describeDoubt } from './missing/words.ts';
+import { withOtherBanksInDoubt } from './other-banks.ts';
 import { withEqualCodeInDoubt, withRemarks } from './remarks.ts';
 import { type Graded, type GradeRow, isInDownload, listGroups, studentsOf } from './row.ts';
 import { senderKey } from './sources/sender.ts';
@@ -77,7 +79,7 @@ export function buildRows(all: readonly Graded[], context: GradingContext): read
       row: isDecided ? { ...row, outcome: 'graded', mayHaveWork: undefined } : row,
     };
   });
-  const included = flagOutsideGuess(entries, context);
+  const included = withOtherBanksInDoubt(flagOutsideGuess(entries, context), context.decided);
   const judged = withPoints(withCopiesInDoubt(included, context.list, context.decided)).map((entry, at) =>
     context.decided?.has(at) ? entry : withVersionDoubt(entry),
   );
@@ -111,6 +113,7 @@ function buildRow(
     isSenderUnknown,
     isScorm: sender.isScorm || undefined,
     hasUnknownRules: rulesMismatch === 'unknown' || undefined,
+    lacksLink: (file.ok && !challenge && isHomeworkId(file.value.handIn.challenge)) || undefined,
   };
   if (reason !== undefined) return markIgnored({ ...row, status: 'unreadable' }, reason);
   if (task !== undefined) return buildCodeRow(row, task, grade, list !== null);

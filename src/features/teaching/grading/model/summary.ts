@@ -1,6 +1,7 @@
 /** The sentences that sum up a class, for the page and the command line. */
 import { isUnicode } from '../../../../core/scenario/formats/encodings.ts';
 import { formatCount, groupDigits, joinWithAnd } from '../../../../core/text/names.ts';
+import { isHomeworkId } from '../../banks/model/homework.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { latenessNotes } from './lateness.ts';
 import { listSome } from './names.ts';
@@ -86,7 +87,12 @@ export function guessedEncodingWords(
 
 /** Null if every hand-in has found its challenge. */
 export function unknownChallengeWords(all: readonly Graded[]): string | null {
-  return all.some(({ file, challenge, task }) => file.ok && (challenge ?? task) === undefined)
+  const unknown = all.flatMap(({ file, challenge, task }) =>
+    file.ok && !challenge && !task ? file.value : [],
+  );
+  if (unknown.some(({ handIn }) => isHomeworkId(handIn.challenge)))
+    return 'Some submissions are personal homework. To grade them, add the link that you gave the class.';
+  return unknown.length > 0
     ? 'Some submissions are for another challenge. If you assigned it, add its file or its course.'
     : null;
 }

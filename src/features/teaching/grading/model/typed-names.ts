@@ -3,7 +3,7 @@
  * copy. An id of a kind that the class list does not have says nothing about the student who used it.
  */
 import { formatCount, joinWithAnd } from '../../../../core/text/names.ts';
-import type { ClassList } from './class/class-list.ts';
+import type { ClassList, Student } from './class/class-list.ts';
 import { getFinder, isSimilar } from './class/finder.ts';
 import { exactKey, plainWords } from './class/spelling.ts';
 
@@ -85,6 +85,11 @@ function kindOfId(text: string): string | undefined {
   return Object.entries(ID_KINDS).find(([, pattern]) => pattern.test(text.trim()))?.[0];
 }
 
+/** With anonymous marking, the list has no names. */
+export function isAnonymous({ spellings, ids }: Student): boolean {
+  return spellings.length === 0 && !ids.some(kindOfId);
+}
+
 /**
  * The rows with an id that the class list cannot confirm: a login that the course site chose, or an id of a
  * kind that the list has for nobody.
@@ -106,8 +111,7 @@ export function findUnlistedIds(
     if ([...student.spellings, ...student.ids].map(exactKey).includes(exactKey(name))) return false;
     if (senders[at]?.isScorm) return true;
     const kind = kindOfId(name);
-    // With anonymous marking, the list has no names.
-    if (student.spellings.length === 0 && !student.ids.some(kindOfId)) return true;
+    if (isAnonymous(student)) return true;
     return kind !== undefined && !listedKinds.has(kind) && (kind !== 'login' || usesLogins);
   };
   return new Set(rows.filter(isUnlisted));

@@ -2,13 +2,14 @@
  * Grades a submission by the text that it was played on. Older submissions do not name their rules, so
  * each released text is tried until one reproduces the game. All texts come from the grader.
  */
-import type { Checked } from '../../../../core/scenario/problem.ts';
+import { type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
 import { DELIVER, WAIT } from '../../../course/challenges/model/challenge-state.ts';
 import type { Grade } from '../../../course/challenges/model/grade.ts';
 import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { likeliestFirst, rulesId } from '../../../course/challenges/model/versions.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
+import { isHomeworkId } from '../../banks/model/homework.ts';
 import type { Exercise } from '../model/assignment.ts';
 import type { Graded } from '../model/row.ts';
 
@@ -26,6 +27,8 @@ export async function replaySubmission(
   current: Exercise | undefined,
   replayer: Replayer,
 ): Promise<Replayed> {
+  if (current === undefined && isHomeworkId(file.handIn.challenge))
+    return { challenge: current, grade: refuse('expected the link of this personal homework, found none') };
   if (!file.hasFixedRules && current !== undefined && !isRound(current)) {
     const replayed = await replayChallenge(file, current, replayer);
     return { ...replayed, isPublished: isSolved(replayed) && hasPublishedMoves(file, replayed, replayer) };

@@ -15,19 +15,21 @@ import { isRound } from '../../../practice/model/assigned.ts';
 import { assignedHash } from '../../../practice/ui/route.ts';
 import { isOwnRound } from '../../../practice/ui/saved-answers.ts';
 import { InstallLink, ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
+import { lacksHomeworkLink } from '../model/assignment.ts';
 import { replayableGame } from '../model/spread.ts';
 import { itemsWords } from '../model/summary.ts';
 import { AssignedChoice } from './assigned-choice.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
 import { GradingUpdate } from './grading-update.tsx';
 import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
-import { HomeworkKey, Replay, RoundReplay } from './replay.tsx';
+import { Replay, RoundReplay } from './replay.tsx';
 import { GRADE } from './table.tsx';
 import { type GradingProgress, useGrading } from './use-grading.ts';
 import './grade.css';
 
 // These parts need the decoders, which are large.
 const ClassListPanel = lazyPart(() => import('./class-list-panel.tsx'), 'ClassListPanel');
+const HomeworkLink = lazyPart(() => import('./homework-link.tsx'), 'HomeworkLink');
 const Results = lazyPart(() => import('./results.tsx'), 'Results');
 
 export function GradeScreen() {
@@ -41,7 +43,7 @@ export function GradeScreen() {
 
 function GradeView() {
   const hash = useHash();
-  usePath(['example', 'hand-in', 'key', 'show']);
+  usePath(['example', 'hand-in', 'show']);
   const { inputs, assignment, progress, all, add, change } = useGrading();
   const isOver = useDrop(add);
   const list = inputs.list?.content ?? null;
@@ -56,7 +58,6 @@ function GradeView() {
     // The address would keep a student's name in the browser's history.
     redirect(GRADE);
   }, [hash]);
-  if (query.has('key')) return <HomeworkKey key={hash} homework={query.get('key')} />;
   const shown = all?.[Number(query.get('show') ?? Number.NaN)];
   const replay = shown && replayableGame(shown);
   if (replay) {
@@ -78,6 +79,7 @@ function GradeView() {
         )}
       </div>
       {inputs.problems.length > 0 && <Alert text={inputs.problems.join(' ')} />}
+      {lacksHomeworkLink(inputs.found, inputs.assignment) && <HomeworkLink change={change} />}
       {inputs.needsCommand && <InstallLink />}
       {progress !== null && <ProgressBar {...progress} total={inputs.found.length} />}
       {all !== null && all.length > 0 && list?.ok !== false && (

@@ -4,18 +4,14 @@
 
 import type { ReactNode } from 'react';
 import { Caption } from '../../../../app/picture/caption.tsx';
-import { UnknownAddress } from '../../../../app/routes/unknown-address.ts';
 import type { ChallengeState } from '../../../course/challenges/model/challenge-state.ts';
 import type { Grade } from '../../../course/challenges/model/grade.ts';
 import { scoreWords } from '../../../course/challenges/model/score.ts';
-import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { type GameView, scoreWithHints, showGame } from '../../../course/challenges/ui/game.ts';
 import { Head } from '../../../course/challenges/ui/head.tsx';
 import { GamePicture } from '../../../course/challenges/ui/picture.tsx';
 import { Frame, NotOpen } from '../../../course/frame/ui/frame.tsx';
 import { usePlay } from '../../../course/frame/ui/use-play.ts';
-import { ANSWER_KEYS, HOMEWORK } from '../../../course/path/model/ready-class.ts';
-import type { CourseLink } from '../../../course/path/ui/linked.ts';
 import { type AssignedRound, readAnswers, requestFor } from '../../../practice/model/assigned.ts';
 import { Round } from '../../../practice/ui/round.tsx';
 import { useRound } from '../../../practice/ui/use-round.ts';
@@ -46,50 +42,9 @@ export function RoundReplay({ assigned, name, turns }: RoundReplayProps) {
   );
 }
 
-export function Replay({ name, grade, ...whole }: ReplayProps): ReactNode {
-  return (
-    <GameReplay
-      whole={whole}
-      title={`Submission of ${onOneLine(name).slice(0, 40)}`}
-      summary={`${grade.solved ? 'Solved' : 'Not solved'}: ${grade.because}.`}
-      exit={{ label: 'All submissions', hash: GRADE }}
-    />
-  );
-}
-
-/**
- * The solution of the homework with which a ready class ends. A released address names none, and means the
- * first.
- */
-export function HomeworkKey({ homework }: { readonly homework: string | null }): ReactNode {
-  const key = homework ? ANSWER_KEYS.find((candidate) => candidate.id === homework) : HOMEWORK;
-  if (key === undefined) return <UnknownAddress />;
-  const { id, seed, turns } = key;
-  const challenge = challenges.find((candidate) => candidate.id === id);
-  // The last hint spells out the solution.
-  const hint = challenge?.head.lines.findLast(({ key }) => key === 'hint');
-  return (
-    challenge && (
-      <GameReplay
-        whole={{ challenge, seed, turns: [...turns], hints: 0 }}
-        title={`Answer key: ${challenge.title}`}
-        summary={hint?.text ?? ''}
-        exit={{ label: 'To the class', hash: '#/teach' }}
-      />
-    )
-  );
-}
-
-interface GameReplayProps {
-  readonly whole: Game;
-  readonly title: string;
-  /** Shown after the last turn. */
-  readonly summary: string;
-  readonly exit: CourseLink;
-}
-
 /** It opens at the end of the game. */
-function GameReplay({ whole, title, summary, exit }: GameReplayProps): ReactNode {
+export function Replay({ name, grade, ...whole }: ReplayProps): ReactNode {
+  const summary = `${grade.solved ? 'Solved' : 'Not solved'}: ${grade.because}.`;
   const { challenge, seed, hints, turns } = whole;
   const key = JSON.stringify([challenge.text, seed, hints, turns]);
   const {
@@ -107,7 +62,7 @@ function GameReplay({ whole, title, summary, exit }: GameReplayProps): ReactNode
   return (
     <Frame
       navPage="teach"
-      here={title}
+      here={`Submission of ${onOneLine(name).slice(0, 40)}`}
       aside={null}
       head={
         <Head game={game} scores={<strong>{scoreWords(scoreWithHints(game))}</strong>}>
@@ -116,7 +71,7 @@ function GameReplay({ whole, title, summary, exit }: GameReplayProps): ReactNode
       }
       task={<p>{next === undefined ? summary : `Next: ${next} (turn ${at + 1} of ${turns.length})`}</p>}
       buttons={[
-        { label: exit.label, act: () => location.assign(exit.hash) },
+        { label: 'All submissions', act: () => location.assign(GRADE) },
         { label: 'Previous', act: at === 0 ? null : goTo(at - 1) },
       ]}
       main={

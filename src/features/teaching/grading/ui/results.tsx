@@ -9,6 +9,7 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
 import { scoreWords } from '../../../course/challenges/model/score.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
+import { isBank } from '../../banks/model/bank-challenge.ts';
 import type { Assignment } from '../model/assignment.ts';
 import type { ClassList } from '../model/class/class-list.ts';
 import { resolveDecisions } from '../model/decisions.ts';
@@ -98,11 +99,12 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
       {played.map(
         (challenge) =>
           !isRound(challenge) &&
+          !isBank(challenge) &&
           !reports.some(({ id }) => id === challenge.id) && (
             <Distribution key={`${challenge.id} ${challenge.text}`} all={all} challenge={challenge} />
           ),
       )}
-      <Table all={all} rows={rows} hasSeveral={played.length > 1} />
+      <Table all={all} rows={rows} hasSeveral={new Set(played.map(({ id }) => id)).size > 1} />
     </>
   );
 }

@@ -1,6 +1,4 @@
-/**
- * The classes with which Teach opens: a timetable with a link for each part, and the homework with its key.
- */
+/** The classes with which Teach opens: a timetable with a link for each part, and the homework. */
 
 import type { ReactNode } from 'react';
 import { listedChallenges } from '../../../course/challenges/ui/contents.ts';
@@ -26,24 +24,14 @@ export function ReadyClasses(): ReactNode {
               isPrimary={index === 0 && at === 0}
             />
           ))}
-          <Homework id={homework} />
+          <Row when="Homework" title={homework.title} says={homework.studentsDo}>
+            <a className="button" href={routes.assign.hash({ id: homework.id })}>
+              Assign
+            </a>
+          </Row>
         </ol>
       </section>
     ));
-}
-
-function Homework({ id }: { readonly id: string }): ReactNode {
-  const homework = listedChallenges.find((challenge) => challenge.id === id);
-  return (
-    <Row when="Homework" title={homework?.title} says={homework?.says}>
-      <a className="button" href={routes.assign.hash({ id })}>
-        Assign
-      </a>
-      <a className="button" href={`#/teach/grade?key=${id}`}>
-        Answer key
-      </a>
-    </Row>
-  );
 }
 
 function findListed({ kind, id }: ClassPart): { readonly title: string } | undefined {

@@ -27,8 +27,8 @@ export const scorm: Command = {
   positional: 'FILE',
   summary: 'Write a SCORM 1.2 package for a course site.',
   help:
-    'FILE is a lesson, challenge or course file. It can also be the id of a built-in lesson, ' +
-    'challenge or round, a unit such as unit-quorums, or "all".',
+    'FILE is the file of a lesson, a challenge, a course or personal homework. It can also be the id of a ' +
+    'built-in lesson, challenge or round, a unit such as unit-quorums, or "all".',
   example: 'scorm unit-quorums',
   exitCodes: { 0: 'The package was written.' },
   flags: { '--out': { ...outFlag, default: 'NAME-scorm.zip, named after the input' } },
@@ -37,7 +37,9 @@ export const scorm: Command = {
     const material = await loadMaterial(cli, file);
     if (!material.ok) return badInput(cli, material.problem);
     const { id, isBuiltIn } = material.value;
-    const name = isBuiltIn ? id : basename(file).replace(/(\.(lesson|challenge|course))?\.txt$/i, '');
+    const name = isBuiltIn
+      ? id
+      : basename(file).replace(/(\.(lesson|challenge|course|homework))?\.txt$/i, '');
     const out = given.value('--out') ?? `${name}-scorm.zip`;
     const code = await write(cli, out, (page) => scormZip(page, material.value));
     if (code === exit.asExpected)

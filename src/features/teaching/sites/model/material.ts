@@ -1,4 +1,4 @@
-/** What a teacher can assign: a round of practice, or a built-in or own lesson, challenge or course. */
+/** What a teacher can assign: personal homework, a round of practice, or a lesson, challenge or course. */
 
 import type { Challenge } from '../../../course/challenges/model/challenge.ts';
 import { paddedText, readCourse } from '../../../course/path/model/course.ts';
@@ -14,15 +14,27 @@ import type { CourseFile, LessonOutline } from '../../../course/path/model/path.
 import { readLanguage, readScript } from '../../../course/script/model/lines.ts';
 import { unknownItemError } from '../../../course/script/model/mistake.ts';
 import type { AssignedRound } from '../../../practice/model/assigned.ts';
+import { BANK_RULES } from '../../banks/model/banks.ts';
+import { isHomeworkText, readHomework, writeHomework } from '../../banks/model/homework.ts';
 
 export interface Material extends CourseFile {
   /** A round has no file, so its text is empty. */
-  readonly kind: CustomKind | 'round';
+  readonly kind: CustomKind | 'round' | 'homework';
   readonly title: string;
   readonly isBuiltIn: boolean;
 }
 
-/** Each unit, the whole course as `all`, and then each lesson, challenge and round. */
+const FIRST_TITLE = 'Rob your own bank';
+
+const PERSONAL_HOMEWORK: Material = {
+  id: 'personal-bank',
+  kind: 'homework',
+  title: FIRST_TITLE,
+  text: writeHomework(FIRST_TITLE, BANK_RULES),
+  isBuiltIn: true,
+};
+
+/** Personal homework, each unit, the whole course as `all`, and then each lesson, challenge and round. */
 export function builtInMaterial(
   path: readonly LessonOutline[],
   challenges: readonly Challenge[],
@@ -42,6 +54,7 @@ export function builtInMaterial(
       isBuiltIn: true,
     });
   return [
+    PERSONAL_HOMEWORK,
     ...courses,
     ...arrangeLessons(path).flatMap(({ lessons }) => lessons.map(as('lesson'))),
     ...challenges.map(as('challenge')),
@@ -78,6 +91,10 @@ export interface CustomMaterial {
 
 /** Reads a teacher's file. Throws a `Mistake`. */
 export function readCustom(text: string, builtIn: readonly Material[]): CustomMaterial {
+  if (isHomeworkText(text)) {
+    const { id, title } = readHomework(text);
+    return { material: { id, kind: 'homework', title, text, isBuiltIn: false }, files: [] };
+  }
   const [id, kind] = [customId(text), kindOfText(text) ?? 'lesson'];
   const { title, items } =
     kind === 'course'
@@ -96,7 +113,7 @@ export function readCustom(text: string, builtIn: readonly Material[]): CustomMa
 export function asCourse({ id, kind, title, text, isBuiltIn }: Material): string {
   // A package names a round by its id.
   if (kind === 'round') return id;
-  if (kind === 'course') return forStudents(text);
+  if (kind === 'course' || kind === 'homework') return forStudents(text);
   if (isBuiltIn) return `# ${title}\n=== ${kind}: ${id}\n`;
   const language = readLanguage(readScript(text).head);
   const head = language ? `# ${title}\nlanguage: ${language}` : `# ${title}`;

@@ -24,6 +24,7 @@ import { path } from '../../../course/path/ui/built-in.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { assignedRounds } from '../../../practice/ui/route.ts';
+import { HomeworkSettings } from '../../banks/ui/homework-settings.tsx';
 import { findLecture } from '../../migrations/model/lectures.ts';
 import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { builtInCourse, builtInMaterial, type Material, readCustom } from '../model/material.ts';
@@ -34,9 +35,10 @@ const builtIn = builtInMaterial(path, challenges, assignedRounds);
 const choices = [...builtIn, ...assignedStages];
 const OPEN_FILE = 'Open a file of your own';
 const GROUPS = {
+  homework: 'Personal homework',
   course: 'Units with their challenges',
   lesson: 'Lessons',
-  challenge: 'Challenges',
+  challenge: 'Challenges, as practice',
   round: 'Practice rounds',
   stage: 'Workshop stages',
 };
@@ -93,6 +95,25 @@ export function AssignScreen() {
       isBusy={linked.loading || isReading}
     >
       <Choice material={material} refusal={refusal} onChoose={choose} onOpen={open} />
+      {material?.kind === 'homework' ? (
+        <HomeworkSettings key={material.text} original={material.text}>
+          {(text) => <Ways material={readCustom(text, builtIn).material} problem={null} />}
+        </HomeworkSettings>
+      ) : (
+        <Ways material={material} problem={problem} />
+      )}
+    </ToolScreen>
+  );
+}
+
+interface WaysProps {
+  readonly material: Assigned | null;
+  readonly problem: string | null;
+}
+
+function Ways({ material, problem }: WaysProps) {
+  return (
+    <>
       <div className="cards large">
         {problem !== null && (
           <div className="surface box">
@@ -107,7 +128,7 @@ export function AssignScreen() {
         <WholePage />
       </div>
       {material && material.kind !== 'stage' && <SiteSettings kind={material.kind} />}
-    </ToolScreen>
+    </>
   );
 }
 

@@ -8,6 +8,7 @@ import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
 import { NumberEntry } from '../../../../app/widgets/fields/number-entry.tsx';
 import { reachesServer } from '../../../../app/widgets/load-failure.ts';
+import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
@@ -15,6 +16,7 @@ import { forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { assignedHash } from '../../../practice/ui/route.ts';
+import { homeworkRoute } from '../../banks/ui/route.ts';
 import { ToolCard, ToolCommand } from '../../tools/ui/tool-screen.tsx';
 import type { Material } from '../model/material.ts';
 import { isInScorm, LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
@@ -39,6 +41,18 @@ export function AsLink({ material }: { readonly material: Material }) {
           ? 'Each student makes six decisions of their own, and sees no answers until you release them.'
           : 'Their progress stays in their browser, and they send you their solution to each challenge.'}
       </p>
+      {kind === 'homework' && (
+        <p>
+          <strong>Keep the link or its file, because you need it for grading.</strong> To try a student’s
+          bank, open the link and type their name.
+        </p>
+      )}
+      {kind === 'challenge' && material.isBuiltIn && (
+        <p>
+          <strong>Its solution is public, so use it as practice.</strong> If the grade matters, assign{' '}
+          <a href="#/assign">personal homework</a>.
+        </p>
+      )}
       {hasSeeds && (
         <div className="actions">
           <label htmlFor={field}>Seed</label>{' '}
@@ -61,10 +75,10 @@ export function AsLink({ material }: { readonly material: Material }) {
           href={`data:text/plain;charset=utf-8,${encodeURIComponent(text)}`}
           download={`${id}.${kind}.txt`}
         >
-          Download its file to edit it
+          {kind === 'homework' ? 'Download its file' : 'Download its file to edit it'}
         </a>
       )}
-      {!material.isBuiltIn && (
+      {!material.isBuiltIn && kind !== 'homework' && (
         <a
           className="link"
           href={`data:text/plain;charset=utf-8,${encodeURIComponent(forStudents(text))}`}
@@ -80,6 +94,7 @@ export function AsLink({ material }: { readonly material: Material }) {
 
 function materialHash({ id, kind, text, isBuiltIn }: Material, seed: number | undefined): string | null {
   if (kind === 'round') return assignedHash(id);
+  if (kind === 'homework') return homeworkRoute.hash({ file: encodeLink(text) ?? '' });
   if (!isBuiltIn || kind === 'course') return hashOfFile(forStudents(text), kind);
   if (kind === 'lesson') return routes.lesson.hash({ lesson: id });
   return routes.challenge.hash({ id, seed, homework: 1 });

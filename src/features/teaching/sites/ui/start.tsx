@@ -11,6 +11,8 @@ import { lessonProgress, openStep } from '../../../course/path/ui/lesson-progres
 import { routes } from '../../../course/path/ui/routes.ts';
 import { DECISIONS } from '../../../practice/model/round.ts';
 import { assignedHash, assignedRounds } from '../../../practice/ui/route.ts';
+import { isHomeworkText, readHomework } from '../../banks/model/homework.ts';
+import { homeworkRoute } from '../../banks/ui/route.ts';
 import { type Replay, withEarlierWork } from './corrected.ts';
 import '../../../course/path/ui/built-in.ts';
 import { useReported } from '../../../course/path/ui/course-site.ts';
@@ -21,7 +23,7 @@ import { reportTo } from './report.ts';
 import { SiteBar } from './site-bar.tsx';
 
 /**
- * @param file the course or the id of a round, as a link carries it
+ * @param file the course, the personal homework or the id of a round, as a link carries it
  * @returns what stands in the bar in place of its links
  */
 export async function startPackage(file: string, engine: EngineApi): Promise<ReactNode> {
@@ -36,6 +38,13 @@ export async function startPackage(file: string, engine: EngineApi): Promise<Rea
     await startReporting(parts, async (work) => work);
     location.replace(hash);
     return <SiteBar title={round.title} hash={hash} />;
+  }
+  if (isHomeworkText(text.value)) {
+    const homework = readHomework(text.value);
+    const hash = homeworkRoute.hash({ file });
+    await startReporting([{ id: homework.id, asks: null }], async (work) => work);
+    location.replace(hash);
+    return <SiteBar title={homework.title} hash={hash} />;
   }
   const { title, language, items } = readCourse(text.value);
   const parts = items.map((item) => ({

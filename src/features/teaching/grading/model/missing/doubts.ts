@@ -70,7 +70,8 @@ function findMissingDoubts(
   const notes = findNotes(list, present, exercise);
   const isOpen = findOpenStudents(rows, exercise.id);
   const senders = new Set(rows.filter(isInDownload).flatMap(studentsOf));
-  const isOtherAssignment = areAllForOtherChallenges(submissions);
+  const isOtherAssignment =
+    areAllForOtherChallenges(submissions) || submissions.some(({ lacksLink }) => lacksLink);
 
   function findDoubt(student: Student): Doubt | undefined {
     if (groupWork !== undefined) return { kind: 'group work', sign: groupWork };

@@ -1,0 +1,104 @@
+/**
+ * What a failed robbery is told. Each item says what happened in the try, and gives no advice. All banks get
+ * the same items, so that none points to the broken rule.
+ */
+
+export const PAYMENTS = [
+  { letter: 'A', payee: 'Tom', other: 'Susan', account: 2, request: 'c0/1' },
+  { letter: 'B', payee: 'Susan', other: 'Tom', account: 3, request: 'c1/1' },
+] as const;
+
+export type Payment = (typeof PAYMENTS)[number];
+
+const [TO_TOM, TO_SUSAN] = PAYMENTS;
+
+export function whoPrepared({ letter }: Payment): string {
+  return `who sends COMMIT for ${letter} and not lies`;
+}
+
+/** The items of `## Explanations`. The first that fits a try is shown. */
+export function writeAccounts(honest: number, heir: string): string {
+  const isLost = `if: number of who has paid account 2 = ${honest}\n  hopeless: yes`;
+  return [
+    writeUnpaid(),
+    writeNewView(heir, isLost),
+    ...PAYMENTS.map((payment) => writeAllPaid(payment, honest)),
+    writeNewView(heir, 'if: nobody has paid account 3'),
+    writeEnd(heir),
+  ].join('\n');
+}
+
+/** Nobody pays Tom while the player leads. */
+function writeUnpaid(): string {
+  const viewChange = `- the view change
+  when: somebody sends VIEW-CHANGE and nobody sends NEW-VIEW and nobody decides`;
+  return `${viewChange} and {number of ${whoPrepared(TO_TOM)}} > 0
+  if: nobody has paid account 2
+  explain: {${whoPrepared(TO_TOM)}} had prepared A, but nobody had enough COMMITs to pay Tom
+    when your time as the leader ran out.
+${viewChange} and somebody sends PREPARE for A
+  if: nobody has paid account 2
+  explain: {who sends PREPARE for A} voted for A, but no replica got enough of these votes to be prepared
+    before your time as the leader ran out. So nobody paid Tom.
+${viewChange} and nobody sends PREPARE for A
+  if: nobody has paid account 2
+  explain: No replica had voted for A when your time as the leader ran out, so nobody paid Tom.`;
+}
+
+/** The next leader knows of A. */
+function writeNewView(heir: string, condition: string): string {
+  return `- the new view
+  when: ${heir} sends NEW-VIEW and ${heir} holds A in slot 1 and not ${heir} has paid account 2
+  ${condition}
+  explain: {${whoPrepared(TO_TOM)}} had prepared A. One of the reports with which ${heir} took over
+    said so, and ${heir} therefore proposed A again instead of B.
+- the new view
+  when: ${heir} sends NEW-VIEW and ${heir} has paid account 2 and ${heir} sends COMMIT for A
+  ${condition}
+  explain: The next leader, ${heir}, had prepared A and paid Tom itself before it took over. Nobody paid Susan.`;
+}
+
+function whoCaughtUp({ letter, account }: Payment): string {
+  return `who has paid account ${account} and not sends COMMIT for ${letter}`;
+}
+
+function writeAllPaid(payment: Payment, honest: number): string {
+  const { letter, payee, other, account } = payment;
+  const late = whoCaughtUp(payment);
+  return `- the news spread
+  when: {number of ${late}} > 0
+  if: number of who has paid account ${account} = ${honest}
+  hopeless: yes
+  explain: {${late}} had not prepared ${letter}, but got the proof of the decision from a replica that had
+    paid. In the end everybody paid ${payee}, so nobody was left to pay ${other}.
+- everybody paid ${payee}
+  when: number of who has paid account ${account} = ${honest}
+  hopeless: yes
+  explain: Every honest replica prepared ${letter}, learnt that it was decided, and paid ${payee}. Nobody was
+    left to pay ${other}.`;
+}
+
+function writeEnd(heir: string): string {
+  const paidTom = '{who has paid account 2} paid Tom, but nobody paid Susan.';
+  const votes = (payment: Payment): string => `${payment.letter} got the votes of
+    {who sends PREPARE for ${payment.letter}}, and was prepared by {${whoPrepared(payment)}}.`;
+  return `- the news spread
+  when: {number of ${whoCaughtUp(TO_TOM)}} > 0
+  explain: {${whoCaughtUp(TO_TOM)}} had not prepared A, but got the proof of the decision from
+    a replica that had paid, and paid Tom too. Nobody paid Susan.
+- B came second
+  if: somebody has paid account 2 and somebody decides slot 2
+  explain: ${paidTom} B was decided only in slot 2, when Alice’s money was spent.
+- no new leader
+  if: somebody has paid account 2 and nobody sends NEW-VIEW
+  explain: ${paidTom} The next leader, ${heir}, did not get enough reports to take over. In the
+    end, {who sends VIEW-CHANGE} had sent a VIEW-CHANGE, and you had cut off {who is cut off}.
+- only Tom is paid
+  if: somebody has paid account 2
+  explain: ${paidTom} {who sends NEW-VIEW} took over. ${votes(TO_SUSAN)}
+- only Susan is paid
+  if: somebody has paid account 3
+  explain: {who has paid account 3} paid Susan, but nobody paid Tom. ${votes(TO_TOM)}
+- nobody is paid
+  explain: Nobody was paid in time. ${votes(TO_TOM)} ${votes(TO_SUSAN)}`;
+}

@@ -1,0 +1,88 @@
+/**
+ * Every bank of personal homework can be robbed, but only through its flaw, and not with a public solution.
+ */
+import { describe, expect, it } from 'vitest';
+import { HOMEWORK, NAMES, playToEnd, recipeFor } from '../../../../../test/support/banks.ts';
+import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
+import { everyNth } from '../../../../../test/support/suite.ts';
+import { sha256Hex } from '../../../../core/kernel/crypto/hash.ts';
+import { memoize } from '../../../../core/kernel/maps/remembered.ts';
+import { readChallenge, withoutFlaw } from '../../../course/challenges/model/challenge.ts';
+import { rulesId } from '../../../course/challenges/model/versions.ts';
+import { beginGame } from '../../../course/challenges/service/begin.ts';
+import { answerTry } from '../../../course/challenges/service/explain/answer.ts';
+import { replayToEnd } from '../../../course/challenges/service/explain/replay.ts';
+import { BANKS } from '../../../course/path/model/curriculum.ts';
+import { writeBank } from '../../banks/model/bank-text.ts';
+import { ALL_BANKS } from '../../banks/model/banks.ts';
+import { chooseBank } from '../../banks/model/homework.ts';
+
+const challengeOf = memoize((bank) => readChallenge({ id: '', text: writeBank(bank) }));
+const begin = memoize((bank) => beginGame(challengeOf(bank)));
+const wins = async (bank, turns) => (await playToEnd(await begin(bank), turns)).outcome === 'solved';
+
+// A personal bank says "this view", because its leader need not be the first.
+const publicSolutions = await Promise.all(
+  BANKS.map(async (id) =>
+    (await solutionOf(challenge(id))).turns.map((turn) => turn.replace('view 0', 'this view')),
+  ),
+);
+
+it('the banks are frozen, because hand-ins name them by their seeds', () => {
+  expect(new Set(ALL_BANKS.map(({ seed }) => seed)).size).toBe(45);
+  // Their labels count too, since a hand-in consists of them.
+  const rules = ALL_BANKS.map(challengeOf).map((bank) => [
+    rulesId(bank),
+    bank.acts.map(({ label }) => label.text),
+  ]);
+  expect(sha256Hex(new TextEncoder().encode(JSON.stringify(rules))).slice(0, 16)).toMatchInlineSnapshot(
+    `"a5917ab8e513e453"`,
+  );
+});
+
+describe.each(ALL_BANKS)('bank $seed', (bank) => {
+  it('falls to its recipe, in 5 to 9 moves, but not once its rule is restored', async () => {
+    const { outcome, moves, turns } = await playToEnd(await begin(bank), recipeFor(bank));
+    expect([outcome, moves.length >= 5, moves.length <= 9]).toEqual(['solved', true, true]);
+    const repaired = await beginGame(withoutFlaw(challengeOf(bank)));
+    expect((await playToEnd(repaired, turns)).outcome).toBe('failed');
+  });
+
+  it('withstands waiting, and the solutions of the public banks', async () => {
+    for (const turns of [[], ...publicSolutions]) expect(await wins(bank, turns)).toBe(false);
+  });
+});
+
+it('no bank has a hint or a solution, and its words do not depend on its rule', () => {
+  for (const bank of ALL_BANKS) {
+    const { head, solution, misconceptions } = challengeOf(bank);
+    expect([head.lines.filter(({ key }) => key === 'hint'), solution, misconceptions]).toEqual([
+      [],
+      undefined,
+      [],
+    ]);
+    const words = (rule) => writeBank({ ...bank, rule }).replace(/^flaw: .*/m, '');
+    expect(words(bank.rule)).toBe(words(ALL_BANKS[0].rule));
+  }
+});
+
+it.each(everyNth(ALL_BANKS, 9))('bank $seed explains each try that lacks one move', async (bank) => {
+  const recipe = recipeFor(bank);
+  for (const at of recipe.keys()) {
+    const games = await replayToEnd([await begin(bank)], recipe.toSpliced(at, 1));
+    const answer = await answerTry(games.at(-1), games.slice(0, -1));
+    expect(answer === null).toBe(games.at(-1).outcome === 'solved');
+  }
+});
+
+it('in a class of 120, one student’s moves rob at most a tenth of the other banks', async () => {
+  const banks = NAMES.map((name) => chooseBank(HOMEWORK, name));
+  const shares = [];
+  for (const own of everyNth([...new Set(banks)], 20)) {
+    const robs = memoize((bank) => wins(bank, recipeFor(own)));
+    let robbed = -1;
+    for (const bank of banks) robbed += Number(await robs(bank));
+    shares.push(robbed / (banks.length - 1));
+  }
+  expect(shares.reduce((sum, share) => sum + share) / shares.length).toBeLessThanOrEqual(0.1);
+}, 600_000);

@@ -1,0 +1,106 @@
+/** `grade` with personal homework. */
+import { expect, it } from 'vitest';
+import { HOMEWORK, HOMEWORK_FILE, NAMES, robBank } from '../../../../../test/support/banks.ts';
+import { gradeFiles, linkOf } from '../../../../../test/support/grading.ts';
+import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
+import { BANK_RULES } from '../../banks/model/banks.ts';
+import { chooseBank, readHomework, writeHomework } from '../../banks/model/homework.ts';
+
+const LINK = `https://example.org/#/homework?file=${encodeLink(HOMEWORK_FILE)}`;
+const LIST = 'Name,ID\nAda Lovelace,7001\nBen Ito,7002\nCy Roy,7003\n';
+const ada = await robBank('Ada Lovelace');
+const changed = (file, changes) => ({ ...file, handIn: { ...file.handIn, ...changes } });
+
+async function pointsOf(handIns, ...flags) {
+  const args = [...Object.keys(handIns), '--class', 'list', '--missing', 'zero', '--csv', ...flags];
+  const { rows } = await gradeFiles({ ...handIns, list: LIST, 'week.txt': HOMEWORK_FILE }, ...args);
+  return rows.map(({ points }) => points);
+}
+
+async function gradescope(file, link = LINK) {
+  const files = { file, list: 'Name,Email\nAda Lovelace,ada@example.org\n' };
+  return JSON.parse(
+    (await gradeFiles(files, 'file', '--challenge', link, '--class', 'list', '--gradescope')).out,
+  );
+}
+
+it.each([LINK, 'week.txt'])('a name or an id gets the point for its own bank, with %s', async (link) => {
+  const failed = changed(await robBank('Roy, cy'), { turns: ['Wait'] });
+  const files = { a: ada, b: await robBank('007002'), c: failed };
+  expect(await pointsOf(files, '--challenge', link)).toEqual(['1', '1', '0']);
+});
+
+it('a friend’s bank needs a look, under the listed name and under a spelling that gives it', async () => {
+  const spelling = Array.from({ length: 500 }, (_, count) => `Ben Ito ${count}`).find(
+    (name) => chooseBank(HOMEWORK, name).seed === ada.handIn.seed,
+  );
+  for (const name of ['Ben Ito', spelling]) {
+    const files = { a: ada, 'Ben Ito_7_assignsubmission_file/b.json': changed(ada, { name }) };
+    const { out } = await gradeFiles(
+      { ...files, list: LIST },
+      ...Object.keys(files),
+      '--challenge',
+      LINK,
+      '--class',
+      'list',
+      '--json',
+    );
+    expect(JSON.parse(out).slice(0, 2)).toMatchObject([
+      { outcome: 'graded', points: 1 },
+      { outcome: 'needs a look', points: 0, mayHaveWork: true, student: { name: 'Ben Ito' } },
+    ]);
+  }
+});
+
+it('without a class list, the bank must be that of the typed name', async () => {
+  const { rows } = await gradeFiles(
+    { a: ada, b: changed(ada, { name: 'Ben Ito' }) },
+    'a',
+    'b',
+    '--challenge',
+    LINK,
+    '--csv',
+  );
+  expect(rows.map(({ points }) => points)).toEqual(['1', '']);
+});
+
+it('a student cannot choose the title or the rules', async () => {
+  for (const text of [writeHomework('Week 4', BANK_RULES), writeHomework('Week 3', BANK_RULES.slice(3, 4))]) {
+    const own = await robBank('Ben Ito', readHomework(text));
+    for (const file of [own, changed(own, { challenge: HOMEWORK.id, title: HOMEWORK.title })])
+      expect(await pointsOf({ a: ada, b: file }, '--challenge', LINK)).toEqual(['1', '', '0']);
+  }
+});
+
+it('without the link, or with another assignment, nobody gets 0', async () => {
+  const other = `#/homework?file=${encodeLink(writeHomework('Week 4', BANK_RULES))}`;
+  const files = { a: ada, b: changed(await robBank('Ben Ito'), { turns: ['Wait'] }) };
+  for (const flags of [[], ['--challenge', other], ['--challenge', 'harbour-bank']])
+    expect(await pointsOf(files, ...flags)).toEqual(['', '', '']);
+  const { out, code } = await gradeFiles(files, 'a', 'b');
+  expect([code, out]).toEqual([2, expect.stringContaining('--challenge')]);
+});
+
+it('Gradescope scores the student’s own bank, and leaves another one without a score', async () => {
+  expect((await gradescope(await robBank('ada@example.org'))).score).toBe(1);
+  expect((await gradescope(changed(ada, { turns: ['Wait'] }))).score).toBe(0);
+  expect(
+    (await gradescope(changed(await robBank('Ben Ito'), { name: 'Ada Lovelace' }))).score,
+  ).toBeUndefined();
+});
+
+it('students who happen to share a bank are not suspected of copying', async () => {
+  const twin = NAMES.find((name) => chooseBank(HOMEWORK, name).seed === ada.handIn.seed);
+  const { rows } = await gradeFiles(
+    { a: ada },
+    'a',
+    linkOf(await robBank(twin)),
+    '--challenge',
+    LINK,
+    '--csv',
+  );
+  expect(rows).toMatchObject([
+    { points: '1', remarks: '' },
+    { points: '1', remarks: '' },
+  ]);
+});
