@@ -55,7 +55,8 @@ function writeNewView(heir: string, condition: string): string {
 - the new view
   when: ${heir} sends NEW-VIEW and ${heir} has paid account 2 and ${heir} sends COMMIT for A
   ${condition}
-  explain: The next leader, ${heir}, had prepared A and paid Tom itself before it took over. Nobody paid Susan.`;
+  explain: The next leader, ${heir}, had prepared A and paid Tom itself before it took over.
+    Nobody paid Susan.`;
 }
 
 function whoCaughtUp({ letter, account }: Payment): string {

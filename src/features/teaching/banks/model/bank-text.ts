@@ -120,7 +120,8 @@ function writeProposal({ letter, payee, request }: Payment, { replicas, leader }
   if: R${leader} reaches {which} and nobody sends NEW-VIEW
   do: R${leader} says PRE-PREPARE to {which} {${fields}, "request": "${request}"}
   do: R${leader} says COMMIT to {which} {${fields}}
-  say: You have proposed ${letter}, which pays ${payee}, to {which}. Your COMMIT for ${letter} travels with it.`;
+  say: You have proposed ${letter}, which pays ${payee}, to {which}.
+    Your COMMIT for ${letter} travels with it.`;
 }
 
 function writeProgress(payment: Payment): string {
@@ -129,6 +130,7 @@ function writeProgress(payment: Payment): string {
 }
 
 function writePayment({ payee, other, account }: Payment): string {
-  return `- ${payee} has been paid by {who has paid account ${account}}. Now another replica must pay ${other}.
+  return `- ${payee} has been paid by {who has paid account ${account}}.
+  Now another replica must pay ${other}.
   if: somebody has paid account ${account}`;
 }

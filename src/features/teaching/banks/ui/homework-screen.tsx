@@ -58,8 +58,8 @@ function Welcome({ title }: { readonly title: string }): ReactNode {
       >
         <h1>{title}</h1>
         <p>
-          You get a bank of your own, which has changed one rule of PBFT. Find that rule, and use it to spend
-          the same money twice. You can try as often as you like.
+          You get a bank of your own, which has changed one rule of its protocol. Find that rule, and use it
+          to spend the same money twice. You can try as often as you like.
         </p>
         <p>
           Your name or id chooses the bank, so type it as your teacher has asked, and the same way each time.

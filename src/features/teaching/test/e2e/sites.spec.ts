@@ -22,6 +22,7 @@ import { ASSIGNED, answersWith, roundOf } from '../../../../../test/support/assi
 import { depose, honest } from '../../../../../test/support/class.ts';
 import { handInsInLinks, joinPieces } from '../../../course/challenges/model/hand-in-link.ts';
 import { judge } from '../../../course/challenges/service/judge.ts';
+import { READY_CLASSES } from '../../../course/path/model/ready-class.ts';
 import { judgeRound } from '../../../practice/service/judge.ts';
 
 const TITLE = '</title> & "Week" <b>1</b>';
@@ -61,12 +62,12 @@ async function zipBy(page: Page, label: string): Promise<Uint8Array> {
 test(
   'course sites',
   journeyOnNewPage({
-    'Teach leads to the homework’s key, and to a link with a seed': async (page) => {
+    'Teach leads to the homework of each class, and to a link with a seed': async (page) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto('./#/teach');
-      for (const index of [0, 1]) {
-        await page.getByRole('link', { name: 'Answer key' }).nth(index).click();
-        await expect(page.locator('[data-outcome=solved]')).toBeVisible();
+      for (const [index, { homework }] of READY_CLASSES.entries()) {
+        await page.locator('.ready-class').nth(index).getByRole('link', { name: 'Assign' }).click();
+        await expect(page.getByRole('combobox')).toHaveValue(homework.id);
         await page.goBack();
       }
       await page.locator('details:has([href="#/challenge/break-with-one"]) summary').click();

@@ -16,7 +16,7 @@ import { findOpenStudents, findSubmitters, listSubmissions } from './submitters.
 export type MissingPolicy = 'keep' | 'zero';
 
 export type Doubt =
-  | { readonly kind: 'open' | 'not found' | 'whole class' }
+  | { readonly kind: 'open' | 'not found' | 'no link' | 'whole class' }
   | {
       readonly kind: 'group work' | 'partner' | 'whole group' | 'other group' | 'note';
       /** The text of the download or of the class list that raised the doubt. */
@@ -70,13 +70,14 @@ function findMissingDoubts(
   const notes = findNotes(list, present, exercise);
   const isOpen = findOpenStudents(rows, exercise.id);
   const senders = new Set(rows.filter(isInDownload).flatMap(studentsOf));
-  const isOtherAssignment =
-    areAllForOtherChallenges(submissions) || submissions.some(({ lacksLink }) => lacksLink);
+  const isOtherAssignment = areAllForOtherChallenges(submissions);
+  const lacksLink = submissions.some((row) => row.lacksLink);
 
   function findDoubt(student: Student): Doubt | undefined {
     if (groupWork !== undefined) return { kind: 'group work', sign: groupWork };
     if (isOpen(student)) return { kind: 'open' };
     if (!senders.has(student) && !isEmptyCell(student.submitted ?? '')) return { kind: 'not found' };
+    if (lacksLink) return { kind: 'no link' };
     if (present.size === 0 || isOtherAssignment) return { kind: 'whole class' };
     const signs = [
       ['note', notes.get(student)],

@@ -18,6 +18,8 @@ export function describeDoubt(doubt: Doubt): string {
       return 'a submission needs a look';
     case 'not found':
       return 'your download lacks work that the worksheet lists';
+    case 'no link':
+      return 'the link of the personal homework is missing';
     case 'whole class':
       return 'your download has nobody’s work for this assignment';
     case 'group work':
