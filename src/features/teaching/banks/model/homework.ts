@@ -12,7 +12,7 @@ import { kindOfText } from '../../../course/path/model/custom-file.ts';
 import { limits } from '../../../course/script/model/limits.ts';
 import { checkKeys, readScript, requireLine } from '../../../course/script/model/lines.ts';
 import { expectedError } from '../../../course/script/model/mistake.ts';
-import { plainWords } from '../../grading/model/class/spelling.ts';
+import { withoutAccents } from './accents.ts';
 import { ALL_BANKS, BANK_RULES, type Bank, type BankRule } from './banks.ts';
 
 export interface Homework {
@@ -68,7 +68,8 @@ export function chooseBank({ id, rules }: Homework, name: string): Bank {
  * names in another order may also have lost their spaces. The digits are not, or ids would share banks.
  */
 function nameKey(name: string): string {
-  const letters = plainWords(name).join('').match(/\D/gu) ?? [];
-  const digits = name.normalize('NFKC').replace(/\D/g, '').replace(/^0+/, '');
+  const plain = withoutAccents(name);
+  const letters = plain.match(/[\p{L}\p{M}]/gu) ?? [];
+  const digits = plain.replace(/\P{N}/gu, '').replace(/^0+/, '');
   return `${letters.sort().join('')}${digits}`;
 }

@@ -1,18 +1,9 @@
 /** The forms in which names and ids are compared. The strictest is that of a seed. */
+import { withoutAccents } from '../../../banks/model/accents.ts';
+
 export { exactKey } from '../../../../course/challenges/model/seed.ts';
 
-/** Letters that are no base letter with an accent in Unicode. */
-const PLAIN: Readonly<Record<string, string>> = {
-  ł: 'l',
-  ø: 'o',
-  đ: 'd',
-  ð: 'd',
-  ı: 'i',
-  ß: 'ss',
-  æ: 'ae',
-  œ: 'oe',
-  þ: 'th',
-};
+export { withoutAccents };
 
 /** The words of a text, with their accents. */
 export function accentedWords(text: string): readonly string[] {
@@ -27,15 +18,6 @@ export function accentedWords(text: string): readonly string[] {
 /** The words of a text, without accents and leading zeros. */
 export function plainWords(text: string): readonly string[] {
   return accentedWords(withoutAccents(text)).map((word) => word.replace(/^0+(?=\d)/, ''));
-}
-
-export function withoutAccents(text: string): string {
-  return text
-    .normalize('NFKD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .normalize('NFC')
-    .toLowerCase()
-    .replace(/[łøđðıßæœþ]/g, (letter) => PLAIN[letter] ?? letter);
 }
 
 /** True for "Hùng" against "Hưng". To leave accents out, or to add them to a word without any, is none. */
