@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { challenge, solutionOf } from '../../../../test/support/challenges.ts';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
 import { findReleased, challenges as released } from '../../../../test/support/released.ts';
+import { PUBLISHED } from '../../teaching/grading/model/remarks.ts';
 import { readChallenge } from '../challenges/model/challenge.ts';
 import { rulesId } from '../challenges/model/versions.ts';
 
@@ -71,7 +72,7 @@ it('keeps the grade of moves that solve only an earlier text, and adds a remark'
   const gradeUnder = async (named) => {
     const a = JSON.stringify({ ...handIn, handIn: { ...handIn.handIn, rules: rulesId(named) } });
     const [{ points, remarks }] = JSON.parse((await sim(['grade', 'a', '--json'], { a })).out);
-    return [points, remarks.length];
+    return [points, remarks.filter((remark) => remark !== PUBLISHED).length];
   };
   expect(await gradeUnder(readChallenge({ id: '', text }))).toEqual([1, 0]);
   expect(await gradeUnder(challenge('pay-twice'))).toEqual([1, 1]);
