@@ -23,8 +23,8 @@ export interface Grade extends Judgement {
 export interface AskedRule {
   readonly id: string;
   readonly title: string;
-  /** The rule in one or two sentences. */
-  readonly says: string;
+  /** The rule in one or two sentences, unless its title says it all. */
+  readonly says?: string;
   readonly isFailed: boolean;
   /** The address of a run that shows the rule at work. */
   readonly run: string;

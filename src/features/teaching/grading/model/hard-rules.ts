@@ -1,11 +1,13 @@
 /** What a class found hard: for each rule, how many students were asked about it, and how many failed. */
 
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
+import { EDITION } from '../../../../core/scenario/edition.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
 import type { AskedRule } from '../../../course/challenges/model/grade.ts';
 import { reviewHash } from '../../../practice/model/review.ts';
+import { isBank } from '../../banks/model/bank-challenge.ts';
 import { findRound, type Titled } from './assignment.ts';
-import type { GradeRow } from './row.ts';
+import type { Graded, GradeRow } from './row.ts';
 
 export interface RuleTally extends Omit<AskedRule, 'isFailed'> {
   readonly asked: number;
@@ -19,6 +21,14 @@ export interface RuleReport extends Titled {
   readonly failure: string;
   /** Only for a round: the address that opens each student's review. */
   readonly review: string | null;
+}
+
+/** A bank asks about its broken rule, and a round about those of its decisions. */
+export function listAskedRules({ challenge, grade }: Pick<Graded, 'challenge' | 'grade'>): GradeRow['rules'] {
+  if (!grade.ok) return undefined;
+  if (!isBank(challenge)) return grade.value.rules;
+  const { id, title, run } = challenge.bank.rule;
+  return [{ id, title, isFailed: !grade.value.solved, run: `#/pbft/${run}?edition=${EDITION}` }];
 }
 
 /** One report for each exercise whose rules are known. Only the submission that counts is tallied. */

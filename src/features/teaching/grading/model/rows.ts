@@ -12,6 +12,7 @@ import { isHomeworkId } from '../../banks/model/homework.ts';
 import { type Assignment, isPlayedOn, type Titled } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { accentedWords } from './class/spelling.ts';
+import { listAskedRules } from './hard-rules.ts';
 import { withLoneFilesInDoubt } from './ignored-files.ts';
 import { judgeLateness } from './lateness.ts';
 import { getMatcher, type Match, NO_MATCH } from './match.ts';
@@ -126,7 +127,7 @@ function buildRow(
     const mayHaveWork = hasTurns(file) || undefined;
     return { ...row, outcome: 'needs a look', status: 'unreadable', because: grade.problem, mayHaveWork };
   }
-  const { solved, because, score, rules, share } = grade.value;
+  const { solved, because, score, share } = grade.value;
   const { verdict } = file.value.handIn;
   return {
     ...row,
@@ -136,7 +137,7 @@ function buildRow(
     status: solved ? 'solved' : 'not solved',
     solved,
     because,
-    rules,
+    rules: listAskedRules({ challenge, grade }),
     // The page does not judge a round, so its file always says "not solved".
     claimed: share !== undefined && verdict === 'not solved' ? null : verdict,
     possible: file.value.handIn.predictions.possible ?? null,

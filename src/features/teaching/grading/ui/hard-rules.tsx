@@ -16,7 +16,7 @@ export function HardRules({ reports }: { readonly reports: readonly RuleReport[]
     <section className="grading-rules surface box" aria-label="What the class found hard">
       <div>
         <h2>{hardest.failed > 0 ? `The hardest rule was “${hardest.title}”.` : 'Nobody missed a rule.'}</h2>
-        {hardest.failed > 0 && <p className="muted">{hardest.says}</p>}
+        {hardest.failed > 0 && hardest.says && <p className="muted">{hardest.says}</p>}
       </div>
       {reports.map((report) => (
         <Report key={report.id} report={report} />

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { HOMEWORK, HOMEWORK_FILE, NAMES, robBank } from '../../../../../test/support/banks.ts';
 import { gradeFiles, linkOf } from '../../../../../test/support/grading.ts';
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
+import { createEngine } from '../../../../engine/engine.ts';
 import { BANK_RULES } from '../../banks/model/banks.ts';
 import { chooseBank, readHomework, writeHomework } from '../../banks/model/homework.ts';
 
@@ -103,4 +104,27 @@ it('students who happen to share a bank are not suspected of copying', async () 
     { points: '1', remarks: '' },
     { points: '1', remarks: '' },
   ]);
+});
+
+it('the report counts the failures of each broken rule, but no bank of somebody else', async () => {
+  const { rule } = chooseBank(HOMEWORK, 'Ada Lovelace');
+  const alike = NAMES.find((name) => chooseBank(HOMEWORK, name).rule === rule);
+  const unlike = NAMES.find((name) => chooseBank(HOMEWORK, name).rule !== rule);
+  const files = {
+    a: ada,
+    firstTry: changed(ada, { turns: ['Wait'] }),
+    b: changed(await robBank(alike), { turns: ['Wait'] }),
+    c: await robBank(unlike),
+    copy: changed(ada, { name: unlike }),
+  };
+  const { out } = await gradeFiles(files, ...Object.keys(files), '--challenge', LINK);
+  expect([...out.matchAll(/^ {2}(.+?) +(\d+ of \d+) /gm)].map((match) => match.slice(1))).toEqual([
+    [rule.title, '1 of 2'],
+    [chooseBank(HOMEWORK, unlike).rule.title, '0 of 1'],
+  ]);
+});
+
+it('each rule has a prepared run', async () => {
+  const ids = (await createEngine().listRuns('pbft')).map(({ id }) => id);
+  expect(ids).toEqual(expect.arrayContaining(BANK_RULES.map(({ run }) => run)));
 });
