@@ -10,6 +10,7 @@ import { getMoment } from '../../src/core/scenario/questions.ts';
 import { loadCommentary } from '../../src/engine/captions.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { labs } from '../../src/registry/features.ts';
+import { loadSession } from '../../src/session/loading/load-session.ts';
 import { listRuns } from '../../src/session/questions/prepared-runs.ts';
 import { good, openScenario } from '../support/pages.ts';
 import { storedRuns } from '../support/runs/planted.ts';
@@ -37,6 +38,25 @@ it('gives every run one or two short questions, which no other run of its protoc
   const listed = runs.filter(({ isUnlisted }) => !isUnlisted);
   const asked = listed.flatMap(({ protocol, questions }) => questions.map((text) => `${protocol}: ${text}`));
   expect(asked.filter((text, index) => asked.indexOf(text) < index)).toEqual([]);
+});
+
+it('blames no planted bug alone if its run also has a liar', async () => {
+  const silent = [];
+  for (const { id, answer, source } of runs.filter((run) => run.bug && run.answer)) {
+    const { scenario } = good(await loadSession(source));
+    const liars = scenario.commands.filter((command) => command.do === 'behave');
+    const names = [
+      'liar',
+      'lies',
+      'lying',
+      'traitor',
+      'sender',
+      'commander',
+      ...liars.map(({ replica }) => `R${replica}`),
+    ];
+    if (liars.length > 0 && !names.some((name) => answer.includes(name))) silent.push(id);
+  }
+  expect(silent).toEqual([]);
 });
 
 it('has no questions for a run that does not exist', async () => {

@@ -42,11 +42,15 @@ export function watchEnding(run: HoldingRun, start: number): () => Ending | null
   const findStall = watchStall(run);
   const findEnding = (): Ending | null => {
     if (engine.ended === 'quiet' || (holds && hasOnlyHeldMessages(run))) return judgeRest(assembly);
-    if (engine.ended !== null || isTooLong()) return 'limit';
+    if (engine.ended !== null) return 'limit';
+    if (isTooLong()) return findStall() ?? 'limit';
     const { events, nextCommand } = engine.state;
     // Before its first event, a run without clients looks as idle as one that is over.
     if (!engine.atRest || events < Math.max(1, start) || nextCommand < plan.commands.length) return null;
-    return isDone() ? judgeRest(assembly) : findStall();
+    if (isDone()) return judgeRest(assembly);
+    const stall = findStall();
+    // If the protocol has promised progress, its verdict is worth waiting for.
+    return stall !== 'stuck' && engine.state.monitor.isWaiting() && isOverdue(run) ? null : stall;
   };
   return () => {
     if (isHarmed()) return 'violated';
@@ -116,29 +120,37 @@ function findLastTimeout({ engine: { state, setup }, plan }: Assembly): TimeUs {
 
 /** Some faults keep the replicas busy for ever, so a long time without an execution also ends the run. */
 function watchStall(run: HoldingRun): () => Ending | null {
-  const { assembly } = run;
-  const { engine, plan, manifest } = assembly;
   let examined = 0;
+  let stall: Ending | null = null;
   return () => {
-    const timeouts = Math.floor((engine.state.now - findLastChange(run)) / plan.options.requestTimeout);
-    const periods = Math.floor(timeouts / outcomeLimits.timeoutsToStall);
-    const isNewPeriod = periods > examined;
-    examined = Math.max(0, periods);
-    if (!isNewPeriod) return null;
-    const isWaiting = isAnyoneWaiting(assembly);
-    if (isWaiting && lacksQuorum(assembly)) return 'stuck';
-    // Miners may need minutes for a block, and one that is cut off may still confirm a chain of its own.
-    if (manifest.cluster.work !== undefined) return null;
-    const isTimeUp = timeouts >= outcomeLimits.timeoutsToGiveUp;
-    if (isWaiting) return isTimeUp ? 'unanswered' : null;
-    return isTimeUp || !isCatchingUp(engine.state) ? 'finished' : null;
+    const periods = Math.floor(countIdleTimeouts(run) / outcomeLimits.timeoutsToStall);
+    if (periods !== examined) stall = periods > 0 ? judgeStall(run) : null;
+    examined = periods;
+    return stall;
   };
 }
 
-/** A client that has yet to send its next request counts as a change that is still to come. */
-function findLastChange(run: HoldingRun): TimeUs {
+function judgeStall(run: HoldingRun): Ending | null {
+  const { assembly } = run;
+  const isWaiting = isAnyoneWaiting(assembly);
+  if (isWaiting && lacksQuorum(assembly)) return 'stuck';
+  // Miners may need minutes for a block, and one that is cut off may still confirm a chain of its own.
+  if (assembly.manifest.cluster.work !== undefined) return null;
+  if (isWaiting) return isOverdue(run) ? 'unanswered' : null;
+  return isOverdue(run) || !isCatchingUp(assembly.engine.state) ? 'finished' : null;
+}
+
+function isOverdue(run: HoldingRun): boolean {
+  return countIdleTimeouts(run) >= outcomeLimits.timeoutsToGiveUp;
+}
+
+/**
+ * The request timeouts since the last change. A client that has yet to send a request is a change to come.
+ */
+function countIdleTimeouts(run: HoldingRun): number {
   const { engine, plan } = run.assembly;
   const { clients, now } = engine.state;
   const requests = clients.filter(isBusy).map(({ outstanding }) => outstanding?.sentAt ?? now);
-  return Math.max(findQuietSince(run), plan.network.gst?.at ?? 0, ...requests);
+  const changedAt = Math.max(findQuietSince(run), plan.network.gst?.at ?? 0, ...requests);
+  return Math.floor((now - changedAt) / plan.options.requestTimeout);
 }

@@ -124,6 +124,11 @@ it('plays on after a failed invariant, and names the liars that are convicted', 
   expect([outcome.ending, differences[0], outcome.convicted]).toEqual(['finished', 'invariant', [1, 3]]);
 });
 
+it('waits for the verdict if the protocol has promised an answer', async () => {
+  const { outcome } = await (await open('bug-nobody-joins', [])).outcome();
+  expect([outcome.ending, outcome.violations[0].property]).toEqual(['violated', 'progress']);
+});
+
 it('tells three consequences at most, and offers the rest', async () => {
   const report = await ask('first-light', [equivocate(1), equivocate(3), corrupt(900, 2)]);
   const { told, rest } = summariseReport(report);

@@ -63,7 +63,7 @@ export const questions: Questions = {
     answer:
       'Replicas only lock when they see the second certificate, and it takes a third to show that a ' +
       'quorum has done so. Here R2 commits on the second certificate and is cut off. Nobody else is ' +
-      'locked, so the others commit a rival block.',
+      'locked, so the others commit a rival block that the liar R3 proposes.',
   },
   'bug-lock-ignored': {
     questions: [

@@ -57,14 +57,15 @@ export const questions: Questions = {
     ],
     answer:
       'Two are not enough, because a rival of the same length may have been notarised in an earlier ' +
-      'epoch. Here R2 sees epochs 3 and 4 on one branch, while R0 and R1 see epochs 5 and 6 on another. ' +
-      'A third block rules out such a rival.',
+      'epoch. Here the liar R3 votes for every block. R2 sees epochs 3 and 4 on one branch, while R0 and ' +
+      'R1 see epochs 5 and 6 on another. A third block rules out such a rival.',
   },
   'bug-epoch-gaps': {
     questions: ['Must the three blocks come from consecutive epochs?'],
     answer:
-      'They must, or another branch can grow in the gaps. Here one branch grows in epochs 2 and 4, and ' +
-      'another in epochs 3 and 5. With this bug, each gets a final block.',
+      'They must, or another branch can grow in the gaps. Here the liar R3 votes for every block, and one ' +
+      'branch grows in epochs 2 and 4, and another in epochs 3 and 5. With this bug, each gets a final ' +
+      'block.',
   },
   'bug-finalise-third': {
     questions: [

@@ -124,8 +124,8 @@ export const questions: Questions = {
     ],
     answer:
       'It must jump ahead when it hears f + 1 validators in a later round, because one of them is ' +
-      'correct. With this bug, R3 stays in round 0 while R1 and R2 need its votes in round 2, so nothing ' +
-      'is decided.',
+      'correct. Here the liar R0 makes two rounds fail, and falls silent. With this bug, R3 stays in ' +
+      'round 0 while R1 and R2 need its votes in round 2, so nothing is decided.',
     moment: { on: 'tendermint/prevote-nil' },
   },
   'bug-short-precommit-quorum': {
@@ -155,9 +155,9 @@ export const questions: Questions = {
   'bug-prevotes-twice': {
     questions: ['Why may a validator prevote only once in a round?'],
     answer:
-      'Two polkas of one round share a correct validator, so one prevote each allows only one polka. ' +
-      'With this bug, R2 prevotes both A and B. R3 decides A, and the polka for B opens R2’s lock, so ' +
-      'the others decide B.',
+      'Two polkas of one round share a correct validator, so one prevote each allows only one polka. The ' +
+      'liar R0 proposes A and B, and with this bug, R2 prevotes both. R3 decides A, and the polka for B ' +
+      'opens R2’s lock, so the others decide B.',
   },
   'bug-short-polka': {
     questions: ['Why does a polka need prevotes from more than two thirds?'],
@@ -170,7 +170,8 @@ export const questions: Questions = {
     questions: ['May a validator still precommit in a round that it has left?'],
     answer:
       'It may not, because its lock would come too late for the votes that it has sent since. With this ' +
-      'bug, R3 prevotes B in round 1, and then precommits and decides A in round 0. The others decide B.',
+      'bug, R3 prevotes B in round 1, and then precommits and decides A in round 0. The liar R2 ignores ' +
+      'its lock and prevotes B too, so the others decide B.',
   },
   'lock-never-opens': {
     questions: ['What if a locked validator could never unlock?', 'Why does a newer polka release a lock?'],
