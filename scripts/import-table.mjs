@@ -193,7 +193,7 @@ export const IMPORT_TABLE = [
   {
     files: 'features',
     imports: [...ENGINE_IMPORTS, 'protocols/kit', 'protocols/pack.ts (types)'],
-    packages: ['valibot', 'birpc', 'read-excel-file', '@exodus/bytes', 'jschardet'],
+    packages: ['valibot', 'birpc', 'read-excel-file', '@exodus/bytes', 'jschardet', 'uqr'],
   },
   {
     files: 'engine',

@@ -52,7 +52,7 @@ const TESTS_OF = [
   [/^(.*)\.words\.txt$/, '$1.test.'],
   [/\.lesson\.txt$/, 'src/features/course/test/lessons.'],
   [/\.lesson\.txt$/, 'src/features/course/test/terms.'],
-  [/\/lectures\/.*\.txt$/, 'src/features/course/test/lecture.'],
+  [/\/lectures\/.*\.txt$/, 'src/features/course/test/cues.'],
   [/\.challenge\.txt$/, 'src/features/course/test/challenges.'],
   [/\.course\.txt$/, 'src/features/course/test/'],
   [/\.stage\.txt$/, 'src/features/workshop/test/'],

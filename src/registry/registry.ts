@@ -3,6 +3,7 @@ export { attack } from '../features/attack/index.ts';
 export { compare } from '../features/compare/index.ts';
 export { course } from '../features/course/index.ts';
 export { cut } from '../features/cut/index.ts';
+export { deck } from '../features/deck/index.ts';
 export { map } from '../features/map/index.ts';
 export { market } from '../features/market/index.ts';
 export { mining } from '../features/mining/index.ts';

@@ -15,7 +15,7 @@ import { HOLD_MS } from '../../src/session/frames/holding.ts';
 import { loadSession } from '../../src/session/loading/load-session.ts';
 import { usesHolding } from '../../src/session/run/held-messages.ts';
 import { PageRun } from '../../src/session/run/page-run.ts';
-import { withNotes } from '../../src/session/run/page-session.ts';
+import { withInterventions } from '../../src/session/run/page-session.ts';
 import { sim } from '../support/cli/fake-cli.ts';
 import { good } from '../support/pages.ts';
 
@@ -84,7 +84,6 @@ describe('an edition', () => {
     expect(editionOf(await engine.move(0, { kind: 'round' }))).toBeUndefined();
     expect(editionOf(await engine.intervene(2, { do: 'crash', replica: 3 }))).toBe(EDITION);
     expect(editionOf(await engine.undo())).toBeUndefined();
-    expect(editionOf(await engine.annotate(1, [{ cursor: 1, text: 'Why?' }]))).toBe(EDITION);
   });
 
   it.each(['fault-free', 'lie-twin'])('is today’s for a link to %s that was written by hand', async (id) => {
@@ -142,7 +141,7 @@ it('a session of edition 8 stops for held messages only once it is edited', asyn
   const stopsForHeld = async (edition: number) => {
     const value = { version: 1, session: { scenario: 'first-light', commands: [hold], edition } };
     const session = good(await loadSession({ kind: 'json', value }));
-    const edited = good(withNotes(session, notes));
+    const edited = good(withInterventions(session, session.interventions));
     return Promise.all(
       [session, edited].map(async (one) => usesHolding(await PageRun.begin(one, null, null))),
     );

@@ -92,7 +92,6 @@ it('the page keeps the released hash until an act moves the session to the curre
   good(await whole.open({ kind: 'json', value: sessionOf(4) }, 'inline', events));
   expect(await whole.traceHash(events)).toBe(released[1000]);
   expect(await old.traceHash(300)).not.toBe(await current.traceHash(300));
-  good(await old.annotate(300, []));
   for (const engine of [old, current]) good(await engine.intervene(300, { do: 'crash', replica: 3 }));
   expect(await old.traceHash(300)).toBe(await current.traceHash(300));
 });

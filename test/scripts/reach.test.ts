@@ -44,7 +44,7 @@ it('chooses only the rows of a changed protocol, in shared tests that exist', ()
 it.each([
   ['src/features/course/files/lessons/new.lesson.txt', 'src/features/course/test/lessons.slow.test.ts'],
   ['src/features/one/course/new.lesson.txt', 'src/features/course/test/lessons.slow.test.ts'],
-  ['src/features/course/files/lectures/new.lesson.txt', 'src/features/course/test/lecture.test.ts'],
+  ['src/features/course/files/lectures/new.lesson.txt', 'src/features/course/test/cues.slow.test.ts'],
   [
     'src/features/course/files/challenges/new.challenge.txt',
     'src/features/course/test/challenges.slow.test.ts',

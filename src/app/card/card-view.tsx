@@ -203,7 +203,7 @@ export function useCard(id: string): AskState<Card> {
   const cursor = useCursor();
   const viewer = useUi((state) => state.frame?.viewer);
   const run = useRunKey();
-  const hidesVerdict = useUi((state) => state.isAsking || state.lecture?.revealed === false);
+  const hidesVerdict = useUi((state) => state.isAsking || state.hidesFuture);
   // The last answer stays until the next one comes. It must not outlast a change of what may be shown.
   const scope = `${id}|${viewer}`;
   const asked = useAsk(`${scope}|${hidesVerdict}@${cursor}|${run}`, async (engine) => {

@@ -12,11 +12,11 @@ export const PictureCard = lazyPart(
 
 /**
  * The selected message, or else that of the lesson; null for none.
- * @param hasPanel the sandbox shows the card in its side panel, except in a lecture
+ * @param hasPanel the sandbox shows the card in its side panel
  */
 export function useOpenCard(hasPanel = false): string | null {
-  return useUi(({ selection, card, lecture }) => {
-    if (hasPanel && lecture === null) return null;
+  return useUi(({ selection, card }) => {
+    if (hasPanel) return null;
     return selection?.kind === 'message' ? selection.id : card;
   });
 }

@@ -17,7 +17,7 @@ export interface NoteCue {
     readonly info: RunInfo;
     readonly frame: Frame;
   };
-  /** The notes from this cue up to the next one. */
+  /** The speaker's notes. */
   readonly notes: readonly string[];
   /** The text of the next cue; null after the last one. */
   readonly next: string | null;

@@ -2,13 +2,12 @@
 
 import { MessageCircleQuestionMark } from 'lucide-react';
 import { useUi } from '../store/hooks/use-store.ts';
-import { selectCursor } from '../store/state/state.ts';
-import { noteAt } from './note-actions.ts';
+import { selectPinnedText } from '../store/state/state.ts';
 import './note-strip.css';
 
 export function NoteStrip() {
-  const text = useUi((state) => noteAt(state.info?.notes ?? [], selectCursor(state))?.text ?? null);
-  if (text === null) return null;
+  const text = useUi(selectPinnedText);
+  if (text === '') return null;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long note.
     <aside className="note-strip" aria-label="Note" tabIndex={0}>

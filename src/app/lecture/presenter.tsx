@@ -1,5 +1,5 @@
 /**
- * Gives a lecture, whether its cues come from a lesson or from the notes of a session. It listens to the
+ * Gives a lecture, whether its cues come from a lesson or from the slides of a deck. It listens to the
  * remote control, opens the speaker's window, tells it the cue, and obeys it.
  */
 import { NotebookText } from 'lucide-react';

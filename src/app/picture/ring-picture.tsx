@@ -38,9 +38,7 @@ export function RingPicture({
   ...gestures
 }: RingPictureProps) {
   // The sandbox has the rules in its list of faults.
-  const listsRules = useUi(
-    (state) => selectKeepsBack(state) && !(gestures.editable && state.lecture === null),
-  );
+  const listsRules = useUi((state) => selectKeepsBack(state) && !gestures.editable);
   const main = useUi(selectMainPart);
   const description = useDescription();
   const withRing = useMemo(() => ({ ...description, hasRing: true }), [description]);
@@ -52,7 +50,7 @@ export function RingPicture({
         <div className="picture-parts" ref={fillParent} data-figure={board ? 'Ring and board' : undefined}>
           <div className="picture-ring">
             <Stage isAlone={isAlone} replacesBoard={card !== null || valueKey !== undefined} />
-            {listsRules && <RuleList editable={gestures.editable} />}
+            {listsRules && <RuleList />}
             {valueKey}
             {children}
           </div>

@@ -51,9 +51,10 @@ export interface AlgorithmLinks {
   readonly hashOfProof: (question: ProofQuestion) => string;
 }
 
-/** `lecture.ts`: the address of the speaker's window for a lecture in the sandbox. */
-export interface LectureLinks {
-  readonly speakerHash: (hall: string) => string;
+/** `sandbox.ts`: what stands below the sandbox's transport, and what further letter keys do. */
+export interface SandboxLinks {
+  readonly Footer: ComponentType;
+  readonly keys: Readonly<Record<string, (page: PageServices) => void>>;
 }
 
 /** `moved.ts`: what a visitor should take along when the site has moved. */

@@ -9,6 +9,7 @@ import type { Followed } from '../../session/frames/narration.ts';
 import { followedId, readFollowedId } from '../format/followed.ts';
 import type { Selection } from '../store/state/selection.ts';
 import { isTool, SIDE_VIEWS, type SideView, TOOL_VIEWS, type Tool } from '../store/state/side.ts';
+import type { ReasonChoice } from '../store/state/state.ts';
 import { matching } from './route.ts';
 
 export interface LinkedView {
@@ -29,6 +30,12 @@ export interface LinkedView {
   readonly beside: string | null;
   /** The question of a prepared run that is shown with its answer. The first is 1. */
   readonly question: number | null;
+  /** The bubble that the visitor has opened, or closed. Null shows the delivery's own reason. */
+  readonly why: Omit<ReasonChoice, 'frame'> | null;
+  /** Which of the liars' choices is open, counted from 1, or 0 for none. Null opens the first. */
+  readonly choice: number | null;
+  /** Deliver has found nothing more to do, so the caption says why. */
+  readonly rests: boolean;
 }
 
 export const NOWHERE: LinkedView = {
@@ -42,13 +49,16 @@ export const NOWHERE: LinkedView = {
   follow: null,
   beside: null,
   question: null,
+  why: null,
+  choice: null,
+  rests: false,
 };
 
 const TABS = SIDE_VIEWS.filter((view) => !isTool(view));
 
 /** `at=184&select=R2`; empty for {@link NOWHERE}. */
 export function placeText(place: LinkedView): string {
-  const { at, selection, tab, panels, slot, drawer, seat, follow, beside, question } = place;
+  const { at, selection, tab, panels, slot, drawer, seat, follow, beside, question, why, choice } = place;
   return [
     at === null ? '' : `at=${at}`,
     selection === null ? '' : `select=${selectionText(selection)}`,
@@ -60,6 +70,9 @@ export function placeText(place: LinkedView): string {
     follow === null ? '' : `follow=${followedId(follow)}`,
     beside === null ? '' : `beside=${beside}`,
     question === null ? '' : `question=${question}`,
+    why === null ? '' : `why=${whyText(why)}`,
+    choice === null ? '' : `choice=${choice}`,
+    place.rests ? 'rests=1' : '',
   ]
     .filter((part) => part !== '')
     .join('&');
@@ -76,7 +89,8 @@ const WORDS: Readonly<Record<string, v.GenericSchema<string, Partial<LinkedView>
     ),
     (text) => ({ selection: readSelection(text) }),
   ),
-  tab: word(oneOf(TABS), (tab) => ({ tab })),
+  // The notes of a session need no view, because they open as slides.
+  tab: word(oneOf([...TABS, 'notes']), (tab) => ({ tab: tab === 'notes' ? null : tab })),
   tool: word(oneOf(TOOL_VIEWS), (drawer) => ({ drawer })),
   seat: word(matching(/^R\d{1,3}$/, 'a replica R2'), (text) => ({ seat: Number(text.slice(1)) })),
   follow: word(matching(/^(R\d{1,3}|c\d{1,3}\.\d{1,9})$/, 'a replica R2 or a payment c1.1'), (text) => ({
@@ -90,6 +104,11 @@ const WORDS: Readonly<Record<string, v.GenericSchema<string, Partial<LinkedView>
     (beside) => ({ beside }),
   ),
   question: word(matching(/^[12]$/, '1 or 2'), (text) => ({ question: Number(text) })),
+  why: word(matching(/^(R\d{1,3}(-waits)?|none)$/, 'a replica R2, R2-waits or none'), (text) => ({
+    why: readWhy(text),
+  })),
+  choice: word(matching(/^\d{1,3}$/, 'a whole number'), (text) => ({ choice: Number(text) })),
+  rests: word(matching(/^1$/, '1'), () => ({ rests: true })),
   open: word(matching(/^([a-z]{1,20}(,[a-z]{1,20}){0,9})?$/, 'names of panels'), (text) => ({
     panels: text === '' ? [] : text.split(','),
   })),
@@ -133,6 +152,18 @@ function readSelection(text: string): Selection {
   const number = Number(text.slice(1));
   if (text.startsWith('R')) return { kind: 'replica', replica: number };
   return text.startsWith('c') ? { kind: 'client', client: `c${number}` } : { kind: 'event', event: number };
+}
+
+function whyText({ replica, prefersWait }: Omit<ReasonChoice, 'frame'>): string {
+  return replica === null ? 'none' : `R${replica}${prefersWait ? '-waits' : ''}`;
+}
+
+function readWhy(text: string): Omit<ReasonChoice, 'frame'> {
+  if (text === 'none') return { replica: null };
+  return {
+    replica: Number.parseInt(text.slice(1), 10),
+    ...(text.endsWith('-waits') && { prefersWait: true }),
+  };
 }
 
 function wrong(expected: string, found: string): string {

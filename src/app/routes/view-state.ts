@@ -5,8 +5,9 @@
 
 import type { CatalogueEntry } from '../../session/run/sources.ts';
 import { groupDigits } from '../format/names.ts';
+import { isStill } from '../store/playback/move-shown.ts';
 import type { Selection } from '../store/state/selection.ts';
-import { isTool, type SideView } from '../store/state/side.ts';
+import { CARD_NAMES, isTool, type SideView } from '../store/state/side.ts';
 import { selectCursor, type UiState, type UiStore } from '../store/state/state.ts';
 import { isLabOverlay } from '../store/state/tools.ts';
 import { formatBesideParam } from './beside-link.ts';
@@ -15,7 +16,8 @@ import { type LinkedView, NOWHERE } from './place.ts';
 import { encodeSessionHash, toSessionFile } from './session-link.ts';
 
 type Seen = Pick<UiState, 'frame' | 'info' | 'selection' | 'panels' | 'side' | 'pinnedSlot'> &
-  Partial<Pick<UiState, 'swapped' | 'showsEnd' | 'beside' | 'cover' | 'question'>>;
+  Partial<Pick<UiState, 'swapped' | 'showsEnd' | 'beside' | 'cover' | 'question'>> &
+  Partial<Pick<UiState, 'enlarged' | 'reasonChoice' | 'choosing' | 'stopped'>>;
 
 /** Listed among the open panels while the diagram takes the stage's room. So is a lab's cover. */
 const DIAGRAM = 'diagram';
@@ -27,7 +29,7 @@ const SIDE_NAMES = { table: 'table', inspector: 'replica', feed: 'events' } as c
 
 function sideViewName(view: SideView): keyof typeof SIDE_NAMES {
   if (view === 'table') return view;
-  return ['events', 'notes'].includes(view) ? 'feed' : 'inspector';
+  return view === 'events' ? 'feed' : 'inspector';
 }
 
 /** The view that a place names; null for none. */
@@ -52,6 +54,7 @@ export function placeNow(seen: Seen): LinkedView {
       ...(swapped ? [DIAGRAM] : []),
       ...(swapped && seen.showsEnd ? [END] : []),
       ...(isLabOverlay(cover) ? [cover] : []),
+      ...(seen.enlarged ? [seen.enlarged] : []),
     ],
     tab: view === null || view === SIDE_NAMES[sideViewName(view)] ? null : view,
     slot: pinnedSlot,
@@ -60,7 +63,23 @@ export function placeNow(seen: Seen): LinkedView {
     follow: frame?.followed ?? null,
     beside: null,
     question: seen.question?.hasAnswer ? seen.question.index + 1 : null,
+    why: chosenReason(seen),
+    choice: shownChoice(seen),
+    rests: !!frame && !!info && isStill(frame, info, seen.stopped ?? null) && !isStill(frame, info, null),
   };
+}
+
+function chosenReason({ reasonChoice, frame }: Seen): LinkedView['why'] {
+  if (!reasonChoice || reasonChoice.frame !== frame) return null;
+  const { frame: _, ...why } = reasonChoice;
+  const opensItself = frame?.narration?.reason !== undefined && !frame.narration.reason.isRoutine;
+  return why.replica !== null || opensItself ? why : null;
+}
+
+function shownChoice({ frame, choosing }: Seen): LinkedView['choice'] {
+  if (frame?.choices === undefined || choosing === undefined) return null;
+  if (choosing.isClosed) return 0;
+  return choosing.index === 0 ? null : choosing.index + 1;
 }
 
 /** The hash of a link to this moment; null if the session is too large for a link. */
@@ -111,6 +130,7 @@ function listMissing({ at, selection, panels, seat }: LinkedView, state: Seen): 
   const known = [
     DIAGRAM,
     END,
+    ...CARD_NAMES,
     ...availableOverlays(info).map(({ id }) => id),
     ...Object.keys({ ...SIDE_NAMES, ...state.panels }),
   ];
@@ -137,22 +157,28 @@ function selectionName(selection: Selection): string {
 
 function lookAt(store: UiStore, place: LinkedView): void {
   const state = store.getState();
-  const { panels, selection, slot, question } = place;
+  const { panels, selection, slot, question, why, choice } = place;
   const selected = selection !== null && exists(selection, state) ? selection : null;
   // An open view would take the room of the answer.
   const keepsView = panels === null && question === null && !isTool(state.side);
   const view = parseSideView(place) ?? (keepsView ? state.side : null);
+  // This would undo an enlargement, so it comes first.
+  if (panels !== null) state.actions.setSwapped(panels.includes(DIAGRAM));
   state.actions.restoreView({
     side: view,
     selection: selected,
     pinnedSlot: slot,
+    enlarged: panels === null ? state.enlarged : (CARD_NAMES.find((card) => panels.includes(card)) ?? null),
+    reasonChoice:
+      why && (why.replica ?? 0) < (state.info?.replicas ?? 0) ? { ...why, frame: state.frame } : null,
   });
+  if (choice === 0) state.actions.closeChoice();
+  else if (choice !== null) state.actions.showChoice(choice - 1);
   if (question !== null) state.actions.showQuestion({ index: question - 1, hasAnswer: true });
   if (panels === null) return;
   state.actions.setPanel('algorithm', panels.includes('algorithm'));
   state.actions.coverStage(availableOverlays(state.info).find(({ id }) => panels.includes(id))?.id ?? null);
   state.actions.setPanel('timeline', panels.includes('timeline'));
-  state.actions.setSwapped(panels.includes(DIAGRAM));
   state.actions.setShowsEnd(panels.includes(END));
 }
 

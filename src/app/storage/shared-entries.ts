@@ -14,7 +14,7 @@ interface EntryFormat<T> {
   print(entry: T): string;
 }
 
-interface SharedEntries<T> {
+export interface SharedEntries<T> {
   /** By id. What the browser refuses to keep stays here for this visit. */
   readonly useEntries: UseBoundStore<StoreApi<Readonly<Record<string, T>>>>;
   save(id: string, entry: T): void;

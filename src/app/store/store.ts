@@ -108,7 +108,9 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
     setSkipsRoutine: (skipsRoutine) => set({ skipsRoutine }),
     setKeepsPaying: (keepsPaying) => set({ keepsPaying }),
     setCaptioned: (captioned) => set({ captioned }),
-    setLecture: (lecture) => set({ lecture }),
+    setPresenting: (isPresenting) => set({ isPresenting }),
+    setHidesFuture: (hidesFuture) => set({ hidesFuture }),
+    setSlideTitle: (slideTitle) => set({ slideTitle }),
     setUnseen: (isUnseen) => set({ isUnseen }),
     setThemeForVisit: (theme) => set({ theme }),
   };

@@ -8,7 +8,6 @@ import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { usePalette } from '../store/hooks/use-theme.ts';
 import { NO_FILTER, parseSlot } from '../store/state/filter.ts';
 import { selectSubjectSlot } from '../store/state/subject.ts';
-import { shownUpTo } from '../store/state/teaching.ts';
 import type { Palette } from '../theme/tokens.ts';
 import { useMedia } from '../widgets/use-media.ts';
 import type { Size } from '../widgets/use-size.ts';
@@ -52,7 +51,7 @@ export function useSceneInput(
   const subjectSlot = useUi(selectSubjectSlot);
   const selection = useUi((state) => state.selection);
   const found = useUi((state) => state.search?.found ?? NONE);
-  const seen = useUi(({ lecture }) => shownUpTo(lecture, figure ? frame.cursor : info.length, frame.cursor));
+  const seen = useUi(({ hidesFuture }) => (figure || hidesFuture ? frame.cursor : info.length));
   const palette = useDiagramPalette();
   const [data, version] = useDiagramData(info);
   const lanes = nameLanes(createLanes(info.clients, info.replicas, isScrubber), frame);

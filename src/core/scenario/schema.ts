@@ -208,7 +208,7 @@ export const editionSchema = v.pipe(
 );
 
 /** Notes of a session, in any order. */
-export const notesSchema = list(note, limits.notes);
+const notesSchema = list(note, limits.notes);
 
 const about = {
   version: orQuoted(v.literal(1, '1')),

@@ -10,8 +10,8 @@ import { sortedNotes } from './notes.ts';
 import { findNonPlainDataError } from './plain.ts';
 import { accept, type Checked, formatProblem, type InputError, refuse } from './problem.ts';
 import { resolveCommands, resolveScenario } from './resolve.ts';
-import { getSchemas, notesSchema } from './schema.ts';
-import type { Known, Note, Scenario, SessionFile } from './types.ts';
+import { getSchemas } from './schema.ts';
+import type { Known, Scenario, SessionFile } from './types.ts';
 
 type Validated<T> = { readonly value: T } | { readonly fault: InputError };
 
@@ -58,17 +58,6 @@ export function checkCommands(
       );
       const fault = findCommandsError(scenario, known, resolved, ['commands']);
       return fault === null ? { value: resolved } : { fault };
-    }),
-  );
-}
-
-/** Checks the notes of a session, and sorts them by moment. */
-export function checkNotes(notes: unknown): Checked<readonly Note[]> {
-  return toChecked(
-    checkPlain(notes, (plain) => {
-      const checked = check(notesSchema, plain);
-      if ('fault' in checked) return { fault: { ...checked.fault, path: ['notes', ...checked.fault.path] } };
-      return { value: sortedNotes(checked.value) };
     }),
   );
 }

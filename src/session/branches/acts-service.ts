@@ -4,22 +4,19 @@ import { unreachable } from '../../core/kernel/assert.ts';
 import { coversLink } from '../../core/kernel/commands/standing-rules.ts';
 import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
-import { joinedNotes } from '../../core/scenario/notes.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { type PlannedPayment, planPayment, queuePayment } from '../faults/independent-payment.ts';
 import { nextPayment } from '../faults/payments.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { planRivalPayments } from '../faults/rival-payments.ts';
 import { movedTo } from '../local-view/shown.ts';
-import type { Visit } from '../open/branches.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem, withSideEffects } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { forkedAt, type PageSession, withInterventions } from '../run/page-session.ts';
+import { forkedAt, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
 import { isSameRun } from '../run/session-data.ts';
-import { firstDifference } from './carried.ts';
 import { commandsInFlight } from './drops-in-flight.ts';
 import { forkRun } from './fork.ts';
 import { cursorAfterAct, type Intervention, isBefore, placeCommand } from './intervention.ts';
@@ -106,11 +103,9 @@ function completePayment(run: PageRun, cursor: number, asked: Intervention): Pla
 
 async function undo(session: OpenSession): Promise<Moved | Problem> {
   const { branches } = session;
-  const left = session.run.session;
   const last = branches.current.past.at(-1);
   if (last === undefined) return { problem: 'nothing is left to undo' };
   if (!branches.undoFork(last)) branches.undo(await forkRun(session, last.session, last.cursor), last);
-  if (isSameRun(left, last.session)) await carryNotes(session.run, left, last);
   return movedTo(session, last.cursor === 0 ? await openingCursor(session.run) : session.within(last.cursor));
 }
 
@@ -123,7 +118,6 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   const isKept = branches.redoFork(next);
   if (!isKept) branches.redo(await forkRun(session, next.session, next.cursor), next);
   const isSame = isSameRun(left, next.session);
-  if (isSame) await carryNotes(session.run, left, next);
   if (next.act.kind === 'choice' || next.act.kind === 'edit') {
     // Both change the past, so the playhead's instant may now have more or fewer events before its end.
     const { cursor } = await moveFrom(session.run, 0, { kind: 'time', target: at });
@@ -137,13 +131,6 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
     session,
     await (isEarly ? openingCursor(session.run) : cursorAfterAct(session.run, next.cursor)),
   );
-}
-
-/** Copies the notes about the common part to the run that is open now. An edit lies before its playhead. */
-async function carryNotes(run: PageRun, left: PageSession, { cursor, act }: Visit): Promise<void> {
-  const common =
-    act.kind === 'edit' ? Math.min(cursor, await firstDifference(run, left.interventions)) : cursor;
-  run.session = { ...run.session, notes: joinedNotes(left.notes, common, run.session.notes) };
 }
 
 /**

@@ -1,8 +1,8 @@
-/** The calls that open a session, restart it, or replace its notes. */
+/** The calls that open a session or restart it. */
 
 import { EDITION } from '../../core/scenario/edition.ts';
 import { isUnnamedEdition } from '../../core/scenario/migrations/unnamed-edition.ts';
-import type { Note, Scenario } from '../../core/scenario/types.ts';
+import type { Scenario } from '../../core/scenario/types.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -84,19 +84,6 @@ export const loadingService = (session: OpenSession) => ({
         changes.insert !== undefined,
       );
       return firstShown(session, at);
-    },
-    local: 'same',
-  }),
-  /** Replaces the notes of the open session. */
-  annotate: defineCall({
-    async full(cursor: number, notes: readonly Note[]): Promise<Moved | Problem> {
-      const noted = (await reading()).withNotes(session.run.session, notes);
-      if ('problem' in noted) return noted;
-      const { run } = session;
-      // The trace hash of a large ledger depends on the session's settings, and a note does not start the run
-      // again.
-      run.session = run.assembly.plan.largeLedger ? { ...run.session, notes: noted.notes } : noted;
-      return movedTo(session, session.within(cursor));
     },
     local: 'same',
   }),

@@ -15,18 +15,11 @@ import { EDITION } from '../../core/scenario/edition.ts';
 import { offerIds } from '../../core/scenario/ids.ts';
 import { limits } from '../../core/scenario/limits.ts';
 import { isUnnamedEdition, UNNAMED_EDITION } from '../../core/scenario/migrations/unnamed-edition.ts';
-import { joinedNotes } from '../../core/scenario/notes.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
 import { accept, type Checked } from '../../core/scenario/problem.ts';
 import { workloadFile } from '../../core/scenario/rows/workload.ts';
 import type { Note, SavedBranch, Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
-import {
-  checkCommands,
-  checkNotes,
-  isSession,
-  validateScenario,
-  validateSession,
-} from '../../core/scenario/validate.ts';
+import { checkCommands, isSession, validateScenario, validateSession } from '../../core/scenario/validate.ts';
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
 import { type Problem, withSettingName } from './problem.ts';
@@ -251,15 +244,9 @@ export function withScenario(session: PageSession, changed: Scenario): PageSessi
   return { ...inCurrentEdition(session), scenario: checked.value, fromCatalogue: false };
 }
 
-/** The same session with other notes, checked. */
-export function withNotes(session: PageSession, notes: unknown): PageSession | Problem {
-  const checked = checkNotes(notes);
-  return checked.ok ? { ...inCurrentEdition(session), notes: checked.value } : { problem: checked.problem };
-}
-
 /** The session of a branch that leaves at `cursor`. Later notes are dropped with their events. */
 export function forkedAt(session: PageSession, cursor: number): PageSession {
-  return { ...session, notes: joinedNotes(session.notes, cursor, []) };
+  return { ...session, notes: session.notes.filter((note) => note.cursor <= cursor) };
 }
 
 /** A file may name a scenario that this version does not have. */

@@ -82,6 +82,10 @@ async function everything({ frame }: Moved, { info }: Moved): Promise<LinkedView
   expect(beside).not.toBeNull();
   return {
     drawer: 'branches',
+    // Two runs side by side show neither a reason nor a choice.
+    why: null,
+    choice: null,
+    rests: false,
     seat: null,
     follow: null,
     beside,

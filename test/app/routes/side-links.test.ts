@@ -20,7 +20,7 @@ it.each([
   ['open=feed,inspector,timeline&tab=metrics', 'metrics'],
   ['open=inspector,table&tab=verdicts', 'table'],
   ['open=inspector,table&tool=search', 'search'],
-  ['tab=notes', 'notes'],
+  ['tab=notes', null],
 ])('%s opens %s', async (query, side) => {
   expect((await openQuery(query)).side).toBe(side);
 });
@@ -34,7 +34,7 @@ it.each([
   ['tool=branches', 'branches'],
   ['tool=mailbox', 'mailbox'],
   ['tool=members', 'members'],
-  ['open=feed&tab=notes', 'notes'],
+  ['open=feed&tab=notes', 'events'],
   ['open=table', 'table'],
 ])('the released address %s opens %s, with the same replica and slot', async (query, side) => {
   const state = await openQuery(`select=R2&slot=1&${query}`);

@@ -216,9 +216,6 @@ describe('whose reason is shown', () => {
     ['in a beat about nothing', { focus: { cursor: 5, marks: {} } }, 'delivery'],
     ['in a beat about another replica', { focus: focusOn(2) }, null],
     ['after a click in that beat', { ...clicked, focus: focusOn(2) }, 3],
-    ['in a lecture, before it is revealed', { lecture: { revealed: false } }, null],
-    ['in a lecture, once it is revealed', { lecture: { revealed: true } }, 'delivery'],
-    ['after a click in a lecture', { ...clicked, lecture: { revealed: false } }, 3],
     ['while a question is open', { ...clicked, focus: focusOn(1), isAsking: true }, null],
   ])('%s', (_, changes, source) => {
     expect(

@@ -58,7 +58,6 @@ it('Play after a rewind does not send the open choice', async () => {
 
 const OTHER_VIEWS = {
   'a local view': (actions) => actions.setLocalView(1),
-  'a lecture': (actions) => actions.setLecture({ revealed: false, diagram: false, cue: null }),
   'a comparison': (actions) => actions.compareWithout('1', true),
 };
 

@@ -5,7 +5,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_FILTER } from '../../../src/app/store/state/filter.ts';
-import { type LectureState, shownUpTo } from '../../../src/app/store/state/teaching.ts';
 import { splitAtHyphens } from '../../../src/app/timeline/drawing/ink.ts';
 import { sliceArrows } from '../../../src/app/timeline/scene/arrow-store.ts';
 import { eachRow, stepAxis, timeAxis } from '../../../src/app/timeline/scene/axis.ts';
@@ -236,12 +235,9 @@ describe('while a move is shown', () => {
     const scene = { arrows, live: emptyData('').arrows, axis, geometry, view, arrowFilter };
     // The playhead has gone back to where the PRE-PREPAREs have just left.
     const [time, cursor] = [20_000, arrows.columns.cursor.at(0) as number];
-    const rowsIn = (lecture: LectureState | null) =>
-      findVisible({ ...scene, seen: shownUpTo(lecture, info.length, cursor), cursor, time }).rows;
-    const lecture = { diagram: true, cue: null };
-    expect(rowsIn(null).length).toBe(arrows.count);
-    expect(rowsIn({ ...lecture, revealed: true }).length).toBe(arrows.count);
-    const covered = rowsIn({ ...lecture, revealed: false });
+    const rowsIn = (seen: number) => findVisible({ ...scene, seen, cursor, time }).rows;
+    expect(rowsIn(info.length).length).toBe(arrows.count);
+    const covered = rowsIn(cursor);
     expect(covered.length).toBeLessThan(arrows.count);
     expect(covered.every((row) => (arrows.columns.sentAt.at(row) as number) <= time)).toBe(true);
   });

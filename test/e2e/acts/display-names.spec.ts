@@ -58,15 +58,12 @@ test(
       await openFile(page, `${TYPED}.json`, '{');
       await expect(page.locator('.transport-notices')).toContainText(TYPED);
     },
-    'so does a note, on the stage, in its list and in a lecture': async (page) => {
-      await act(page, 'showSide', 'notes');
-      await page.getByRole('textbox', { name: /^New note/ }).fill(TYPED);
-      await button(page, 'Pin it here').click();
-      await expect(page.getByRole('complementary', { name: 'Note' })).toHaveText(TYPED);
-      const notes = page.getByRole('tabpanel', { name: 'Notes' });
-      await expect(notes.getByRole('listitem')).toContainText(TYPED);
-      await notes.press('l');
-      await expect(page.getByRole('region', { name: 'Lecture', exact: true })).toHaveText(TYPED);
+    'so does the note of a slide': async (page) => {
+      await button(page, 'Teach with it').click();
+      await page.getByRole('button', { name: /^Add this moment/ }).click();
+      const note = page.getByRole('textbox', { name: 'Your note for slide 1' });
+      await note.fill(TYPED);
+      await expect(note).toHaveValue(TYPED);
     },
     'and a note that was saved before its scenario had names': async (page) => {
       await openPage(page, '#/pbft/first-light');

@@ -32,7 +32,6 @@ const TAB_OF_VIEW: Readonly<Record<string, string>> = {
 const OPENERS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   Branches: async (page) => (await moreMoves(page)).getByRole('button', { name: 'Branches' }).click(),
   Members: (page) => fromPopover(page, /^Settings of the run/, /operators$/i),
-  'Notes and lecture': (page) => fromMenu(page, 'Notes and lecture'),
   Tables: (page) => fromPopover(page, /^What is simplified/, /as tables$/),
 };
 

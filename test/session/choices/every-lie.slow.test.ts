@@ -183,10 +183,10 @@ it('takes a seeded sample of more than 81 lies, and keeps other faults when a li
 
 it('is offered only for a proposal, in the sandbox, and where the protocol says so', async () => {
   const page = await lieAsLeader('first-light', 0);
-  const shown = { offersChoices: true, beside: null, lecture: null, choosing: { index: 0 } };
+  const shown = { offersChoices: true, beside: null, choosing: { index: 0 } };
   const isOffered = (more = {}) => selectVariedChoice({ ...shown, ...page.now(), ...more }) !== null;
   expect(isOffered()).toBe(true);
-  for (const more of [{ offersChoices: false }, { lecture: {} }, { info: { protocol: {} } }])
+  for (const more of [{ offersChoices: false }, { info: { protocol: {} } }])
     expect(isOffered(more)).toBe(false);
   await playToChoice(page, 'COMMIT');
   expect(isOffered()).toBe(false);

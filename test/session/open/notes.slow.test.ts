@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
+import { EDITION } from '../../../src/core/scenario/edition.ts';
 import { limits } from '../../../src/core/scenario/limits.ts';
 import { parseFile } from '../../../src/core/scenario/parse.ts';
 import { printFile, validateSession } from '../../../src/core/scenario/validate.ts';
@@ -18,22 +19,20 @@ function good<T extends object>(answer: T | Problem): T {
 const early = { cursor: 20, text: 'Who is prepared?' };
 const late = { cursor: 150, text: 'Why does slot 5 wait?', cue: true };
 
-beforeEach(async () => {
+beforeEach(() => {
   engine = createEngine();
-  good(await engine.open({ kind: 'catalogue', id: 'fault-free' }, 'inline'));
 });
 
-async function addNotes(): Promise<Moved> {
-  await engine.move(0, { kind: 'event', target: 200 });
-  return good(await engine.annotate(20, [late, early]));
+async function openWithNotes(notes: readonly object[] = [late, early], cursor = 200): Promise<Moved> {
+  const value = { version: 1, session: { scenario: 'fault-free', notes, edition: EDITION } };
+  return good(await engine.open({ kind: 'json', value }, 'inline', cursor));
 }
 
 const notesOf = ({ info }: Moved) => info.notes.map(({ text }) => text);
 
 describe('notes', () => {
   it('stand in the session file by moment, and open from it', async () => {
-    const { info, frame } = await addNotes();
-    expect(frame.cursor).toBe(20);
+    const { info } = await openWithNotes();
     expect(info.notes).toEqual([early, late]);
     expect(info.session).toMatchObject({ session: { scenario: 'fault-free', notes: [early, late] } });
     const again = createEngine();
@@ -42,62 +41,35 @@ describe('notes', () => {
     expect(opened.info.session).toEqual(info.session);
   });
 
-  it('leave no trace in the session when the last one is gone, and none in the trace hash', async () => {
-    const before = (await engine.move(0, { kind: 'event', target: 200 })).info;
-    const { info } = await addNotes();
-    expect(info.traceHash).toBe(before.traceHash);
-    expect(good(await engine.annotate(20, [])).info.session).toEqual(before.session);
+  it('leave no trace in the trace hash', async () => {
+    expect((await openWithNotes()).info.traceHash).toBe((await openWithNotes([])).info.traceHash);
   });
 
   it('of what comes later stay behind with the old future', async () => {
-    await addNotes();
+    await openWithNotes();
     const acted = good(await engine.intervene(50, { do: 'crash', replica: 3 }));
     expect(notesOf(acted)).toEqual([early.text]);
     expect(notesOf(good(await engine.switchBranch(1, 50)))).toEqual([early.text, late.text]);
   });
 
-  it('come back with undo, and those written since stay', async () => {
-    await addNotes();
-    const acted = good(await engine.intervene(50, { do: 'crash', replica: 3 }));
-    const since = { cursor: 30, text: 'Written after the crash.' };
-    const never = { cursor: 60, text: 'Of a future without a place.' };
-    good(await engine.annotate(acted.frame.cursor, [...acted.info.notes, since, never]));
-    expect(notesOf(good(await engine.undo()))).toEqual([early.text, since.text, late.text]);
-    expect(notesOf(good(await engine.redo()))).toEqual([early.text, since.text, never.text]);
+  it('come back with undo', async () => {
+    await openWithNotes();
+    good(await engine.intervene(50, { do: 'crash', replica: 3 }));
+    expect(notesOf(good(await engine.undo()))).toEqual([early.text, late.text]);
+    expect(notesOf(good(await engine.redo()))).toEqual([early.text]);
   });
 
   it('are kept by undo where no branch began', async () => {
-    good(await engine.annotate(5, [{ cursor: 500, text: 'Planned for later.' }]));
-    const acted = good(await engine.intervene(5, { do: 'crash', replica: 3 }));
+    const { frame } = await openWithNotes([{ cursor: 500, text: 'Planned for later.' }], 20);
+    const acted = good(await engine.intervene(frame.cursor, { do: 'crash', replica: 3 }));
     expect(acted.info.branches).toHaveLength(1);
     expect(notesOf(acted)).toEqual([]);
     expect(notesOf(good(await engine.undo()))).toEqual(['Planned for later.']);
   });
 
   it('are left behind by a run with other numbers', async () => {
-    await addNotes();
+    await openWithNotes();
     expect(notesOf(good(await engine.restart({ seed: 7 })))).toEqual([]);
-  });
-
-  it('are refused in a sentence, and the old ones stay', async () => {
-    await addNotes();
-    const tooMany = Array.from({ length: limits.notes + 1 }, () => early);
-    expect(await engine.annotate(20, tooMany)).toEqual({ problem: expect.stringMatching(/200.*201.*notes/) });
-    const tooLong = [{ cursor: 1, text: 'x'.repeat(limits.noteCharacters + 1) }];
-    expect(await engine.annotate(20, tooLong)).toHaveProperty(
-      'problem',
-      expect.stringMatching(/^expected a text of at most 2000 characters, found "x+…", at \/notes\/0\/text$/),
-    );
-    for (const wrong of [
-      [{ cursor: -1, text: 'x' }],
-      [{ cursor: 1, text: ' ' }],
-      [{ cursor: 1 }],
-      'note',
-      null,
-    ]) {
-      expect(await engine.annotate(20, wrong as never)).toHaveProperty('problem');
-    }
-    expect(notesOf(await engine.move(20, { kind: 'step' }))).toEqual([early.text, late.text]);
   });
 });
 
@@ -109,6 +81,14 @@ describe('a session file with notes', () => {
     if (!checked.ok) throw new Error(checked.problem);
     expect(checked.value.session.notes).toEqual([early, late]);
     expect(parseFile(printFile(checked.value), known)).toEqual(checked);
+  });
+
+  it('is refused with too many, too long or malformed notes', () => {
+    const tooMany = Array.from({ length: limits.notes + 1 }, () => early);
+    const tooLong = [{ cursor: 1, text: 'x'.repeat(limits.noteCharacters + 1) }];
+    const malformed = [[{ cursor: -1, text: 'x' }], [{ cursor: 1, text: ' ' }], [{ cursor: 1 }], 'note'];
+    for (const notes of [tooMany, tooLong, ...malformed])
+      expect(validateSession(file(notes), known).problem).toContain('at /session/notes');
   });
 
   it('says where a note is wrong', () => {

@@ -135,7 +135,6 @@ export function createFakeEngine(): FakeEngine {
     chartSources: async () => problem,
     compareLedgers: async () => problem,
     traceHash: async () => '0'.repeat(64),
-    annotate: async () => problem,
     statementsTo: async () => [],
     replay: async () => problem,
   };

@@ -9,7 +9,7 @@ import {
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectShowsEnd } from '../../store/state/state.ts';
-import { Button } from '../../widgets/button.tsx';
+import { Button, LinkButton } from '../../widgets/button.tsx';
 import { FaultsOutcome } from '../outcome/outcome.tsx';
 import { Substitutes } from '../rules/substitutes.tsx';
 import { FaultRow } from './fault-row.tsx';
@@ -29,7 +29,19 @@ export function FaultsTab(): ReactNode {
 }
 
 /** Nothing if the run has no fault. */
-export function FaultList({ unfoldsPrepared = false, onLeave }: FaultListProps): ReactNode {
+export function FaultList(props: FaultListProps): ReactNode {
+  const hidesFuture = useUi((state) => state.hidesFuture);
+  const { setHidesFuture } = useActions();
+  if (!hidesFuture) return <ShownFaults {...props} />;
+  return (
+    <p className="fault-list hint" data-not-in-figure>
+      The faults are hidden while the class predicts.{' '}
+      <LinkButton onClick={() => setHidesFuture(false)}>Reveal them</LinkButton>
+    </p>
+  );
+}
+
+function ShownFaults({ unfoldsPrepared = false, onLeave }: FaultListProps): ReactNode {
   const [showsPrepared, setShowsPrepared] = useState(unfoldsPrepared);
   const showsEnd = useUi(selectShowsEnd);
   const hasOwn = useUi(({ info }) => info?.hasFaults.own === true);

@@ -7,8 +7,8 @@ import { isAllDone } from '../../../session/frames/all-done.ts';
 import type { Broken, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { StopReason } from '../../../session/frames/stop.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { isOver } from '../../store/playback/move-shown.ts';
-import { type IdleReason, isStill, whyAtRest } from './idle-reason.ts';
+import { isOver, isStill } from '../../store/playback/move-shown.ts';
+import { type IdleReason, whyAtRest } from './idle-reason.ts';
 
 export type CaptionContent =
   /** `own`: what the scenario says about it; null for nothing. */

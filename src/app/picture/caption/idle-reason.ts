@@ -1,7 +1,6 @@
 /** Says why a run rests after a fault, as data: what the frame shows when a move has found nothing to do. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
-import type { StopReason } from '../../../session/frames/stop.ts';
 import { listUndecided } from '../../../session/frames/undecided.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 
@@ -15,13 +14,6 @@ export type IdleReason =
   | { readonly kind: 'no-quorum' | 'leader-not-missed' | 'no-request' }
   /** In a protocol with heartbeats. */
   | { readonly kind: 'led'; readonly leader: ReplicaFrame };
-
-/** True if Deliver or Play has found nothing more to do at this frame. */
-export function isStill(frame: Frame, info: RunInfo, stopped: StopReason | null): boolean {
-  if (info.ended?.kind === 'nothing-left' && frame.cursor === info.length) return true;
-  const isMissed = stopped?.kind === 'done' || stopped?.kind === 'missed';
-  return isMissed && ['round', 'quiet'].includes(stopped.sought.kind);
-}
 
 /** True for a replica that is down, paused, cut off from most others, or a liar. */
 function isOut({ status, behaviour, away }: ReplicaFrame): boolean {

@@ -3,20 +3,17 @@
  * keep their usual meaning there.
  */
 
-import {
-  endLecture,
-  returnToCue,
-  swapPicture,
-  toggleLecture,
-  toggleReveal,
-} from '../../lecture/lecture-actions.ts';
+import type { PageServices } from '../../store/hooks/use-store.ts';
 import { selectOpenChoice } from '../../store/state/choosing.ts';
 import type { SideView } from '../../store/state/side.ts';
 import { selectPlaying, type UiState, type UiStore } from '../../store/state/state.ts';
 import { selectSubjectReplica } from '../../store/state/subject.ts';
 import { copyText } from '../../widgets/copy.ts';
+import { sandboxLinks } from './feature-links.ts';
 
-type Act = (store: UiStore) => void;
+type Act = (store: UiStore, page: PageServices) => void;
+
+const FEATURE_KEYS = sandboxLinks.flatMap(([, { keys }]) => Object.entries(keys));
 
 const move =
   (kind: 'step' | 'round' | 'commit' | 'view-change', back = false): Act =>
@@ -51,9 +48,7 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   s: (store) => void copyLink(store),
   t: toggleSide('table'),
   i: toggleSide('inside'),
-  l: (store) => toggleLecture({ store }),
-  m: openNotes,
-  d: (store) => swapPicture({ store }),
+  d: (store) => store.getState().actions.setSwapped(!store.getState().swapped),
   u: (store) => void store.getState().actions.untilGoal(false),
   'Shift+u': (store) => void store.getState().actions.untilGoal(true),
   n: (store) => walk(store, false),
@@ -67,10 +62,12 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   e: toggleSide('search'),
   '?': (store) => store.getState().actions.setPanel('keys', !store.getState().panels.keys),
   Escape: closeOpen,
+  ...Object.fromEntries(FEATURE_KEYS.map(([key, act]): [string, Act] => [key, (_, page) => act(page)])),
 };
 
 /** Listens on the window. Returns a function that stops it. */
-export function listenForKeys(store: UiStore): () => void {
+export function listenForKeys(page: PageServices): () => void {
+  const { store } = page;
   const onKey = (event: KeyboardEvent) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     // When a panel's focused button disappears, the focus falls back to the page although the panel is still
@@ -79,7 +76,7 @@ export function listenForKeys(store: UiStore): () => void {
     const act = actionForKey(event, store.getState());
     if (act === null) return;
     event.preventDefault();
-    act(store);
+    act(store, page);
   };
   window.addEventListener('keydown', onKey);
   return () => window.removeEventListener('keydown', onKey);
@@ -94,23 +91,30 @@ const FIELDS = [TEXT_INPUT, 'textarea', 'select', '[contenteditable=true]'].join
 /** The act for a key at the focused element, or null. */
 export function actionForKey(
   event: Pick<KeyboardEvent, 'key' | 'shiftKey' | 'target'>,
-  state: Pick<UiState, 'letterKeys'> & Partial<Pick<UiState, 'lecture' | 'info'>>,
+  state: Pick<UiState, 'letterKeys'> &
+    Partial<Pick<UiState, 'isPresenting' | 'progress' | 'faultMenu' | 'panels'>>,
 ): Act | null {
   const place = classifyTarget(event.target);
   if (place === 'field') return null;
   const letter = event.key.length === 1 ? event.key.toLowerCase() : event.key;
   // This sign needs Shift on some keyboards.
   const key = event.shiftKey && letter !== '?' ? `Shift+${letter}` : letter;
-  // In a lecture with cues, the presenter takes the arrows, which some remote controls send.
-  if (state.lecture && key.startsWith('Arrow') && state.info?.notes.some(({ cue }) => cue)) return null;
+  if (isPresentersKey(key, state)) return null;
   const control = CONTROL_KEYS[key];
   // A focused control keeps its own keys.
   if (control !== undefined) return takesKey(place, key) ? null : control;
-  // A remote control's button that blanks the screen sends the dot.
-  if (state.lecture && (key === '.' || key === 'r')) return (store) => toggleReveal({ store });
   if (!state.letterKeys && key !== 'Escape') return null;
   if (/^[0-9]$/.test(key)) return (store) => selectReplica(store, Number(key));
   return LETTER_KEYS[key] ?? null;
+}
+
+/** Some remote controls send arrows. Escape returns to the slide, unless it has something to stop first. */
+function isPresentersKey(
+  key: string,
+  { isPresenting, progress, faultMenu, panels }: Partial<UiState>,
+): boolean {
+  if (!isPresenting) return false;
+  return key === 'Escape' ? !progress && !faultMenu && !panels?.keys : key.startsWith('Arrow');
 }
 
 type Place = 'field' | 'control' | 'radio' | 'button' | 'page';
@@ -136,22 +140,6 @@ function togglePlay(store: UiStore): void {
   const playing = selectPlaying(store.getState());
   if (playing) actions.pause();
   else actions.play();
-}
-
-/** Retries while the panel loads. */
-const FOCUS_AFTER_MS = 50;
-const FOCUS_TRIES = 40;
-
-/** Opens the notes and focuses the field for a new one. */
-function openNotes(store: UiStore): void {
-  endLecture({ store });
-  store.getState().actions.showSide('notes');
-  const focus = (tries: number): void => {
-    const field = document.querySelector<HTMLElement>('[data-note-field]');
-    if (field !== null) field.focus();
-    else if (tries > 0) setTimeout(() => focus(tries - 1), FOCUS_AFTER_MS);
-  };
-  focus(FOCUS_TRIES);
 }
 
 function toggleChangeStory(store: UiStore): void {
@@ -182,12 +170,11 @@ function seatBeside(store: UiStore): void {
 
 function closeOpen(store: UiStore): void {
   const state = store.getState();
-  const { faultMenu, panels, selection, progress, side, cover, beside, lecture, actions } = state;
+  const { faultMenu, panels, selection, progress, side, cover, beside, actions } = state;
   if (progress !== null) actions.stopSearch();
   else if (faultMenu !== null) actions.closeFaultMenu();
   else if (panels.keys) actions.setPanel('keys', false);
   else if (cover !== null) actions.coverStage(null);
-  else if (lecture !== null) void returnToCue({ store });
   // The editor of a choice closes before the choice itself.
   else if (selectOpenChoice(state) !== null && side !== 'compose') actions.closeChoice();
   else if (side !== null) actions.showSide(null);

@@ -10,15 +10,20 @@ import { markUnknown } from '../../routes/unknown-address.ts';
 import { applyPlace } from '../../routes/view-state.ts';
 import type { PageServices } from '../../store/hooks/use-store.ts';
 import { OPENING } from '../../store/state/opening.ts';
-import type { UiStore } from '../../store/state/state.ts';
+import { selectCursor, type UiStore } from '../../store/state/state.ts';
 
 type Opener = Pick<PageServices, 'store' | 'engine'>;
 
 /**
  * Opens what a hash names. A damaged link is reported, and a valid session stays open or is opened.
+ * @param playsOn plays on to the link's moment, if its run continues the one on the screen
  * @returns why the run was not opened; null if it was, even without a part of its place
  */
-export async function openAddress({ store, engine }: Opener, hash: string): Promise<string | null> {
+export async function openAddress(
+  { store, engine }: Opener,
+  hash: string,
+  playsOn = false,
+): Promise<string | null> {
   const unknown = hash.startsWith(`${SANDBOX}?`) ? describeUnknown(settingNames(hash), []) : null;
   if (unknown !== null) return refuse(store, ignoredSentence(unknown));
   const named = await linkedScenario(hash);
@@ -32,7 +37,7 @@ export async function openAddress({ store, engine }: Opener, hash: string): Prom
     store.getState().actions.setPanel('algorithm', !asked.place?.tab && !asked.place?.drawer);
     return openAsked({ store, engine }, { ...asked, source: { kind: 'catalogue', id: first.id } });
   }
-  if (isKnown(asked, catalogue)) return openAsked({ store, engine }, asked);
+  if (isKnown(asked, catalogue)) return openAsked({ store, engine }, asked, playsOn);
   const stored = await findStoredRun(engine, asked);
   return stored ? openAsked({ store, engine }, { ...asked, source: stored }) : reportUnknown(hash);
 }
@@ -59,25 +64,42 @@ function findFirstScenario(
 async function openAsked(
   { store, engine }: Opener,
   asked: Pick<Address, 'source'> & Partial<Address>,
+  playsOn = false,
 ): Promise<string | null> {
   const { actions } = store.getState();
-  if (!(await actions.open(asked.source, asked.place?.at ?? undefined))) {
+  const { source, place } = asked;
+  const { at = null, seat = null, follow = null } = place ?? {};
+  // The way there would show more than one replica knows.
+  const goal = playsOn && seat === null ? at : null;
+  if (!(await (goal === null ? actions.open(source, at ?? undefined) : actions.openFromHere(source, goal)))) {
     const why = store.getState().notices.scenario?.text ?? '';
     actions.notify('scenario', null);
     return refuse(store, `The link could not be opened. ${why}`);
   }
-  const absent = asked.place === undefined ? null : applyPlace(store, asked.place);
-  const { seat = null, follow = null } = asked.place ?? {};
   if (follow !== null) await actions.follow(follow);
+  if (place !== undefined && goal !== null && goal > selectCursor(store.getState())) {
+    applyPlace(store, { ...place, why: null });
+    // The visitor may stop the run on its way.
+    if (!(await actions.move({ kind: 'event', target: goal }))) return null;
+  }
   if (seat !== null && seat < (store.getState().info?.replicas ?? 0)) await actions.setLocalView(seat);
+  if (place?.rests) await confirmRest({ store, engine });
+  const absent = place === undefined ? null : applyPlace(store, place);
   // A comparison closes the other views, but a link may ask for both.
   const { side, swapped, cover } = store.getState();
-  const beside = asked.place?.beside ? await openBesideParam({ store, engine }, asked.place.beside) : null;
+  const beside = place?.beside ? await openBesideParam({ store, engine }, place.beside) : null;
   store.setState({ side, swapped, cover });
   const remarks = [asked.remark ?? null, absent, beside].filter((remark) => remark !== null);
   if (remarks.length > 0) await refuse(store, remarks.join(' '));
   else actions.notify('address', null);
   return null;
+}
+
+/** The caption says that the run rests only if Deliver really finds nothing to do. */
+async function confirmRest({ store, engine }: Opener): Promise<void> {
+  const cursor = selectCursor(store.getState());
+  const { frame, info, stopped } = await engine.move(cursor, { kind: 'round', skipsRoutine: true });
+  if (frame.cursor === cursor) store.setState({ info, stopped });
 }
 
 /** Reports a problem. The open session stays; if there is none, the first scenario opens. */

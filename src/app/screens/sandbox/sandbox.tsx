@@ -14,11 +14,11 @@ import { selectPlaying, type UiStore } from '../../store/state/state.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useMedia } from '../../widgets/use-media.ts';
 import { useTitle } from '../../widgets/use-title.ts';
-import { PictureOrPanel, SandboxCards } from './cards/cards.tsx';
+import { SandboxCards } from './cards/cards.tsx';
 
 import { SMALL_WINDOW, selectHasSide, selectListsBelowDiagram } from './cards/layout.ts';
 import { closePastMessage } from './close-past-message.ts';
-
+import { sandboxLinks } from './feature-links.ts';
 import { listenForKeys } from './keys.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
@@ -30,12 +30,10 @@ const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');
 const FeatureButtons = lazyPart(() => import('./cards/controls.ts'), 'FeatureButtons');
 const AlgorithmButton = lazyPart(() => import('./cards/controls.ts'), 'AlgorithmButton');
 const FaultMenu = lazyPart(() => import('../../controls/faults/faults.tsx'), 'FaultMenu');
-const LectureHall = lazyPart(() => import('../../lecture/lecture.tsx'), 'LectureHall');
 
 export function Sandbox() {
   const page = usePage();
   const faultMenu = useUi((state) => state.faultMenu);
-  const lecture = useUi((state) => state.lecture);
   const isBoardEnlarged = useUi(({ enlarged }) => enlarged === 'board');
   const description = useMemo(
     () => ({ ...SANDBOX_PICTURE, showsCounts: isBoardEnlarged }),
@@ -50,19 +48,13 @@ export function Sandbox() {
   // These calls must start before the URL's session opens, because the engine handles requests in order.
   useEffect(() => runQueuedCalls(page.engine), [page]);
   useEffect(() => syncWithUrl(page), [page]);
-  useEffect(() => listenForKeys(page.store), [page]);
+  useEffect(() => listenForKeys(page), [page]);
   useEffect(() => pauseDownloadWhilePlaying(page.store), [page]);
   useEffect(() => closePastMessage(page.store), [page]);
   useEffect(() => notifyOfProtocol(page.store), [page]);
   return (
     <DescriptionContext.Provider value={description}>
-      {lecture === null ? (
-        <Laboratory />
-      ) : (
-        <LectureHall lecture={lecture}>
-          <PictureOrPanel />
-        </LectureHall>
-      )}
+      <Laboratory />
       {faultMenu !== null && <FaultMenu replica={faultMenu.replica} anchor={faultMenu.anchor} />}
     </DescriptionContext.Provider>
   );
@@ -70,6 +62,7 @@ export function Sandbox() {
 
 function Laboratory() {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
+  const isPresenting = useUi((state) => state.isPresenting);
   const isSmall = useMedia(SMALL_WINDOW);
   const showsFaults = useUi(
     (state) => selectHasSide(state, isSmall) || selectListsBelowDiagram(state, isSmall),
@@ -81,7 +74,7 @@ function Laboratory() {
     return () => setSkipsRoutine(false);
   }, [setSkipsRoutine]);
   return (
-    <main className="sandbox flex-column">
+    <main className={`sandbox flex-column${isPresenting ? ' is-lecture' : ''}`}>
       <h1 className="visually-hidden">Sandbox</h1>
       <SkipToStage />
       <div className="sandbox-head">
@@ -91,6 +84,9 @@ function Laboratory() {
       </div>
       <SandboxCards />
       <Transport />
+      {sandboxLinks.map(([file, { Footer }]) => (
+        <Footer key={file} />
+      ))}
     </main>
   );
 }
@@ -99,8 +95,8 @@ function Laboratory() {
  * Shows a notice when a scenario, a file or a link changes the protocol. Returns an unsubscribe function.
  */
 function notifyOfProtocol(store: UiStore): () => void {
-  return store.subscribe(({ info, actions }, { info: before }) => {
-    if (info === null || before === null || info.protocol.id === before.protocol.id) return;
+  return store.subscribe(({ info, isPresenting, actions }, { info: before }) => {
+    if (isPresenting || info === null || before === null || info.protocol.id === before.protocol.id) return;
     const text = `The protocol is now ${info.protocol.title}. Before, it was ${before.protocol.title}.`;
     actions.notify('scenario', { tone: 'info', text });
   });

@@ -117,11 +117,11 @@ async function write(store: UiStore, state: UiState, entry: Entry, isNew: boolea
   Object.assign(entry, { hash: location.hash, instead: null });
 }
 
-/** Changes with an act, a note or another branch. They are written at once, so that a reload has them. */
+/** Changes with an act or another branch. They are written at once, so that a reload has them. */
 function editsKey({ info, frame }: UiState): string {
   const { id, acts } = info?.branches.find(({ current }) => current) ?? {};
   const names = JSON.stringify({ ...frame?.names, clients: undefined });
-  return [id, acts?.length, info?.undoes, info?.branches.length, info?.notes.length, names].join();
+  return [id, acts?.length, info?.undoes, info?.branches.length, names].join();
 }
 
 const KEPT = [
@@ -135,6 +135,10 @@ const KEPT = [
   'showsEnd',
   'cover',
   'question',
+  'enlarged',
+  'reasonChoice',
+  'choosing',
+  'stopped',
 ] as const;
 
 function isElsewhere(state: UiState, before: UiState): boolean {

@@ -3,7 +3,7 @@
  * replaces the list.
  */
 
-import { BookOpen, CircleQuestionMark, Download, FolderOpen, History, Link, NotebookPen } from 'lucide-react';
+import { BookOpen, CircleQuestionMark, Download, FolderOpen, History, Link } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
 import { manualHash } from '../../manual/address.ts';
 import { hasManual } from '../../manual/files.ts';
@@ -51,14 +51,15 @@ const keys: readonly (readonly [readonly string[], string])[] = [
   [['z', 'Shift z'], 'undo or redo'],
   [['t'], 'show the picture as a table'],
   [['d'], 'show the diagram instead of the picture'],
-  [['m'], 'write a note at this moment'],
-  [['l'], 'enlarge the picture for a lecture'],
-  [['PageDown', 'PageUp'], 'go to the next or previous cue of a lecture'],
-  [['r', '.'], 'reveal the outcome in a lecture'],
+  [['m'], 'add this moment as a slide'],
+  [['l'], 'start or stop presenting'],
+  [['PageDown', 'PageUp'], 'go to the next or previous slide'],
+  [['r', '.'], 'reveal what a slide hides'],
+  [['q'], 'show a QR code of this moment, while presenting'],
   [['s'], 'copy the link to this moment'],
   [['Delete'], 'drop the selected message'],
   [['F2'], 'show the next tooltip, on any screen (with Shift: back)'],
-  [['Esc'], 'close what is open, or return to the cue'],
+  [['Esc'], 'close what is open, or return to the slide'],
   [['?'], 'show this list'],
 ];
 
@@ -131,7 +132,6 @@ function List({ show, onOpenFile, onClose }: ListProps) {
   const info = useUi((state) => (screenForHash(location.hash) === 'sandbox' ? state.info : null));
   const cursor = useUi(selectCursor);
   const engine = useEngine();
-  const { showSide } = useActions();
   const last = (act: () => void) => () => {
     act();
     onClose();
@@ -151,7 +151,6 @@ function List({ show, onOpenFile, onClose }: ListProps) {
     ...savers
       .filter(({ screen }) => screen === screenForHash(location.hash))
       .map(({ title, save }) => ({ title, Icon: Download, act: last(() => void save(engine)) })),
-    ...(info ? [{ title: 'Notes and lecture', Icon: NotebookPen, act: last(() => showSide('notes')) }] : []),
     { title: NAMES.recent, Icon: History, act: () => show('recent') },
     { title: NAMES.keys, Icon: CircleQuestionMark, act: () => show('keys') },
     ...(hasManual() ? [] : [{ title: NAMES.help, Icon: BookOpen, act: () => show('help') }]),

@@ -9,7 +9,7 @@ import { useHash } from '../../routes/use-route.ts';
 import { openAddress } from '../../screens/sandbox/open-address.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { type PageServices, usePage, useUi } from '../../store/hooks/use-store.ts';
-import { selectCursor } from '../../store/state/state.ts';
+import { selectCursor, selectPinnedText } from '../../store/state/state.ts';
 import { DiagramFigure } from '../../timeline/lazy-figure.ts';
 import { Stages } from '../../tools/branches/stages.tsx';
 import { Loading } from '../../widgets/loading.tsx';
@@ -22,9 +22,7 @@ export function EmbeddedRun() {
   const hash = useHash();
   const { value: from, problem, loading } = useAsk<number>(hash, () => openLink(page, hash));
   const title = useUi((state) => state.info?.scenario.title ?? 'Run');
-  const hasNote = useUi(
-    (state) => state.info?.notes.some((note) => note.cursor === selectCursor(state)) ?? false,
-  );
+  const hasNote = useUi(selectPinnedText) !== '';
   const isDiagram = useUi(({ swapped }) => swapped);
   useTitle(title);
   if (loading)

@@ -37,7 +37,6 @@ const VIEW_ENTRIES: readonly ViewEntry[] = [
   },
   { place: 'tab=metrics', title: 'Metrics', says: 'Plot the latency and the messages of a run.' },
   { place: 'tool=branches', title: 'Branches', says: 'Compare the runs that your changes have made.' },
-  { place: 'tab=notes', title: 'Notes and lecture', says: 'Write notes on a run, and present them.' },
   {
     place: 'tab=table',
     title: 'Tables',

@@ -65,9 +65,8 @@ export function useReplicaClick(): (replica: ReplicaId, anchor: Element, opensMe
   return (replica, anchor, opensMenu) => {
     if (onReplica !== undefined) return onReplica(replica, anchor);
     if (isChoiceAlone && selectNext(replica)) return;
-    const { activeTool, lecture, actions } = store.getState();
+    const { activeTool, actions } = store.getState();
     void actions.pickTarget({ kind: 'replica', replica });
-    // A lecture has no toolbar, so a click opens the menu there.
-    if ((opensMenu || lecture) && editable && !activeTool) actions.openFaultMenu(replica, anchor);
+    if (opensMenu && editable && !activeTool) actions.openFaultMenu(replica, anchor);
   };
 }

@@ -35,8 +35,6 @@ export function selectReasonSource(state: UiState): number | 'delivery' | null {
   if (state.activeTool !== null || state.isAsking) return null;
   if (state.taskChoice?.isAlone) return null;
   if (reasonChoice?.frame === frame) return reasonChoice.replica;
-  // The bubble would tell the class what the lecturer has not revealed yet.
-  if (state.lecture?.revealed === false) return null;
   const reason = frame.narration?.reason;
   if (reason === undefined || focus?.hasPoint || focus?.stepHasPoint) return null;
   if (focus === null) return reason.isRoutine ? null : 'delivery';

@@ -179,6 +179,10 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       putToolAway();
       return controller.open(question, anew);
     },
+    openFromHere: (source, cursor) => {
+      putToolAway();
+      return controller.open(() => openAndRewind(engine, store, source, cursor), anew);
+    },
     restart: (changes, control = 'parameters') => {
       putToolAway();
       return controller.jump(control, async () => engine.restart(await changes, selectCursor(get())), anew);
@@ -281,6 +285,24 @@ async function openWithEntry(
   const entry = store.getState().catalogue.some((known) => known.id === id) ? null : await engine.entry(id);
   if (entry !== null) store.setState(({ catalogue }) => ({ catalogue: [...catalogue, entry] }));
   return moved;
+}
+
+/** The run opens at its goal first, because a move into unseen events would wait at a liar's choices. */
+async function openAndRewind(
+  engine: EngineApi,
+  store: UiStore,
+  source: SessionSource,
+  goal: number,
+): Promise<Moved | Problem> {
+  const { info } = store.getState();
+  const here = selectCursor(store.getState());
+  const past = info !== null && here < goal ? await engine.traceHash(here) : null;
+  const moved = await openWithEntry(engine, store, source, goal);
+  if ('problem' in moved || past === null) return moved;
+  // The first requests of two clusters may be equal.
+  const isSameCluster = moved.info.protocol.id === info?.protocol.id && moved.info.replicas === info.replicas;
+  if (!isSameCluster || past !== (await engine.traceHash(here))) return moved;
+  return { ...moved, ...(await engine.move(moved.frame.cursor, { kind: 'event', target: here })) };
 }
 
 /** The same moment as a replica knows it. */

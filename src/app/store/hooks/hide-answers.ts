@@ -5,7 +5,7 @@ import { useUi } from './use-store.ts';
 
 export function useShownBoard(): Board | undefined {
   const board = useUi((state) => state.frame?.board);
-  const isAsking = useUi((state) => state.isAsking);
+  const isAsking = useUi((state) => state.isAsking || state.hidesFuture);
   return useMemo(() => (board && isAsking ? hideBoardAnswers(board) : board), [board, isAsking]);
 }
 

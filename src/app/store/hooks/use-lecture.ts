@@ -9,7 +9,7 @@ const ENLARGED = 1.67;
 const DESIGN_WIDTH = 1280;
 
 export function useLectureZoom(): number {
-  const isOn = useUi((state) => state.lecture !== null);
+  const isOn = useUi((state) => state.isPresenting);
   const width = useSyncExternalStore(
     onResize,
     () => window.innerWidth,

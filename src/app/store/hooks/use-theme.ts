@@ -15,13 +15,13 @@ function useThemeName(): ThemeName {
   const choice = useUi((state) => state.theme);
   const dark = useMedia('(prefers-color-scheme: dark)');
   // Projectors wash out dark colours, so a lecture is light unless the visitor chose a theme.
-  const lecture = useUi((state) => state.lecture !== null);
+  const isPresenting = useUi((state) => state.isPresenting);
   const isForced = useMedia(FORCED);
   // Paper is white.
   if (useMedia('print')) return 'light';
   // The colours of values must suit the background that the system forces.
   if (isForced) return dark ? 'dark' : 'light';
-  return choice === 'system' ? (dark && !lecture ? 'dark' : 'light') : choice;
+  return choice === 'system' ? (dark && !isPresenting ? 'dark' : 'light') : choice;
 }
 
 /** Returns a new object when the typeface arrives, so that every canvas draws its text again. */

@@ -2,6 +2,7 @@
 
 import { isAllDone } from '../../../session/frames/all-done.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { StopReason } from '../../../session/frames/stop.ts';
 import type { Moved } from '../../../session/open/call.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
@@ -24,6 +25,13 @@ export function roundPause(speed: number): number {
 export function isOver(frame: Frame, info: RunInfo): boolean {
   const { until = Number.POSITIVE_INFINITY } = info;
   return frame.broken !== undefined || frame.at >= until || isAllDone(frame, info);
+}
+
+/** True if Deliver or Play has found nothing more to do at this frame. */
+export function isStill(frame: Frame, info: RunInfo, stopped: StopReason | null): boolean {
+  if (info.ended?.kind === 'nothing-left' && frame.cursor === info.length) return true;
+  const isMissed = stopped?.kind === 'done' || stopped?.kind === 'missed';
+  return isMissed && ['round', 'quiet'].includes(stopped.sought.kind);
 }
 
 /** In the sandbox, the user decides whether a repair arrives, and whether a run without an end goes on. */

@@ -54,7 +54,6 @@ interface ShownState extends ChoosingState {
   readonly mode: PlayerMode;
   readonly activeTool: object | null;
   readonly beside: object | null;
-  readonly lecture: object | null;
 }
 
 /** Only Deliver and Step pass a choice. The engine lets no other move do so. */
@@ -64,9 +63,9 @@ export function sendsChoice({ kind, back }: PlayheadMove): boolean {
 
 const NONE: readonly LiarChoice[] = [];
 
-/** A comparison, a lecture and a local view wait at a choice too, but they cannot show it. */
-export function selectCanChoose({ offersChoices, beside, lecture, frame }: ShownState): boolean {
-  return offersChoices && beside === null && lecture === null && frame?.viewer === undefined;
+/** A comparison and a local view wait at a choice too, but they cannot show it. */
+export function selectCanChoose({ offersChoices, beside, frame }: ShownState): boolean {
+  return offersChoices && beside === null && frame?.viewer === undefined;
 }
 
 /** The choices at which the playhead rests, even if the page cannot show them. */

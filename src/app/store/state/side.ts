@@ -1,6 +1,7 @@
 /** The cards of the sandbox, and the views of its panel. */
 
-export type CardName = 'stage' | 'board' | 'panel';
+export const CARD_NAMES = ['stage', 'board', 'panel'] as const;
+export type CardName = (typeof CARD_NAMES)[number];
 
 export const PANEL_TABS = ['inside', 'faults', 'events', 'network', 'verdicts'] as const;
 
@@ -17,7 +18,7 @@ export const VIEWS_OF_TAB = {
  * These views have no link beside the tabs. Each opens from the thing that it concerns, such as a message or
  * a menu. `machine` is the enlarged form of Inside.
  */
-const OTHER_VIEWS = ['evidence', 'branches', 'members', 'notes', 'table', 'machine'] as const;
+const OTHER_VIEWS = ['evidence', 'branches', 'members', 'table', 'machine'] as const;
 
 export const SIDE_VIEWS = [...PANEL_TABS, ...Object.values(VIEWS_OF_TAB).flat(), ...OTHER_VIEWS];
 

@@ -172,6 +172,8 @@ export interface MoveActions {
 export interface RunActions {
   /** With a `viewer`, even the first picture shows only what that replica knows. */
   open(source: SessionSource, at?: number, viewer?: ReplicaId, keepsLetters?: boolean): Promise<boolean>;
+  /** Like `open`, but the playhead stays where it is if the other run has the same past up to there. */
+  openFromHere(source: SessionSource, at: number): Promise<boolean>;
   restart(changes: RestartWith | Promise<RestartWith>, control?: ControlId): Promise<boolean>;
   /** Acts at the playhead. A future that was seen or planned there is kept as a branch. */
   intervene(intervention: Intervention, control?: ControlId): Promise<boolean>;
@@ -217,10 +219,10 @@ export interface ViewActions {
   showFrame(frame: Frame): void;
   /** Tells the diagram that at least this many events are simulated. */
   extendReach(reach: number): void;
-  /** Takes the facts of the same run after a note or a branch was added. */
+  /** Takes the facts of the same run after a branch was added. */
   setInfo(info: RunInfo): void;
   /** Restores what a link names, without pausing the run. */
-  restoreView(view: Pick<UiState, 'side' | 'selection' | 'pinnedSlot'>): void;
+  restoreView(view: Pick<UiState, 'side' | 'selection' | 'pinnedSlot' | 'enlarged' | 'reasonChoice'>): void;
   showLessonStep(step: Pick<UiState, 'isAsking' | 'focus' | 'pinnedSlot'>): void;
   /** Closes the bubble on the stage until the next move. */
   closeReason(): void;
@@ -231,7 +233,9 @@ export interface ViewActions {
   setSkipsRoutine(skipsRoutine: boolean): void;
   setKeepsPaying(keepsPaying: boolean): void;
   setCaptioned(captioned: boolean): void;
-  setLecture(lecture: UiState['lecture']): void;
+  setPresenting(isPresenting: boolean): void;
+  setHidesFuture(hidesFuture: boolean): void;
+  setSlideTitle(slideTitle: string | null): void;
   setUnseen(isUnseen: boolean): void;
   /** Unlike `setTheme`, it stores nothing. */
   setThemeForVisit(theme: ThemeChoice): void;
@@ -242,6 +246,12 @@ export type UiStore = StoreApi<UiState & { readonly actions: UiActions }>;
 /** The number of events done at the playhead. */
 export function selectCursor({ frame }: Pick<UiState, 'frame'>): number {
   return frame?.cursor ?? 0;
+}
+
+/** The notes that a session has pinned to the playhead's moment, each on a line of its own. */
+export function selectPinnedText(state: Pick<UiState, 'frame' | 'info'>): string {
+  const here = state.info?.notes.filter(({ cursor }) => cursor === selectCursor(state)) ?? [];
+  return here.map(({ text }) => text).join('\n');
 }
 
 export function selectPlaying({ mode }: Pick<UiState, 'mode'>): boolean {
@@ -263,8 +273,9 @@ export function selectShowsEnd({
   swapped,
   showsEnd,
   info,
-}: Pick<UiState, 'swapped' | 'showsEnd' | 'info'>): boolean {
-  return swapped && showsEnd && info?.viewer === undefined;
+  hidesFuture,
+}: Pick<UiState, 'swapped' | 'showsEnd' | 'info' | 'hidesFuture'>): boolean {
+  return swapped && showsEnd && !hidesFuture && info?.viewer === undefined;
 }
 
 /** True if two runs are shown side by side. A replica's knowledge beside the truth is only one run. */

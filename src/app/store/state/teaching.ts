@@ -1,24 +1,7 @@
 /** The page's state for teaching: what a lesson hides, and the lecture. */
 
 import { canonicalText } from '../../../core/kernel/crypto/canonical.ts';
-import type { Note } from '../../../core/scenario/types.ts';
 import type { StepFocus } from '../../../session/frames/step-focus.ts';
-
-/** A cue of a lecture in the sandbox, with the session as it was there. */
-export interface LectureCue {
-  readonly session: unknown;
-  readonly notes: readonly Note[];
-  readonly cursor: number;
-}
-
-export interface LectureState {
-  /** True if the lecturer has revealed what happened. */
-  readonly revealed: boolean;
-  /** True if the diagram is shown instead of the stage. */
-  readonly diagram: boolean;
-  /** The cue that Esc returns to. */
-  readonly cue: LectureCue | null;
-}
 
 export interface TeachingState {
   /** A lesson waits for an answer, which the picture must not foretell. */
@@ -31,8 +14,12 @@ export interface TeachingState {
   readonly card: string | null;
   /** An embed has scrolled away, or its slide was left. A clip waits meanwhile. */
   readonly isUnseen: boolean;
-  /** Null outside a lecture. */
-  readonly lecture: LectureState | null;
+  /** The page is on a projector, so its text is large and its theme is light. */
+  readonly isPresenting: boolean;
+  /** A class predicts, so the sandbox shows neither what comes after the playhead nor its list of faults. */
+  readonly hidesFuture: boolean;
+  /** The title of the slide that the sandbox shows; null at any other moment. */
+  readonly slideTitle: string | null;
 }
 
 export const INITIAL_TEACHING: TeachingState = {
@@ -41,16 +28,13 @@ export const INITIAL_TEACHING: TeachingState = {
   pointed: [],
   card: null,
   isUnseen: false,
-  lecture: null,
+  isPresenting: false,
+  hidesFuture: false,
+  slideTitle: null,
 };
 
 /** Identifies a session's run. Neither notes nor the order of keys change it. */
 export function sessionKey(session: unknown): string {
   const file = session as { readonly session?: object } | null | undefined;
   return canonicalText({ ...file?.session, notes: undefined });
-}
-
-/** Number of events to show. A lecture hides those after the playhead until they are revealed. */
-export function shownUpTo(lecture: LectureState | null, length: number, cursor: number): number {
-  return lecture === null || lecture.revealed ? length : cursor;
 }

@@ -13,13 +13,14 @@ import { fillParent, RingPicture } from '../../../picture/ring-picture.tsx';
 import { labOverlays } from '../../../routes/features.ts';
 import { StageFoot } from '../../../stage/stage-foot.tsx';
 import { selectMainPart } from '../../../store/hooks/use-description.ts';
+import { useLectureZoom } from '../../../store/hooks/use-lecture.ts';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice, selectReplyChoices } from '../../../store/state/choosing.ts';
 import type { CardName } from '../../../store/state/side.ts';
 import {
-  selectCursor,
   selectHasFaults,
   selectPanelView,
+  selectPinnedText,
   selectShowsEnd,
 } from '../../../store/state/state.ts';
 import { Stages } from '../../../tools/branches/stages.tsx';
@@ -151,7 +152,7 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
 
 function StageCaption(): ReactNode {
   const choice = useUi(selectOpenChoice);
-  const hasNote = useUi((state) => state.info?.notes.some(({ cursor }) => cursor === selectCursor(state)));
+  const hasNote = useUi(selectPinnedText) !== '';
   const frame = useUi((state) => state.landed);
   const ending = useUi(({ loopEnding }) => (loopEnding?.frame === frame ? loopEnding : null));
   if (choice !== null && frame !== null) return <ChoiceQuestion choice={choice} frame={frame} />;
@@ -179,13 +180,14 @@ function StageContent(): ReactNode {
   const showsEnd = useUi(selectShowsEnd);
   const isSmall = useMedia(SMALL_WINDOW);
   const listsFaults = useUi((state) => selectListsBelowDiagram(state, isSmall) && selectHasFaults(state));
+  const zoom = useLectureZoom();
   if (showsRing) return <RingPicture editable isAlone={false} />;
   if (!swapped) return <PictureOrPanel />;
   if (showsEnd) return <WholeRunView>{listsFaults && <FaultList />}</WholeRunView>;
   // A small ring stays beside the diagram, so that the tools still have their targets.
   return (
     <div className="large-diagram flex-fill">
-      <section className="sandbox-timeline" aria-label="Timeline">
+      <section className="sandbox-timeline" aria-label="Timeline" style={{ '--lecture-zoom': zoom }}>
         <Timeline />
       </section>
       <RingPicture editable />
@@ -194,7 +196,7 @@ function StageContent(): ReactNode {
 }
 
 /** Shows the picture, unless a lab's panel or the explanation of a view change or a loop replaces it. */
-export function PictureOrPanel(): ReactNode {
+function PictureOrPanel(): ReactNode {
   const cover = useUi((state) => state.cover);
   if (cover === null) return <Stages />;
   if (cover === 'loop') return <LoopPanel />;

@@ -35,7 +35,6 @@ export const VIEWS: Readonly<Record<SideView, PanelView>> = {
   branches: view('Branches', 'BranchesPanel', () => import('../../../tools/branches/branches-panel.tsx')),
   mailbox: view('Order of arrival', 'MailboxPanel', () => import('../../../tools/mailbox/mailbox-panel.tsx')),
   members: view('Members', 'MembersPanel', () => import('../../../tools/members/members-panel.tsx')),
-  notes: view('Notes and lecture', 'NotesTab', () => import('../../../lecture/notes-tab.tsx')),
   table: view('Tables', 'TableTwin', () => import('../../../stage/stage-table.tsx')),
   machine: view('A replica at work', 'AtWork', () => import('../../../inspector/at-work/at-work.tsx')),
   compose: view('Edit a lie', 'LieEditor', () => import('../../../controls/lies/lie-editor.tsx')),

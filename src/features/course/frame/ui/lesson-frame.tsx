@@ -69,11 +69,11 @@ export function LessonFrame({ place, share, back, tool, ...rest }: LessonFramePr
   );
 }
 
-/** The store's lecture makes the theme light. */
+/** Presenting makes the theme light. */
 function usePresenting(isOn: boolean): void {
-  const { setLecture } = useActions();
+  const { setPresenting } = useActions();
   useEffect(() => {
-    setLecture(isOn ? { revealed: true, diagram: false, cue: null } : null);
-    return () => setLecture(null);
-  }, [setLecture, isOn]);
+    setPresenting(isOn);
+    return () => setPresenting(false);
+  }, [setPresenting, isOn]);
 }

@@ -6,7 +6,7 @@ import { type ClassPlan, READY_CLASSES } from '../../path/model/ready-class.ts';
 import { EXAMPLE } from '../model/example.ts';
 
 const session = { scenario: EXAMPLE.scenario, edition: EDITION, commands: [], notes: EXAMPLE.notes };
-const place = placeText({ ...NOWHERE, at: EXAMPLE.at, panels: ['feed'], tab: 'notes' });
+const place = placeText({ ...NOWHERE, at: EXAMPLE.at });
 
 export const notesHash = `#${encodeLink({ version: 1, session })}?${place}`;
 

@@ -48,7 +48,7 @@ export function Shown({ name, since, ...ring }: ShownProps): ReactNode {
   const isPhone = useMedia('screen and (max-width: 760px)');
   const hasAccounts = useContext(OwnLabelsContext) !== null;
   // A projector's large text leaves no room for a ring with accounts beside a board.
-  const isCrowded = useUi(({ lecture }) => lecture !== null) && hasAccounts;
+  const isCrowded = useUi(({ isPresenting }) => isPresenting) && hasAccounts;
   const hasLoop = useUi(({ frame, landed }) => (landed ?? frame)?.loop !== undefined);
   if (name === 'loop' && hasLoop)
     return (

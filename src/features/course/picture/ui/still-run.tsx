@@ -26,14 +26,14 @@ const CALM = {
 export function StillRun({ info, frame, focus, children }: StillRunProps) {
   const page = usePage();
   const theme = useUi((state) => state.theme);
-  const lecture = useUi((state) => state.lecture);
+  const isPresenting = useUi((state) => state.isPresenting);
   const still = useMemo(() => {
     const clock = createClock();
     clock.set(frame.at);
     const moment = { info, frame, focus, landed: frame, displayTime: frame.at };
-    const state = { ...page.store.getState(), ...CALM, ...moment, theme, lecture };
+    const state = { ...page.store.getState(), ...CALM, ...moment, theme, isPresenting };
     return { ...page, clock, store: createStore(() => state) };
-  }, [page, info, frame, focus, theme, lecture]);
+  }, [page, info, frame, focus, theme, isPresenting]);
   return (
     <div className="still-run" inert>
       <PageContext.Provider value={still}>{children}</PageContext.Provider>

@@ -10,6 +10,8 @@ import { sentenceCase, wholeSentence } from '../../../../core/text/names.ts';
 import { deleteDraft, draftHash, useAllDrafts } from '../../../course/path/ui/drafts.ts';
 import { PickFile } from '../../../course/path/ui/pick-file.tsx';
 import { routes } from '../../../course/path/ui/routes.ts';
+import { decks } from '../../../deck/ui/decks.ts';
+import { deckRoute } from '../../../deck/ui/route.ts';
 import { ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { kindOfDraft, parseLanguage, parseTitle } from '../model/places.ts';
 import { builtInChoices, Choose } from './choose.tsx';
@@ -62,10 +64,23 @@ export function Start({ problem }: { readonly problem: string | null }) {
 }
 
 function Drafts() {
-  const drafts = useAllDrafts();
-  const remove = (id: string, title: string) => {
-    if (confirm(`Delete the draft “${title}”?`)) deleteDraft(id);
-  };
+  const texts = useAllDrafts().map(({ id, text }) => ({
+    title: parseTitle(text),
+    kind: kindOfDraft(text),
+    language: parseLanguage(text),
+    hash: routes.write.hash({ draft: id }),
+    remove: () => deleteDraft(id),
+  }));
+  const recorded = Object.entries(decks.useEntries())
+    .sort(([a], [b]) => b.localeCompare(a))
+    .map(([id, { title }]) => ({
+      title: title || 'Lecture',
+      kind: 'deck',
+      language: undefined,
+      hash: deckRoute.hash({ draft: id }),
+      remove: () => decks.remove(id),
+    }));
+  const drafts = [...recorded, ...texts];
   return (
     <section className="surface box">
       <h2>Your drafts in this browser</h2>
@@ -77,16 +92,16 @@ function Drafts() {
         </p>
       )}
       <ul className="write-drafts">
-        {drafts.map(({ id, text }) => (
-          <li key={id} className="actions">
-            <a className="flex-fill" href={routes.write.hash({ draft: id })} lang={parseLanguage(text)}>
-              {parseTitle(text)}
+        {drafts.map(({ title, kind, language, hash, remove }) => (
+          <li key={hash} className="actions">
+            <a className="flex-fill" href={hash} lang={language}>
+              {title}
             </a>
-            <span className="pill">{sentenceCase(kindOfDraft(text))}</span>
+            <span className="pill">{sentenceCase(kind)}</span>
             <Button
               look="quiet"
-              aria-label={`Delete ${parseTitle(text)}`}
-              onClick={() => remove(id, parseTitle(text))}
+              aria-label={`Delete ${title}`}
+              onClick={() => confirm(`Delete the draft “${title}”?`) && remove()}
             >
               <Trash2 size={16} /> Delete
             </Button>

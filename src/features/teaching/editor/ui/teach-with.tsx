@@ -7,8 +7,10 @@ import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
 import './list.css';
 
 const ChallengeForm = lazyPart(() => import('./challenge-form.tsx'), 'ChallengeForm');
+const DeckMenuItems = lazyPart(() => import('../../../deck/ui/menu-items.tsx'), 'DeckMenuItems');
 
 export function CreateDraftMenu() {
+  const [isOpen, setOpen] = useState(false);
   const [isMaking, setMaking] = useState(false);
   const face = (
     <>
@@ -25,8 +27,13 @@ export function CreateDraftMenu() {
       label="Teach with it"
       className="write-list"
       align="start"
-      onOpenChange={() => setMaking(false)}
+      open={isOpen}
+      onOpenChange={(open) => {
+        setOpen(open);
+        setMaking(false);
+      }}
     >
+      {!isMaking && <DeckMenuItems onDone={() => setOpen(false)} />}
       {isMaking ? (
         <ChallengeForm />
       ) : (

@@ -3,6 +3,7 @@
 import type { NavEntry } from '../../../../app/routes/entry.ts';
 import { EXAMPLE } from '../../../course/pages/model/example.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
+import { deckRoute } from '../../../deck/ui/route.ts';
 import { toolFigures } from '../../tools/ui/tool-figures.tsx';
 
 export const teachEntries: readonly (NavEntry & { readonly also?: readonly string[] })[] = [
@@ -11,6 +12,13 @@ export const teachEntries: readonly (NavEntry & { readonly also?: readonly strin
     says: 'Step through a lesson with two keys, and read your notes in a second window.',
     hash: routes.lesson.hash({ lesson: EXAMPLE.lecture, present: 1 }),
     figure: toolFigures.lecture,
+  },
+  {
+    title: 'Record a lecture',
+    says: 'Add moments of your own runs as slides, and present them live.',
+    hash: deckRoute.hash(),
+    figure: toolFigures.run,
+    also: ['deck', 'slides', 'notes'],
   },
   {
     title: 'Assign homework',

@@ -9,6 +9,7 @@ import { type ListedChallenge, listedChallenges } from '../../../course/challeng
 import { type LessonGroup, unitEntries } from '../../../course/pages/ui/course.ts';
 import type { ListedLesson } from '../../../course/path/model/path.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
+import { deckRoute } from '../../../deck/ui/route.ts';
 import { ReadyClasses } from './ready-class.tsx';
 import { Examples, Tools } from './teach-ways.tsx';
 import '../../../../app/widgets/controls.css';
@@ -21,9 +22,14 @@ export function TeachScreen() {
       navPage="teach"
       says="Start with a ready class, or make your own. Your students only need a link."
       action={
-        <a className="button large" href="#/manual/teach/classroom">
-          Read the teacher’s guide
-        </a>
+        <div className="actions">
+          <a className="button large" href={deckRoute.hash()}>
+            Record your own lecture
+          </a>
+          <a className="button large" href="#/manual/teach/classroom">
+            Read the teacher’s guide
+          </a>
+        </div>
       }
     >
       <ReadyClasses />

@@ -31,7 +31,7 @@ export function Examples(): ReactNode {
         <section className="teach-links surface box">
           <h3>In a lecture</h3>
           <a href={routes.lesson.hash({ lesson: 'one-decision', handout: 1 })}>Print a handout</a>
-          <a href={notesHash}>Present a run with your own notes</a>
+          <a href={notesHash}>Present an example with two slides</a>
           <a href={`${moment}&open=diagram`}>Open a diagram to share as a figure or a video</a>
           {figureEntries.map(({ hash, title }) => (
             <a key={hash} href={hash}>

@@ -1,0 +1,110 @@
+/** A deck is a title and a list of links to moments of runs. Its file and its link hold the same JSON. */
+import * as v from 'valibot';
+import {
+  accept,
+  type Checked,
+  formatProblem,
+  type JsonPath,
+  refuse,
+  show,
+} from '../../../core/scenario/problem.ts';
+
+export const DECK_LIMITS = { slides: 200, titleCharacters: 200, noteCharacters: 2_000 } as const;
+
+export interface Slide {
+  /** The sandbox's address from its `#` on. Empty if the slide is broken. */
+  readonly link: string;
+  /** The protocol and the caption's headline, as they were recorded. */
+  readonly title?: string | undefined;
+  /** Only the speaker sees it. */
+  readonly note?: string | undefined;
+  /** The class predicts what happens next. */
+  readonly hide?: boolean | undefined;
+}
+
+export interface Deck {
+  readonly title: string;
+  readonly slides: readonly Slide[];
+}
+
+export interface ReadDeck {
+  readonly deck: Deck;
+  /** A sentence for each slide with a mistake. Such a slide keeps its place, and whatever could be read. */
+  readonly mistakes: readonly string[];
+}
+
+const VERSION = 1;
+
+const text = v.string('a text');
+const fileSchema = v.object(
+  {
+    version: v.literal(VERSION, `version ${VERSION}`),
+    deck: v.object(
+      {
+        title: v.optional(text, 'Lecture'),
+        slides: v.array(v.unknown(), 'a list of slides'),
+      },
+      'a deck with "slides"',
+    ),
+  },
+  'a "version" and a "deck"',
+);
+const slideEntries = {
+  link: v.pipe(text, v.regex(/#./, 'a link to a run')),
+  title: v.optional(text),
+  note: v.optional(text),
+  hide: v.optional(v.boolean('true or false')),
+};
+const slideSchema = v.strictObject(slideEntries, 'a "link", and at most "title", "note" and "hide"');
+const readableSlideSchema = v.fallback(
+  v.object({
+    link: v.fallback(slideEntries.link, ''),
+    title: v.fallback(slideEntries.title, undefined),
+    note: v.fallback(slideEntries.note, undefined),
+    hide: v.fallback(slideEntries.hide, undefined),
+  }),
+  { link: '' },
+);
+
+export function readDeck(value: unknown): Checked<ReadDeck> {
+  if (v.is(v.object({ version: v.pipe(v.number(), v.gtValue(VERSION)) }), value))
+    return refuse(
+      `expected version ${VERSION}, found ${value.version}: a newer version of this page made it`,
+    );
+  const file = v.safeParse(fileSchema, value);
+  if (!file.success) return refuse(describeIssue(file.issues[0], []));
+  const { title, slides } = file.output.deck;
+  if (slides.length > DECK_LIMITS.slides)
+    return refuse(`expected at most ${DECK_LIMITS.slides} slides, found ${slides.length}, at /deck/slides`);
+  const mistakes = slides.flatMap((slide, index) => {
+    const [issue] = v.safeParse(slideSchema, slide).issues ?? [];
+    if (issue === undefined) return [];
+    return `Slide ${index + 1} has a mistake: ${describeIssue(issue, ['deck', 'slides', index])}.`;
+  });
+  return accept({ deck: { title, slides: slides.map(readSlide) }, mistakes });
+}
+
+/** A link may have been copied with the address of its site, but always opens on this one. */
+function readSlide(value: unknown): Slide {
+  const slide = v.parse(readableSlideSchema, value);
+  return { ...slide, link: slide.link.replace(/^[^#]*/, '').trim() };
+}
+
+function describeIssue({ message, input, path }: v.BaseIssue<unknown>, base: JsonPath): string {
+  const keys = path?.map(({ key }) => String(key)) ?? [];
+  return formatProblem({ path: [...base, ...keys], expected: message, found: show(input) });
+}
+
+export function toDeckFile({ title, slides }: Deck): object {
+  const written = slides.map(({ link, title, note, hide }) => ({
+    link,
+    ...(title && { title }),
+    ...(note && { note }),
+    ...(hide && { hide }),
+  }));
+  return { version: VERSION, deck: { title, slides: written } };
+}
+
+export function withoutNotes(deck: Deck): Deck {
+  return { ...deck, slides: deck.slides.map(({ note: _, ...slide }) => slide) };
+}

@@ -1,0 +1,39 @@
+/** Cuts the future off the open session, for a link that must not give a prediction away. */
+import { type ScenarioCommand, type SessionFile, toMicroseconds } from '../../core/scenario/types.ts';
+import { commandCursor } from '../../session/branches/carried.ts';
+import { defineCall } from '../../session/open/call.ts';
+import type { OpenSession } from '../../session/open/open-session.ts';
+import type { PageRun } from '../../session/run/page-run.ts';
+import { sessionFile } from '../../session/run/session-data.ts';
+
+export const service = (session: OpenSession) => ({
+  sessionUpTo: defineCall({
+    full: (cursor: number): SessionFile | null => sessionUpTo(session.run, session.within(cursor)),
+    // The commands would name a hidden liar.
+    local: (view, full) => (view.hidesLiar ? null : full()),
+  }),
+});
+
+function sessionUpTo(run: PageRun, cursor: number): SessionFile {
+  const { scenario, interventions, notes, fromCatalogue } = run.session;
+  const now = run.recording.log.index.timeOf(cursor - 1);
+  const isPast = (command: ScenarioCommand): boolean =>
+    toMicroseconds(command.atMs) <= now && commandCursor(run, command) < cursor;
+  const commands = scenario.commands.filter(isPast);
+  const isWhole = commands.length === scenario.commands.length;
+  // The title, the story and the expectations of a prepared run tell of its later faults.
+  const shortened = {
+    ...scenario,
+    commands,
+    title: 'What happens next?',
+    story: [],
+    expect: { verdicts: {} },
+  };
+  return sessionFile({
+    ...run.session,
+    scenario: isWhole ? scenario : shortened,
+    fromCatalogue: fromCatalogue && isWhole,
+    interventions: interventions.filter(isPast),
+    notes: notes.filter((note) => note.cursor <= cursor),
+  });
+}

@@ -1,0 +1,129 @@
+/** A deck as a file, a link and a draft, also when it is broken. */
+import { beforeEach, expect, it } from 'vitest';
+import { sandboxPage } from '../../../../test/support/app/deck.ts';
+import { DECK_LIMITS, readDeck, toDeckFile, withoutNotes } from '../model/deck.ts';
+import { createQrCode, MAX_QR_CHARACTERS } from '../model/qr-code.ts';
+import { addMoment, removeSlide, replaceSlide, showSlide, walk } from '../ui/actions.ts';
+import { decks, editSlide, getOpenDeck, importDeck, moveSlide, openDeck, undoEdit } from '../ui/decks.ts';
+import { deckHash, readLinkedDeck } from '../ui/link.ts';
+import { deckRoute } from '../ui/route.ts';
+import { useTab } from '../ui/tab.ts';
+
+const slideAt = (at: number) => ({ link: `#/pbft/first-light?at=${at}`, note: `<b>Secret</b> ${at}` });
+const deck = { title: 'Crashes', slides: [slideAt(6), { ...slideAt(9), hide: true }, slideAt(20)] };
+const fileOf = (slides: unknown) => ({ version: 1, deck: { title: 'Crashes', slides } });
+const throughLink = (sent) => readLinkedDeck(deckRoute.read(deckHash(sent)).value.file);
+
+beforeEach(() => openDeck());
+
+it('a link holds the whole deck, and the students’ link no note', () => {
+  expect(throughLink(deck).value).toEqual({ deck, mistakes: [] });
+  const { slides } = throughLink(withoutNotes(deck)).value.deck;
+  expect(slides).toEqual(deck.slides.map(({ link, hide }) => ({ link, hide })));
+});
+
+it('a damaged link is refused, and a deck may be too long for one', () => {
+  expect(readLinkedDeck(deckRoute.read(deckHash(deck).slice(0, -9)).value.file).ok).toBe(false);
+  expect(deckHash({ ...deck, title: 'x'.repeat(5_000_000) })).toBeNull();
+});
+
+it.each([
+  [{ ...toDeckFile(deck), version: 2 }, /found 2/],
+  [{ version: 1, deck: {} }, /at \/deck\/slides/],
+  [fileOf(Array(DECK_LIMITS.slides + 1).fill(slideAt(6))), /200 slides, found 201/],
+])('a file is refused: %#', (file, problem) => {
+  expect(readDeck(file).problem).toMatch(problem);
+});
+
+it('a slide with a mistake is named, and keeps what can be read', () => {
+  const slides = [
+    slideAt(6),
+    null,
+    { note: 'Lost link' },
+    { ...slideAt(9), hide: 'yes' },
+    { ...slideAt(9), x: 1 },
+  ];
+  const { deck: read, mistakes } = readDeck(fileOf(slides)).value;
+  expect(mistakes.map((text) => text.match(/\d+/)[0])).toEqual(['2', '3', '4', '5']);
+  expect(read.slides).toEqual([
+    slideAt(6),
+    { link: '' },
+    { link: '', note: 'Lost link' },
+    slideAt(9),
+    slideAt(9),
+  ]);
+});
+
+it('a slide never leads to another site', () => {
+  const { slides } = readDeck(fileOf([{ link: 'https://example.org/q/#/pbft?at=3' }])).value.deck;
+  expect(slides).toEqual([{ link: '#/pbft?at=3' }]);
+});
+
+it.each(['', '#3.cutoff', '#/pbft/no-such-run', '#/learn'])(
+  'the show goes on after the link %j',
+  async (link) => {
+    const page = sandboxPage();
+    importDeck({ deck: { ...deck, slides: deck.slides.with(1, { link }) }, mistakes: [] });
+    await showSlide(page, 0);
+    await walk(page, false);
+    expect(page.store.getState().notices.address.text).toMatch(/^Slide 2 /);
+    await walk(page, false);
+    expect(page.store.getState()).toMatchObject({ frame: { cursor: 20 } });
+    expect(page.store.getState().notices).toEqual({});
+  },
+);
+
+it('of several quick presses, the last one decides', async () => {
+  const page = sandboxPage();
+  importDeck({ deck, mistakes: [] });
+  await Promise.all([showSlide(page, 0), walk(page, false), walk(page, false), walk(page, true)]);
+  expect(page.store.getState()).toMatchObject({ frame: { cursor: 9 }, hidesFuture: true });
+});
+
+it('Undo takes back each edit, and a full deck takes no further slide', async () => {
+  const page = sandboxPage();
+  importDeck({ deck, mistakes: [] });
+  await page.actions.open({ kind: 'catalogue', id: 'first-light' }, 12);
+  const versions = [];
+  for (const edit of [
+    () => addMoment(page),
+    () => moveSlide(1, 3),
+    () => replaceSlide(page, 0),
+    () => removeSlide(1),
+    () => ['W', 'Why?'].map((note) => editSlide('the note', 2, { note }, true)),
+  ]) {
+    versions.push(getOpenDeck());
+    await edit();
+  }
+  expect(getOpenDeck().slides.map(({ link, note }) => [link.split('at=')[1], note])).toEqual([
+    ['12', slideAt(6).note],
+    ['20', slideAt(20).note],
+    ['12', 'Why?'],
+  ]);
+  for (const version of versions.reverse()) {
+    undoEdit();
+    expect(getOpenDeck()).toEqual(version);
+  }
+  importDeck({ deck: { ...deck, slides: Array(DECK_LIMITS.slides).fill(slideAt(6)) }, mistakes: [] });
+  await addMoment(page);
+  expect(getOpenDeck().slides).toHaveLength(DECK_LIMITS.slides);
+  expect(page.store.getState().notices.share.tone).toBe('problem');
+});
+
+it('Undo leaves the work of another tab alone', () => {
+  importDeck({ deck, mistakes: [] });
+  removeSlide(0);
+  const fromOtherTab = { ...getOpenDeck(), title: 'Lies' };
+  decks.save(useTab.getState().id, fromOtherTab);
+  undoEdit();
+  expect(getOpenDeck()).toEqual(fromOtherTab);
+});
+
+it('a QR code needs an address that a phone can reach, and a short run', () => {
+  for (const site of ['http://localhost:5173/', 'http://127.0.0.1/q/', 'http://[::1]:80/', 'file:///q.html'])
+    expect(createQrCode(site, '#/pbft').refusal).toBe('local');
+  const site = 'https://localhost.example.org/';
+  expect(createQrCode(site, 'x'.repeat(MAX_QR_CHARACTERS - site.length)).svg).toMatch(/^<svg/);
+  for (const hash of [null, 'x'.repeat(MAX_QR_CHARACTERS)])
+    expect(createQrCode(site, hash).refusal).toBe('long');
+});

@@ -1,0 +1,157 @@
+/** A lecture is recorded in the sandbox, presented, shared and printed. */
+import { expect, type Page } from '@playwright/test';
+import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
+import { openCourse, releasedLesson } from '../../../../../test/e2e/support/course.ts';
+import { resize, smallestText } from '../../../../../test/e2e/support/geometry.ts';
+import { journey, test } from '../../../../../test/e2e/support/journey.ts';
+import { openPage } from '../../../../../test/e2e/support/open.ts';
+import {
+  button,
+  crash,
+  expectCursor,
+  openFile,
+  replica,
+  savedBy,
+  textOf,
+} from '../../../../../test/e2e/support/page.ts';
+
+const NOTE = '<b>Who</b> leads now?';
+
+const slides = (page: Page) => page.getByRole('list', { name: 'Slides' }).getByRole('button');
+const noteField = (page: Page) => page.getByRole('textbox', { name: /^Your note/ });
+const bar = (page: Page) => page.getByRole('region', { name: 'Presentation' });
+const caption = (page: Page) => page.getByRole('region', { name: 'Caption' });
+
+async function expectLargePicture(page: Page): Promise<void> {
+  await expect(page.locator('.board text').first()).toBeVisible();
+  for (const part of await page.locator('.picture, .sandbox-board').all())
+    await expect.poll(() => smallestText(part)).toBeGreaterThanOrEqual(20);
+}
+
+test(
+  'a deck',
+  journey({
+    'three moments of two runs become slides': async (page) => {
+      await openPage(page, '#/pbft/first-light?at=9');
+      await button(page, 'Teach with it').click();
+      await page.getByRole('button', { name: /^Add this moment/ }).click();
+      await expect(slides(page)).toHaveCount(1);
+      await crash(page, 0);
+      await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
+      await button(page, 'Add this moment').click();
+      await expect(slides(page)).toHaveCount(2);
+      await noteField(page).fill(NOTE);
+      await page.getByRole('checkbox', { name: 'Let the class predict' }).check();
+      await page.evaluate(() => location.assign('#/raft/raft-first?at=12'));
+      await expect(button(page, 'Protocol: Raft')).toBeVisible();
+      await button(page, 'Add this moment').click();
+      await expect(slides(page)).toHaveText([/^1 PBFT/, /^2\? PBFT/, /^3 Raft/]);
+      await expectNoAxeViolations(page);
+    },
+    'another tab follows the edits, and Undo takes one back': async (page) => {
+      const other = await page.context().newPage();
+      await other.goto(page.url().replace(/#.*/, '#/write'));
+      await other.getByRole('link', { name: /^Lecture of/ }).click();
+      await expect(slides(other)).toHaveCount(3);
+      await button(page, 'Remove slide 3').click();
+      await expect(slides(other)).toHaveCount(2);
+      await button(page, 'Undo removing slide 3').click();
+      await noteField(other).fill('From the other tab');
+      await slides(page).first().click();
+      await expect(noteField(page)).toHaveValue('From the other tab');
+      await expect(slides(page)).toHaveCount(3);
+      await other.close();
+    },
+    'a prediction hides the faults, and Esc undoes an excursion, also after a reload': async (page) => {
+      await resize(page, 1280, 720);
+      await button(page, 'Present').click();
+      await expect(page.getByRole('banner')).toBeHidden();
+      await page.keyboard.press('PageDown');
+      await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
+      await expect(page.getByText(NOTE)).toBeHidden();
+      await expectLargePicture(page);
+      await expectNoAxeViolations(page);
+      const recorded = await caption(page).innerText();
+      await crash(page, 1);
+      await expect.poll(() => page.url()).toContain('at=11');
+      await page.reload();
+      await expect(replica(page, 1)).toHaveAccessibleName(/^R1, down/);
+      await expect(bar(page)).toContainText('Slide 2 of 3');
+      await page.keyboard.press('Escape');
+      await expect(caption(page)).toHaveText(recorded, { useInnerText: true });
+      await page.getByRole('tab', { name: 'Faults' }).click();
+      await expect(button(page, 'Reveal them')).toBeVisible();
+      await expect(page.getByRole('region', { name: 'Faults of this run' })).toBeHidden();
+      await page.keyboard.press('r');
+      await expect(page.getByRole('region', { name: 'Faults of this run' })).toBeVisible();
+    },
+    'a QR code of this machine’s address is refused': async (page) => {
+      await page.keyboard.press('q');
+      await expect(page.getByRole('dialog', { name: 'QR code' })).toContainText('only on this machine');
+      await page.keyboard.press('q');
+      await expect(page.getByRole('dialog')).toBeHidden();
+    },
+    'the speaker’s window shows the note, and leads through the slides': async (page) => {
+      const [speaker] = await Promise.all([
+        page.waitForEvent('popup'),
+        button(page, 'Speaker’s window').click(),
+      ]);
+      await expect(speaker.getByRole('region', { name: 'Notes' })).toContainText(NOTE);
+      await expect(speaker.locator('.board text').first()).toBeVisible();
+      await expectNoAxeViolations(speaker);
+      await speaker.keyboard.press('ArrowDown');
+      await expectCursor(page, 12);
+      await speaker.reload();
+      await expect(speaker.getByRole('heading', { level: 1 })).toContainText('Slide 3 of 3');
+      await page.keyboard.press('l');
+      await expect(button(speaker, 'Next')).toHaveAttribute('aria-disabled', 'true');
+      await speaker.close();
+    },
+    'the handout has every slide, and the notes only on request': async (page) => {
+      await page.getByRole('link', { name: 'Handout' }).click();
+      await expect(page.getByRole('img', { name: /^The run at slide/ })).toHaveCount(3);
+      await expect(page.getByText(NOTE)).toBeHidden();
+      await page.getByRole('checkbox', { name: 'Add my notes' }).check();
+      await expect(page.getByText(NOTE)).toBeVisible();
+      await page.getByRole('link', { name: 'Back to the sandbox' }).click();
+    },
+    'the students’ file opens without the notes': async (page) => {
+      await button(page, 'Share the deck').click();
+      const saved = await savedBy(button(page, 'Save the students’ file'));
+      await page.keyboard.press('Escape');
+      await button(page, 'Close the deck').click();
+      await openFile(page, saved.suggestedFilename(), await textOf(saved));
+      await expect(slides(page)).toHaveCount(3);
+      await expectCursor(page, 9);
+      await expect(noteField(page)).toHaveValue('');
+    },
+    'pinned notes open as a deck, and the class sees them': async (page) => {
+      await page.getByRole('banner').getByRole('link', { name: 'Teach' }).click();
+      await expectNoAxeViolations(page);
+      await page.getByRole('link', { name: 'Present an example with two slides' }).click();
+      await expect(slides(page)).toHaveCount(2);
+      const second = await slides(page).last().getAttribute('title');
+      await button(page, 'Present').click();
+      await page.keyboard.press('ArrowRight');
+      await expect(page.getByRole('complementary', { name: 'Note' })).toHaveText(second);
+      await button(page, 'Stop').click();
+      await button(page, 'Close the deck').click();
+    },
+    'Present needs no slide, and a presented lesson has large text too': async (page) => {
+      await openPage(page);
+      await page.keyboard.press('l');
+      await expect(bar(page)).toBeVisible();
+      await page.evaluate(() => quorumscope.store.getState().actions.restart({ replicas: 16 }));
+      await expect(replica(page, 15)).toBeVisible();
+      await expectLargePicture(page);
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('banner')).toBeVisible();
+      await openCourse(page, `${releasedLesson('one-decision')}&present=1`);
+      await expectLargePicture(page);
+      await openCourse(page, '#/lesson/one-decision/9?present=1&ran=1');
+      await expectLargePicture(page);
+      await expect(page.locator('.board-cell.is-backed')).toContainText('committed');
+      await expect(page.locator('.account-card')).toHaveCount(0);
+    },
+  }),
+);

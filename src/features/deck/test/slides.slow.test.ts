@@ -1,0 +1,116 @@
+/** A slide shows what was recorded, in every protocol and however it is reached. */
+import { expect, it } from 'vitest';
+import { describeScreen, type Page, sandboxPage } from '../../../../test/support/app/deck.ts';
+import { firstScenarios } from '../../../../test/support/app/sandbox.ts';
+import { hashNow } from '../../../app/routes/view-state.ts';
+import { openAddress } from '../../../app/screens/sandbox/open-address.ts';
+import { addMoment, showSlide, walk } from '../ui/actions.ts';
+import { getOpenDeck, openDeck } from '../ui/decks.ts';
+import { linkForClass } from '../ui/moment.ts';
+
+const SEED = Number(process.env.SEED ?? 1);
+const MOMENTS = 10;
+
+function createRandom(seed: number): (below: number) => number {
+  let state = seed;
+  return (below) => {
+    state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
+    return (state >>> 16) % below;
+  };
+}
+
+/**
+ * Does what a lecturer might do between two slides. The second step crashes a replica, and the fifth lies.
+ */
+async function improvise({ store, actions }: Page, step: number, random: (below: number) => number) {
+  const replica = random(store.getState().info.replicas);
+  const use = (tool) => actions.applyFault({ tool, target: { kind: 'replica', replica } });
+  if (step === 1) await use('crash');
+  else if (step === 4) await use('lie');
+  if (step === 6) await actions.intervene({ do: 'pay' });
+  const deliveries = step === MOMENTS - 1 ? 12 : random(4);
+  for (let done = 0; done < deliveries; done++) await actions.move({ kind: 'round' });
+  const views = [
+    () => actions.move({ kind: 'round', back: true }),
+    () => actions.move({ kind: 'step' }),
+    () => actions.select({ kind: 'replica', replica }),
+    () => actions.enlarge(store.getState().enlarged === null ? 'board' : null),
+    () => actions.setSwapped(!store.getState().swapped),
+    () => actions.closeChoice(),
+    () => actions.showWait(),
+  ];
+  await views[random(views.length + 3)]?.();
+}
+
+it('covers every protocol', () => {
+  expect(firstScenarios.length).toBeGreaterThanOrEqual(15);
+});
+
+it.each(firstScenarios)('the slides of %s show what was recorded', async (id) => {
+  const random = createRandom(SEED * 100 + firstScenarios.indexOf(id));
+  const page = sandboxPage();
+  const recorded = [];
+  openDeck();
+  for (let step = 0; step < MOMENTS; step++) {
+    if (step === 0 || step === 4) await page.actions.open({ kind: 'catalogue', id });
+    await improvise(page, step, random);
+    await addMoment(page);
+    recorded.push(await describeScreen(page));
+  }
+  expect(getOpenDeck().slides).toHaveLength(MOMENTS);
+
+  await showSlide(page, 0);
+  for (const [index, screen] of recorded.entries()) {
+    expect(await describeScreen(page), `forwards to ${index + 1}`).toEqual(screen);
+    const reloaded = sandboxPage();
+    await openAddress(reloaded, await hashNow(page.store.getState()));
+    expect(await describeScreen(reloaded), `reload of ${index + 1}`).toEqual(screen);
+    await walk(page, false);
+  }
+  for (const [index, screen] of [...recorded.entries()].reverse()) {
+    expect(await describeScreen(page), `backwards to ${index + 1}`).toEqual(screen);
+    await walk(page, true);
+  }
+});
+
+it('Page Down plays on in the same run, cuts to another, and never shows its goal first', async () => {
+  const page = sandboxPage();
+  const cursors = [];
+  openDeck();
+  for (const [id, at] of [
+    ['first-light', 9],
+    ['first-light', 20],
+    ['fault-free', 40],
+  ] as const) {
+    await page.actions.open({ kind: 'catalogue', id }, at);
+    if (at === 20) await page.actions.intervene({ do: 'crash', replica: 3 });
+    await addMoment(page);
+  }
+  await showSlide(page, 0);
+  page.store.subscribe(({ frame }, before) => frame === before.frame || cursors.push(frame.cursor));
+  await walk(page, false);
+  expect(cursors.splice(0)).toEqual([9, 21]);
+  await walk(page, false);
+  expect(cursors).toEqual([40]);
+});
+
+it.each(['first-light', 'primary-crash'])('the class gets %s without what a slide hides', async (id) => {
+  const page = sandboxPage();
+  await page.actions.open({ kind: 'catalogue', id }, 9);
+  await page.actions.intervene({ do: 'pause', replica: 2 });
+  await page.actions.move({ kind: 'round' });
+  const { cursor } = page.store.getState().frame;
+  await page.actions.intervene({ do: 'crash', replica: 3 });
+  await page.actions.jumpTo(cursor);
+  const openForClass = async () => {
+    const phone = sandboxPage();
+    expect(await openAddress(phone, await linkForClass(page))).toBeNull();
+    expect((await describeScreen(phone)).traceHash).toBe(await page.engine.traceHash(cursor));
+    return phone.store.getState().info;
+  };
+  expect((await openForClass()).session.session.commands).toHaveLength(2);
+  page.actions.setHidesFuture(true);
+  const hidden = await openForClass();
+  expect(hidden.session.session.commands).toMatchObject([{ do: 'pause' }]);
+  expect(hidden.hasFaults.prepared).toBe(false);
+});

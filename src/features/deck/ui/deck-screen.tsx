@@ -1,0 +1,59 @@
+/** Opens the deck that the address names in the sandbox, or shows its handout. */
+import { type ReactNode, useEffect, useMemo } from 'react';
+import { SANDBOX } from '../../../app/routes/screens.ts';
+import { useHash } from '../../../app/routes/use-route.ts';
+import { Alert } from '../../../app/widgets/alert.tsx';
+import { lazyScreen } from '../../../app/widgets/lazy-part.tsx';
+import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
+import { wholeSentence } from '../../../core/text/names.ts';
+import type { ReadDeck } from '../model/deck.ts';
+import { decks, importDeck, openDeck } from './decks.ts';
+import { readLinkedDeck } from './link.ts';
+import { deckRoute } from './route.ts';
+
+const Handout = lazyScreen(() => import('./handout.tsx'), 'Handout');
+
+interface Request {
+  /** Null for a new deck. */
+  readonly read: ReadDeck | null;
+  readonly draft?: string | undefined;
+  readonly isHandout: boolean;
+}
+
+export function DeckScreen(): ReactNode {
+  const hash = useHash();
+  const request = useMemo(() => readRequest(hash), [hash]);
+  useEffect(() => {
+    if (!request?.ok || request.value.isHandout) return;
+    const { read, draft } = request.value;
+    if (read === null || draft !== undefined) openDeck(draft);
+    else importDeck(read);
+    location.replace(SANDBOX);
+  }, [request]);
+  if (request === null) return null;
+  if (!request.ok)
+    return (
+      <main className="reading">
+        <h1>This deck could not be opened</h1>
+        <Alert text={wholeSentence(request.problem)} />
+      </main>
+    );
+  const { read, isHandout } = request.value;
+  return isHandout && read !== null && <Handout key={hash} deck={read.deck} />;
+}
+
+/** Null while the screen is being left. */
+function readRequest(hash: string): Checked<Request> | null {
+  const address = deckRoute.read(hash);
+  if (!address?.ok) return address;
+  const { draft, file, handout } = address.value;
+  const isHandout = handout !== undefined;
+  if (file !== undefined) {
+    const read = readLinkedDeck(file);
+    return read.ok ? accept({ read: read.value, isHandout }) : read;
+  }
+  if (draft === undefined) return accept({ read: null, isHandout: false });
+  const deck = decks.useEntries.getState()[draft];
+  if (deck === undefined) return refuse('this browser does not have it, so open its file or its shared link');
+  return accept({ read: { deck, mistakes: [] }, draft, isHandout });
+}

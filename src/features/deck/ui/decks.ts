@@ -1,0 +1,122 @@
+/**
+ * The decks of this browser, and the edits of the open one. Each is saved at once, and other tabs follow it.
+ */
+import { create } from 'zustand';
+import { createSharedEntries, type SharedEntries } from '../../../app/storage/shared-entries.ts';
+import { type Deck, type ReadDeck, readDeck, type Slide, toDeckFile } from '../model/deck.ts';
+import { NO_DECK, useTab } from './tab.ts';
+
+const MAX_UNDOS = 100;
+
+const printDeck = (deck: Deck): string => JSON.stringify(toDeckFile(deck));
+
+export const decks: SharedEntries<Deck> = createSharedEntries<Deck>({
+  prefix: 'quorumscope.deck.',
+  parse(text) {
+    const read = readDeck(JSON.parse(text));
+    return read.ok ? read.value.deck : null;
+  },
+  print: printDeck,
+});
+
+/** What was wrong in the file or the link of the open deck. */
+export const useMistakes = create<readonly string[]>(() => []);
+
+interface Edit {
+  /** What Undo takes back, as in "removing slide 3". */
+  readonly name: string;
+  readonly before: Deck;
+  readonly after: Deck;
+  /** The slide that was selected before. */
+  readonly index: number;
+}
+
+const useEdits = create<readonly Edit[]>(() => []);
+
+/** It is saved only when it is first edited. */
+const NEW_DECK: Deck = {
+  title: `Lecture of ${new Date().toLocaleDateString('en-GB', { day: 'numeric', month: 'long' })}`,
+  slides: [],
+};
+
+export function getOpenDeck(): Deck {
+  return decks.useEntries.getState()[useTab.getState().id ?? ''] ?? NEW_DECK;
+}
+
+export function useOpenDeck(): Deck {
+  const id = useTab((tab) => tab.id);
+  return decks.useEntries((all) => all[id ?? ''] ?? NEW_DECK);
+}
+
+/** Without an id, it opens a new deck. */
+export function openDeck(id = createId(), place: Partial<ReturnType<typeof useTab.getState>> = {}): void {
+  useTab.setState({ ...NO_DECK, id, ...place });
+  useEdits.setState([], true);
+  useMistakes.setState([], true);
+}
+
+/** Opens a deck from elsewhere. It becomes a draft, unless an equal one exists. */
+export function importDeck({ deck, mistakes }: ReadDeck, place?: Parameters<typeof openDeck>[1]): void {
+  const text = printDeck(deck);
+  const [id = createId()] =
+    Object.entries(decks.useEntries.getState()).find(([, kept]) => printDeck(kept) === text) ?? [];
+  decks.save(id, deck);
+  openDeck(id, place);
+  useMistakes.setState(mistakes, true);
+}
+
+/** Ids rise with time. Chance keeps two tabs apart. */
+function createId(): string {
+  return `${Date.now()}-${Math.random().toString(36).slice(2, 8)}`;
+}
+
+/** @param joins true for typing, so that one Undo takes back the whole text */
+export function editDeck(name: string, changes: Partial<Deck>, joins = false): void {
+  const { id: openId, index } = useTab.getState();
+  const id = openId ?? createId();
+  const before = getOpenDeck();
+  const after = { ...before, ...changes };
+  const edits = listUndoable(useEdits.getState(), before);
+  const last = edits.at(-1);
+  const next =
+    joins && last?.name === name
+      ? edits.with(-1, { ...last, after })
+      : [...edits, { name, before, after, index }];
+  useEdits.setState(next.slice(-MAX_UNDOS), true);
+  decks.save(id, after);
+  useTab.setState({ id });
+}
+
+export function editSlide(name: string, index: number, changes: Partial<Slide>, joins = false): void {
+  const slides = getOpenDeck().slides.map((slide, at) => (at === index ? { ...slide, ...changes } : slide));
+  editDeck(name, { slides }, joins);
+}
+
+export function moveSlide(from: number, to: number): void {
+  const { slides } = getOpenDeck();
+  const slide = slides[from];
+  if (slide === undefined || from === to || slides[to] === undefined) return;
+  editDeck(`moving slide ${from + 1}`, { slides: slides.toSpliced(from, 1).toSpliced(to, 0, slide) });
+  useTab.setState({ index: to });
+}
+
+/** After another tab has changed the deck, Undo would destroy that tab's work. */
+function listUndoable(edits: readonly Edit[], deck: Deck): readonly Edit[] {
+  const after = edits.at(-1)?.after;
+  return after === deck || (after && printDeck(after) === printDeck(deck)) ? edits : [];
+}
+
+/** The name of the edit that Undo takes back; undefined for none. */
+export function useLastEdit(): string | undefined {
+  return listUndoable(useEdits(), useOpenDeck()).at(-1)?.name;
+}
+
+export function undoEdit(): void {
+  const { id } = useTab.getState();
+  const edits = listUndoable(useEdits.getState(), getOpenDeck());
+  const last = edits.at(-1);
+  if (id === null || last === undefined) return;
+  useEdits.setState(edits.slice(0, -1), true);
+  decks.save(id, last.before);
+  useTab.setState({ index: last.index });
+}

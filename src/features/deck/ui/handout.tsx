@@ -1,0 +1,118 @@
+/** A deck on paper: each slide with its caption and its picture. */
+import { type ReactNode, useState } from 'react';
+import { PRINT_COLOURS } from '../../../app/parts/export/print-palette.ts';
+import type { CaptionWords } from '../../../app/picture/caption/words.ts';
+import { BoardPicture, Picture } from '../../../app/picture/picture.tsx';
+import { SANDBOX } from '../../../app/routes/screens.ts';
+import type { PageServices } from '../../../app/store/hooks/use-store.ts';
+import type { UiState } from '../../../app/store/state/state.ts';
+import { createPrint } from '../../../app/studio/print.ts';
+import { openStudio, type Studio } from '../../../app/studio/studio.tsx';
+import { DiagramFigure } from '../../../app/timeline/lazy-figure.ts';
+import { Button } from '../../../app/widgets/button.tsx';
+import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
+import { useTitle } from '../../../app/widgets/use-title.ts';
+import { usePlay } from '../../course/frame/ui/use-play.ts';
+import type { Deck, Slide } from '../model/deck.ts';
+import { openSlide } from './actions.ts';
+import { readCaption } from './moment.ts';
+import '../../course/handout/ui/handout.css';
+import './deck.css';
+
+/** In px. handout.css reduces it to the width of the paper. */
+const FIGURE = { width: 720, height: 380 };
+
+interface PrintedSlide extends CaptionWords {
+  readonly slide: Slide;
+  /** Absent if the slide is broken. */
+  readonly figure?: HTMLElement;
+  readonly protocol?: string | undefined;
+}
+
+export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
+  const [hasNotes, setHasNotes] = useState(false);
+  const [drawn, setDrawn] = useState(0);
+  const { state: slides, problem } = usePlay<readonly PrintedSlide[]>(
+    JSON.stringify(deck),
+    (page, _from, left) => printSlides(page, deck, left, setDrawn),
+    'deck',
+  );
+  useTitle(deck.title);
+  const progress = problem ?? `Drawing slide ${drawn + 1} of ${deck.slides.length} …`;
+  return (
+    <main className="handout" data-busy={slides === null}>
+      <div className="handout-tools index-head">
+        <a className="button" href={SANDBOX}>
+          Back to the sandbox
+        </a>
+        <p role="status">{slides === null && progress}</p>
+        <Checkbox label="Add my notes" checked={hasNotes} onChange={setHasNotes} />
+        <Button look="primary" disabled={slides === null} onClick={() => print()}>
+          Print
+        </Button>
+      </div>
+      <article className="handout-sheet surface" style={PRINT_COLOURS}>
+        <h1>{deck.title}</h1>
+        {slides?.map(({ slide, protocol, headline, rest, figure }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: slides have no id, and two may be equal.
+          <section key={index} className="handout-step handout-row">
+            <div className="handout-text">
+              <h2>
+                {index + 1}. {protocol}
+              </h2>
+              <p>
+                <strong>{headline}</strong> {rest}
+              </p>
+              {slide.hide && <h3>What happens next?</h3>}
+              {hasNotes && slide.note && <p className="deck-printed-note">{slide.note}</p>}
+            </div>
+            {figure && (
+              <div
+                className="handout-figure"
+                role="img"
+                aria-label={`The run at slide ${index + 1}`}
+                ref={(box) => box?.replaceChildren(figure)}
+              />
+            )}
+          </section>
+        ))}
+      </article>
+    </main>
+  );
+}
+
+async function printSlides(
+  page: PageServices,
+  { slides }: Deck,
+  left: AbortSignal,
+  onProgress: (drawn: number) => void,
+): Promise<readonly PrintedSlide[]> {
+  const studio = openStudio(page, FIGURE);
+  const printed: PrintedSlide[] = [];
+  try {
+    for (const slide of slides) {
+      if (left.aborted) break;
+      onProgress(printed.length);
+      printed.push(await printSlide(page, studio, slide));
+    }
+    return printed;
+  } finally {
+    studio.close();
+    // Lessons share this store, and must not inherit the view of a slide.
+    page.store.setState({ side: null, swapped: false, enlarged: null, cover: null, notices: {} });
+  }
+}
+
+async function printSlide(page: PageServices, studio: Studio, slide: Slide): Promise<PrintedSlide> {
+  const problem = await openSlide(page, slide);
+  if (problem !== null) return { slide, headline: 'This slide is broken.', rest: problem };
+  const state = { ...page.store.getState(), offersChoices: true };
+  const { selection, reasonChoice, offersChoices, info } = state;
+  await studio.show(pictureFor(state), { selection, reasonChoice, offersChoices, hidesFuture: !!slide.hide });
+  return { slide, protocol: info?.protocol.title, ...readCaption(state), figure: createPrint(studio) };
+}
+
+function pictureFor({ swapped, enlarged }: UiState): ReactNode {
+  if (swapped) return <DiagramFigure />;
+  return enlarged === 'board' ? <BoardPicture /> : <Picture board={enlarged !== 'stage'} />;
+}

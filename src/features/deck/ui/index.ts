@@ -1,0 +1,12 @@
+/** What this feature adds to the page. The first visit loads this file, so the rest comes with `import()`. */
+import type { FeatureUi } from '../../../app/routes/features.ts';
+
+export const ui: FeatureUi = {
+  screens: {
+    deck: {
+      under: 'teach',
+      help: 'teach/lectures',
+      load: async () => (await import('./deck-screen.tsx')).DeckScreen,
+    },
+  },
+};

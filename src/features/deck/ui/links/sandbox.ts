@@ -1,0 +1,30 @@
+/** The deck below the sandbox. Its code loads only if there is something to show. */
+import { createElement, type ReactNode } from 'react';
+import type { SandboxLinks } from '../../../../app/routes/links.ts';
+import { useUi } from '../../../../app/store/hooks/use-store.ts';
+import type { UiState } from '../../../../app/store/state/state.ts';
+import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
+import { reportLoadFailure } from '../../../../app/widgets/load-failure.ts';
+import { useTab } from '../tab.ts';
+
+const DeckFooter = lazyPart(() => import('../footer.tsx'), 'DeckFooter');
+const loadActions = () => import('../actions.ts');
+
+function selectHasPins({ info }: UiState): boolean {
+  if (info === null) return false;
+  return info.notes.length > 0 || (info.savedBranches ?? []).some(({ run = {} }) => 'notes' in run);
+}
+
+function Footer(): ReactNode {
+  const isInUse = useTab(({ id, isPresenting }) => id !== null || isPresenting);
+  const hasPins = useUi(selectHasPins);
+  return (isInUse || hasPins) && createElement(DeckFooter);
+}
+
+export const links: SandboxLinks = {
+  Footer,
+  keys: {
+    m: (page) => void loadActions().then(({ addMoment }) => addMoment(page), reportLoadFailure),
+    l: (page) => void loadActions().then(({ togglePresenting }) => togglePresenting(page), reportLoadFailure),
+  },
+};

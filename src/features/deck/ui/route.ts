@@ -1,0 +1,10 @@
+/** The address of a deck: one of this browser, or one that the link holds. Alone, it begins a new deck. */
+import * as v from 'valibot';
+import { defineRoute } from '../../../app/routes/route.ts';
+
+const text = v.optional(v.string());
+
+export const deckRoute = defineRoute(
+  '/deck',
+  v.strictObject({ draft: text, file: text, handout: text }, 'nothing after "deck"'),
+);

@@ -1,0 +1,71 @@
+/** Hands a deck on as a link or as a file. */
+import { type ReactNode, useMemo, useState } from 'react';
+import { Button } from '../../../app/widgets/button.tsx';
+import { copyText } from '../../../app/widgets/copy.ts';
+import { download, fileName } from '../../../app/widgets/download.ts';
+import { DropDown } from '../../../app/widgets/drop-down.tsx';
+import { LINK_LIMITS } from '../../../core/scenario/links/limits.ts';
+import { groupDigits } from '../../../core/text/names.ts';
+import { DECK_LIMITS, type Deck, toDeckFile, withoutNotes } from '../model/deck.ts';
+import { editDeck } from './decks.ts';
+import { deckHash } from './link.ts';
+
+export function ShareDeck({ deck }: { readonly deck: Deck }): ReactNode {
+  const label = 'Share the deck';
+  return (
+    <DropDown button={{ label, face: label }} look="quiet" label={label} className="deck-share stack">
+      <label className="stack">
+        Title
+        <input
+          className="input"
+          maxLength={DECK_LIMITS.titleCharacters}
+          value={deck.title}
+          onChange={({ target }) => editDeck('the title', { title: target.value }, true)}
+        />
+      </label>
+      <SharedCopy deck={withoutNotes(deck)} reader="students" />
+      <SharedCopy deck={deck} reader="lecturer" />
+    </DropDown>
+  );
+}
+
+const COPIES = {
+  students: { heading: 'For your students, without your notes', owner: 'the students’' },
+  lecturer: { heading: 'For yourself, with your notes', owner: 'the lecturer’s' },
+} as const;
+
+interface SharedCopyProps {
+  readonly deck: Deck;
+  readonly reader: keyof typeof COPIES;
+}
+
+function SharedCopy({ deck, reader }: SharedCopyProps): ReactNode {
+  const [said, say] = useState('');
+  const { heading, owner } = COPIES[reader];
+  const hash = useMemo(() => deckHash(deck), [deck]);
+  const link = hash && new URL(hash, location.href).href;
+  const copy = async (text: string): Promise<void> =>
+    say((await copyText(text)) ? 'Copied.' : 'The browser did not allow copying, so save the file instead.');
+  const save = (): void => {
+    const name = fileName(deck.title, reader === 'students' ? reader : '') || 'lecture';
+    download(`${name}.deck.json`, `${JSON.stringify(toDeckFile(deck), null, 2)}\n`, 'application/json');
+  };
+  return (
+    <section className="stack">
+      <h2 className="pop-title">{heading}</h2>
+      <div className="actions">
+        {link !== null && <Button onClick={() => void copy(link)}>Copy {owner} link</Button>}
+        <Button onClick={save}>Save {owner} file</Button>
+      </div>
+      <p className="hint" role="status">
+        {said} {warnOfLength(link)}
+      </p>
+    </section>
+  );
+}
+
+function warnOfLength(link: string | null): string {
+  if (link === null) return 'This deck is too long for a link, so share it as a file.';
+  if (link.length <= LINK_LIMITS.comfortable) return '';
+  return `The link has ${groupDigits(link.length)} characters. It may get cut off, so the file is safer.`;
+}
