@@ -20,6 +20,10 @@ export interface Outcome {
   readonly leaders: readonly Leader[];
   /** How often a leader was replaced. */
   readonly leaderChanges: number;
+  /** True if one election follows another, although nothing new happens. */
+  readonly isLeaderUnstable: boolean;
+  /** A leader that cannot commit the entries of earlier views, because it has none of its own yet. */
+  readonly leaderWithoutEntry: ReplicaId | null;
   /** The main one comes first, and all harm comes before all invariants. */
   readonly violations: readonly Violation[];
   /** The liars against which honest replicas hold proof, ascending. */

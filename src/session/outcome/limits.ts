@@ -7,6 +7,8 @@ export const outcomeLimits = {
   timeoutsToStall: 8,
   /** Any other wait is followed for this many. */
   timeoutsToGiveUp: 32,
+  /** After this many elections without a new fault or answer, no leader is called the last. */
+  electionsWithoutCause: 4,
   /** The most faults that are left out one at a time. */
   singleFaults: 6,
   /** A delay is tried again with this many request timeouts, to see whether its length matters. */

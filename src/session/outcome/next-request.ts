@@ -1,11 +1,12 @@
 /** Judges whether the replicas could serve a further request, with the faults that they have now. */
 import type { Assembly } from '../../assembly/assemble.ts';
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { coversLink } from '../../core/kernel/commands/standing-rules.ts';
+import type { Endpoint, ReplicaId } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import { weightOf } from '../../core/kernel/members.ts';
 import { summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import { hasChangedRules } from '../../core/run/changed-thresholds.ts';
-import { connectedGroups, everyone, isJoined } from '../../core/sim/world/connected.ts';
+import { everyone, isJoined, linkedGroups } from '../../core/sim/world/connected.ts';
 import { membersNow } from '../../core/sim/world/membership.ts';
 import type { NextRequest } from '../frames/outcome.ts';
 import { findQuorum, needsQuorum } from '../verdicts/obstacle.ts';
@@ -20,13 +21,26 @@ export function judgeNextRequest(assembly: Assembly): NextRequest {
   if (broken.some(({ kind }) => kind === 'count')) return { kind: 'unsure' };
   if (!needsQuorum(world)) return { kind: 'ready' };
 
-  const [best = []] = connectedGroups(world, everyone(world));
+  const areLinked = (a: Endpoint, b: ReplicaId): boolean =>
+    isJoined(world, a, b) && !isBlocked(assembly, a, b) && !isBlocked(assembly, b, a);
+  const ready = everyone(world).filter((id) => world.isCorrect(id) && world.isUp(id));
+  const groups = linkedGroups(ready, areLinked);
+  const [best = []] = groups.sort((a, b) => weightOf(members, b) - weightOf(members, a));
   if (weightOf(members, best) < members.quorum) return { kind: 'unsure' };
   const leader = findTrustedLeader(assembly, best);
   if (leader === undefined) return { kind: 'ready' };
-  const followers = best.filter((id) => id === leader || isJoined(world, id, leader));
+  const followers = best.filter((id) => id === leader || areLinked(id, leader));
   const canLead = world.isUp(leader) && weightOf(members, followers) >= members.quorum;
   return canLead ? { kind: 'ready' } : { kind: 'needs-leader', leader };
+}
+
+/** Verdicts know a standing rule only by the messages that it has caught, but the next ones count here. */
+function isBlocked({ engine, plan }: Assembly, from: Endpoint, to: Endpoint): boolean {
+  const { rules, monitor } = engine.state;
+  return rules.some(({ pattern, by }) => {
+    const isHarmful = by === undefined || monitor.world.isTooSlow(by + plan.network.delay.max);
+    return isHarmful && pattern.view === undefined && coversLink(pattern, from, to);
+  });
 }
 
 /** With a changed rule, a decision may need fewer votes. */

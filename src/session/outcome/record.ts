@@ -13,6 +13,7 @@ import type { Ending, Outcome, ReplicaOutcome, Violation } from '../frames/outco
 import { taskOf } from '../frames/task.ts';
 import { alarmHeadline } from '../history/text/alarms.ts';
 import { findQuorum } from '../verdicts/obstacle.ts';
+import { outcomeLimits } from './limits.ts';
 import { judgeNextRequest } from './next-request.ts';
 import { readRequests } from './requests.ts';
 
@@ -49,6 +50,8 @@ export function readRecord(assembly: Assembly, ending: Ending = judgeRest(assemb
     }),
     leaders: leadership.leaders,
     leaderChanges: leadership.changes,
+    isLeaderUnstable: isLeaderUnstable(assembly),
+    leaderWithoutEntry: findLeaderWithoutEntry(assembly),
     violations,
     convicted: [...new Set(monitor.accusations().map(({ replica }) => replica))].sort((a, b) => a - b),
     next: judgeNextRequest(assembly),
@@ -98,6 +101,22 @@ function listUndecided({ engine, manifest }: Assembly): readonly ReplicaId[] {
   return [...replicas.keys()].filter(
     (id) => world.isUp(id) && !world.hasLied(id) && id !== task.sender && !counts.firstDecisionOf(id),
   );
+}
+
+function isLeaderUnstable({ engine, plan }: Assembly): boolean {
+  const { leadership, counts, nextCommand } = engine.state;
+  const since = Math.max(plan.commands[nextCommand - 1]?.at ?? 0, counts.acceptedRequests.at(-1)?.at ?? 0);
+  return leadership.leaders.filter(({ at }) => at > since).length >= outcomeLimits.electionsWithoutCause;
+}
+
+function findLeaderWithoutEntry({ engine, manifest, host, plan }: Assembly): ReplicaId | null {
+  const self = engine.state.leadership.leaders.at(-1)?.replica;
+  const state = self === undefined ? null : host.memory(self);
+  if (self === undefined || state === null) return null;
+  const { replicas, faults, options } = plan;
+  const waiting = manifest.waitingFor?.(state.protocol, { replicas, faults, options, self });
+  const holdsUpOldEntry = waiting?.before?.[manifest.viewWord ?? 'view'] !== undefined;
+  return holdsUpOldEntry && 'from' in waiting && waiting.from.length === 0 ? self : null;
 }
 
 function readDecision({ engine, manifest }: Assembly, replica: ReplicaId): ReplicaOutcome['decision'] {

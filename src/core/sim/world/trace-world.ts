@@ -142,6 +142,8 @@ export interface TraceWorld extends World {
   lastOverflowAt(): TimeUs;
   /** Like `isGoodLink`, but without regard to standing rules. */
   isLossless: World['isGoodLink'];
+  /** True if the protocol's timeouts leave no time for messages that take this long. */
+  isTooSlow(delay: TimeUs): boolean;
   /** True if a message can pass from → to, even if the link loses some. */
   isOpenLink(from: Endpoint, to: Endpoint): boolean;
   /** True if no message can pass from → to, and relays that are down are not enough to explain that. */

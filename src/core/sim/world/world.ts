@@ -119,6 +119,7 @@ function createWorldView(config: WorldConfig, state: WorldState, judgeRoutes?: J
     isStateCorrect: (replica) => isStateCorrect(standingOf(replica)),
     isGoodLink: (from, to) => world.isLossless(from, to) && !losesOnLink(state.links.hits, from, to),
     ...(routes?.paths ?? directPaths(state)),
+    isTooSlow: (delay) => config.isTooSlow?.(delay) ?? false,
     application: config.application,
     answerTo: (read, snapshot) => answerRead(config.application, read, snapshot),
     lastOperation: (client) => lookUp(state.lastRequests, clientNumber(client))?.operation ?? '',

@@ -99,6 +99,7 @@ function listFacts(aspect: Aspect, own: Outcome, other: Outcome): readonly (stri
       if (own.did === null) return pairRequests(own, other).map(([{ wait }]) => inWholeMs(wait ?? 0));
       return listDecided(own).length > 0 && listDecided(other).length > 0 ? [inWholeMs(answerTime(own))] : [];
     case 'leader': {
+      if (own.isLeaderUnstable) return ['unstable'];
       const { replica = '', view = '' } = own.leaders.at(-1) ?? {};
       return own.leaderChanges === 0 ? [] : [own.leaderChanges, replica, view];
     }

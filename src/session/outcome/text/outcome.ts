@@ -69,9 +69,7 @@ export function describeAspect(aspect: Aspect, own: Outcome, other: Outcome | nu
     case 'leader':
       return describeLeader(own);
     case 'convicted':
-      return own.convicted.length === 0
-        ? 'nobody is convicted'
-        : about(own.convicted, 'is convicted of lying', 'are convicted of lying');
+      return describeConviction(own);
     case 'repaired':
       return describeRepair(own);
     case 'order':
@@ -236,7 +234,9 @@ function describeLag(own: Outcome, other: Outcome | null): string {
   if (own.did !== null) return about(ours, `never ${verb}s`, `never ${verb}`);
   const running = own.replicas.filter(({ isHonest, status }) => isHonest && status !== 'crashed');
   if (running.some(({ isBehind }) => !isBehind)) return about(ours, 'stays behind', 'stay behind');
-  return `no running honest replica has executed ${own.requests.length === 1 ? 'the' : 'every'} payment`;
+  const lag = `no running honest replica has executed ${own.requests.length === 1 ? 'the' : 'every'} payment`;
+  if (own.leaderWithoutEntry === null) return lag;
+  return `${lag}, because the new leader R${own.leaderWithoutEntry} has no entry of its own ${own.viewWord} yet`;
 }
 
 /** A replica may escape a harm only because it is down or lies, and so is not judged. */
@@ -248,7 +248,8 @@ function describeSpared(own: Outcome, ids: readonly ReplicaId[], one: string, ma
   return down.length > 0 ? about(down, 'is down', 'are down') : about(liars, 'lies', 'lie');
 }
 
-function describeLeader({ leaders, leaderChanges, replicas, viewWord }: Outcome): string {
+function describeLeader({ leaders, leaderChanges, isLeaderUnstable, replicas, viewWord }: Outcome): string {
+  if (isLeaderUnstable) return 'the leader is deposed again and again';
   const leader = leaders.at(-1);
   if (leaderChanges === 0 || leader === undefined) return 'the leader is not replaced';
   const place = `${viewWord} ${leader.view}${leader.slot === 0 ? '' : ` of slot ${leader.slot}`}`;
@@ -266,6 +267,13 @@ function describeElection({ leaders, viewWord }: Outcome, other: Outcome | null)
   if (ours === undefined || theirs === undefined) return 'nobody is elected';
   if (ours.replica !== theirs.replica) return `R${ours.replica} is elected instead of R${theirs.replica}`;
   return `R${ours.replica} leads ${viewWord} ${ours.view} instead of ${viewWord} ${theirs.view}`;
+}
+
+function describeConviction({ convicted, replicas, at }: Outcome): string {
+  if (convicted.length > 0) return about(convicted, 'is convicted of lying', 'are convicted of lying');
+  // A liar that still runs may give itself away later.
+  const hasLiar = replicas.some(({ isHonest, status }) => !isHonest && status === 'up');
+  return hasLiar ? `nobody is convicted within ${formatTime(at)}` : 'nobody is convicted';
 }
 
 function describeRepair(outcome: Outcome): string {
