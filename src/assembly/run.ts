@@ -31,6 +31,8 @@ export interface RunOptions {
   readonly onProgress?: (events: number, simulatedMs: number) => void;
   readonly maxEvents?: number;
   readonly onEvent?: (event: TraceEvent) => void;
+  /** Receives the run once it has ended. */
+  readonly onEnd?: (assembly: Assembly) => void;
   readonly hashesWholeLedger?: RunSource['hashesWholeLedger'];
   /** With false, the report's trace hash is empty. */
   readonly hashes?: boolean;
@@ -117,7 +119,9 @@ export async function beginRun(
         goes = shouldContinue();
         return goes;
       });
-      if (goes) tableMaker?.end();
+      if (!goes) return;
+      tableMaker?.end();
+      options.onEnd?.(assembly);
     },
     report() {
       const { operators } = scenario.protocol;

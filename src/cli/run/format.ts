@@ -15,7 +15,7 @@ import { endpointNames, groupDigits } from '../../core/text/names.ts';
 import { describeThreshold } from '../../core/text/thresholds.ts';
 import { formatColumns } from '../columns.ts';
 import type { Report } from './public-types.ts';
-import { describeResult } from './result.ts';
+import { describeResult, type RunRecords } from './result.ts';
 
 /** One JSON object on one line. */
 export function reportAsJson(report: RunReport, wallMs: number): string {
@@ -51,13 +51,13 @@ export function publicReport(report: RunReport, wallMs: number): Report {
 const maxCommits = 24;
 
 /** Tables for a terminal. */
-export function reportAsText(report: RunReport, wallMs: number): string {
+export function reportAsText(report: RunReport, wallMs: number, records?: RunRecords): string {
   const { scenario, protocol, n, f, seed, events, endedBecause, simulatedMs } = report;
   const values = known.protocols[protocol]?.spec?.values;
   // Miners count by their work.
   const faults = report.tolerance?.work === undefined ? `f = ${f}, ` : '';
   return [
-    describeResult(report),
+    ...describeResult(report, records),
     '',
     `${scenario}: ${protocol}, n = ${n}, ${faults}seed ${seed}`,
     ...(report.bugs.length > 0 ? [`planted bugs: ${report.bugs.join(', ')}`] : []),

@@ -1,5 +1,6 @@
 /** `run FILE`: runs a scenario, prints its report, and compares it with the expectations. */
 
+import type { Assembly } from '../../assembly/assemble.ts';
 import { clusterWith, findShortfall } from '../../core/kernel/cluster.ts';
 import { membersWith } from '../../core/kernel/members.ts';
 import type { Declaration } from '../../core/kernel/operation.ts';
@@ -34,6 +35,7 @@ import type { Command } from '../command.ts';
 import { load, type Runnable } from '../load.ts';
 import { mistakeLines, reportAsJson, reportAsText, warningLines } from './format.ts';
 import { withBugs } from './planted.ts';
+import { readRecords } from './result.ts';
 import { saveRun } from './save.ts';
 import { formats, type TraceFile, traceFile } from './traces/formats.ts';
 
@@ -240,7 +242,11 @@ async function execute(
   const started = cli.now();
   const progress = createProgress(cli);
   table?.lines.write(csvLine(tables[table.name]));
+  let ended: Assembly | undefined;
   const running = cli.runScenario(scenario, rows, {
+    onEnd: (assembly) => {
+      ended = assembly;
+    },
     hashesWholeLedger,
     rowsNotice,
     onProgress: (events, simulatedMs) =>
@@ -254,7 +260,8 @@ async function execute(
   const closed: (Checked<null> | undefined)[] = [];
   const report = await running.finally(() => closed.push(trace?.close(), table?.lines.close()));
   const wallMs = Math.round(cli.now() - started);
-  if (print !== null) cli.out(print(report, wallMs));
+  const records = ended && print === reportAsText ? await readRecords(ended, scenario.commands) : undefined;
+  if (print !== null) cli.out(print(report, wallMs, records));
   else for (const line of warningLines(report)) cli.err(`${line}\n`);
   if (print !== reportAsText) for (const line of mistakeLines(report)) cli.err(`${line}\n`);
   if (report.endedBecause === 'limit')

@@ -54,7 +54,7 @@ export interface RunSource {
 }
 
 /** Makes the plan for any list of commands. Everything else is compiled and signed once. */
-export type Planner = (commands: readonly ScenarioCommand[]) => RunPlan;
+export type Planner = (commands: readonly ScenarioCommand[], openEnded?: boolean) => RunPlan;
 
 export function createPlanner(
   source: Omit<RunSource, 'commands'>,
@@ -88,7 +88,7 @@ export function createPlanner(
   const isLarge = hasLargeLedger(genesis, rows);
   const planted = fixed.applicationBugs.map(({ bug }) => bug);
   const hidden = hiddenCommands(scenario, seed);
-  return (written) => {
+  return (written, openEnded = source.openEnded) => {
     const commands = singleCommands([...hidden, ...written], protocol);
     const used = modulesFor(modules, [...rows, ...submittedRows(commands)], planted);
     return {
@@ -100,7 +100,7 @@ export function createPlanner(
       ...fixed,
       ...(isLarge && { largeLedger: hashesWholeLedger ? 'bytes' : 'root' }),
       genesis: { ...genesis, modules: used.map(({ id }) => id) },
-      until: stopCondition(source, hasColluders(commands, members, manifest)),
+      until: stopCondition(source, openEnded, hasColluders(commands, members, manifest)),
       commands: compileCommands(commands, signer.copy()),
     };
   };
@@ -224,7 +224,8 @@ function toDelayRange({ min, max }: DelayMs) {
  * agreement does, so agreement is the awaited one.
  */
 function stopCondition(
-  { scenario, rows, openEnded, awaitsHarm, maxEvents = limits.events }: Omit<RunSource, 'commands'>,
+  { scenario, rows, awaitsHarm, maxEvents = limits.events }: Omit<RunSource, 'commands'>,
+  openEnded: boolean,
   collude: boolean,
 ): Until {
   const { quiet, commits = null, violated } = scenario.until;
