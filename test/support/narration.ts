@@ -137,11 +137,7 @@ export function findInventions(run: PageRun, captions: readonly Told[]): string[
         who.length <= 4 &&
         who.some((id) => typeof id === 'number' && !namedIn(told.text, run).includes(id)),
     );
-    const blanks = /\{(?!R\d)|undefined|NaN|Rnull/.test(told.text) ? ['blank'] : [];
-    return [...untrue, ...unnamed]
-      .map(({ kind }) => kind)
-      .concat(blanks)
-      .map((kind) => `${kind}: ${told.text}`);
+    return [...untrue, ...unnamed].map(({ kind }) => `${kind}: ${told.text}`);
   });
 }
 

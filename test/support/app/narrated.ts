@@ -4,6 +4,7 @@ import { captionWords, markedWords } from '../../../src/app/picture/caption/word
 import { collectCalls, createSession, firstServices } from '../../../src/engine/first-calls.ts';
 import { sessionServices } from '../../../src/engine/session-calls.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
+import { requireFilled } from '../blanks.ts';
 import type { Told } from '../narration.ts';
 import { good } from '../pages.ts';
 
@@ -42,7 +43,7 @@ export async function narrated(
     captions.push({
       from,
       to: frame.cursor,
-      text,
+      text: requireFilled(text),
       marked: Object.values(markedWords(said, frame, info)),
       frame,
       facts: said.kind === 'narrated' ? frame.narration.facts : [],

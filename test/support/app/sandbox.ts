@@ -12,6 +12,7 @@ import * as registry from '../../../src/protocols/registry.ts';
 import type { Intervention } from '../../../src/session/branches/intervention.ts';
 import { limits, type RetentionLimits } from '../../../src/session/limits.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
+import { requireFilled } from '../blanks.ts';
 import { good } from '../pages.ts';
 
 /** The scenario that the address of each protocol opens. */
@@ -77,12 +78,8 @@ export async function sandbox(id: string, cursor?: number, keeping?: RetentionLi
     },
     caption() {
       const said = captionForFrame(now.frame, now.info, now.stopped);
-      return {
-        said,
-        words: Object.values(captionWords(said, now.frame, now.info))
-          .join(' ')
-          .trim(),
-      };
+      const { headline, rest } = captionWords(said, now.frame, now.info);
+      return { said, words: requireFilled(`${headline} ${rest}`.trim()) };
     },
   };
 }
