@@ -236,7 +236,8 @@ function describeLag(own: Outcome, other: Outcome | null): string {
   if (running.some(({ isBehind }) => !isBehind)) return about(ours, 'stays behind', 'stay behind');
   const lag = `no running honest replica has executed ${own.requests.length === 1 ? 'the' : 'every'} payment`;
   if (own.leaderWithoutEntry === null) return lag;
-  return `${lag}, because the new leader R${own.leaderWithoutEntry} has no entry of its own ${own.viewWord} yet`;
+  const reason = `the new leader R${own.leaderWithoutEntry} has no entry of its own ${own.viewWord} yet`;
+  return `${lag}, because ${reason}`;
 }
 
 /** A replica may escape a harm only because it is down or lies, and so is not judged. */
