@@ -4,9 +4,11 @@
  */
 
 import { escapeXml } from '../../core/text/markup.ts';
-import { joinWithAnd } from '../../core/text/names.ts';
-import { actionKind } from '../../session/frames/action-kind.ts';
+import type { OutcomeReport } from '../../session/frames/outcome-report.ts';
+import { withoutMarks } from '../../session/narration/text/values.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
+import { listConsequences } from '../../session/outcome/model/aspects.ts';
+import { describeAspect, describeResult } from '../../session/outcome/text/outcome.ts';
 import type { Drawing } from '../parts/export/figure.ts';
 import { PRINT } from '../parts/export/print-palette.ts';
 import { svgNumber } from '../parts/export/svg-matrix.ts';
@@ -26,16 +28,22 @@ export interface FigureCaption {
   readonly description: string;
 }
 
-/** A title such as "Nothing goes wrong" may be untrue once the user has acted, so the acts replace it. */
-export function figureTitle({ scenario, protocol, branches }: RunInfo): string {
-  // The acts of a branch are the commands of a session file.
-  const acts = (branches.find(({ current }) => current)?.acts ?? []) as readonly { readonly do: string }[];
-  const kinds = [...new Set(acts.flatMap((act) => actionKind(act) ?? []))];
-  if (kinds.length === 0) return scenario.title;
-  return kinds.length > MAX_ACTS ? `A run of ${protocol.title}` : `${protocol.title}: ${joinWithAnd(kinds)}`;
+/**
+ * A title such as "Nothing goes wrong" may be untrue once the user has acted, so the outcome replaces it.
+ * @param findOutcome gives null if the page may not know how the run ends
+ */
+export async function figureTitle(
+  { scenario, protocol, interventions }: RunInfo,
+  findOutcome: () => Promise<OutcomeReport | null>,
+): Promise<string> {
+  if (interventions.length === 0) return scenario.title;
+  const outcome = (await findOutcome())?.outcome;
+  if (outcome === undefined || outcome.ending === 'limit') return `A run of ${protocol.title}`;
+  const [main] = listConsequences(outcome).filter((aspect) => aspect !== 'next');
+  const clause = main === undefined ? describeResult(outcome, null) : describeAspect(main, outcome);
+  return `${protocol.title}: ${withoutMarks(clause)}`;
 }
 
-const MAX_ACTS = 4;
 const MARGIN = 16;
 const MIN_WIDTH = 420;
 const GAP = 8;

@@ -16,6 +16,7 @@ import { timeMap } from '../../../src/app/timeline/scene/time-map.ts';
 import { fitView } from '../../../src/app/timeline/scene/view.ts';
 import { axisUnit, emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { describeAspect } from '../../../src/session/outcome/text/outcome.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
 /** @param steps commands, and numbers of deliveries */
@@ -28,7 +29,7 @@ async function play(id, steps) {
   }
   const data = emptyData('');
   await extendDiagramData(data, engine, at.info);
-  return { ...at, data };
+  return { ...at, data, engine };
 }
 
 function sceneOf({ info, frame, data }, filter = NO_FILTER) {
@@ -125,12 +126,20 @@ describe('an improvised view change', async () => {
 
   it.each(['sheet', 'column'])('names every phase in a %s', (layout) => expectLegible(scene, layout));
 
-  it('has arrowheads, a key, a title of its own and the shape of a slide', () => {
+  it('has arrowheads, a key and the shape of a slide', () => {
     const { width, height, markup, texts } = print(scene, 'sheet');
     expect(markup).toMatch(/d="(M[\d.,]+L[\d.,]+L[\d.,]+Z){20,}" fill="#/);
     expect(texts).toEqual(expect.arrayContaining(['A', 'lost', 'crash', 'partition']));
-    expect(figureTitle(run.info)).toMatch(/partition.*crash/);
     expect(width / height).toBeCloseTo(2, 0);
+  });
+
+  it('takes its title from the outcome', async () => {
+    const { outcome } = await run.engine.outcome();
+    expect(await figureTitle(run.info, () => run.engine.outcome())).toContain(
+      describeAspect('leader', outcome),
+    );
+    const plain = await play('first-light', []);
+    expect(await figureTitle(plain.info, () => plain.engine.outcome())).toBe(plain.info.scenario.title);
   });
 
   it('calls lanes and leaders by their display names', () => {
@@ -146,6 +155,22 @@ const catalogue = await createEngine().catalogue();
 it.each([...new Set(catalogue.map(({ protocol }) => protocol))])('a crash in %s is legible', async (id) => {
   const scenario = catalogue.find(({ protocol }) => protocol === id).id;
   expectLegible(sceneOf(await play(scenario, [1, { do: 'crash', replica: 0 }, 10])), 'sheet');
+});
+
+it('a figure ends with its story, and not in an empty wait', async () => {
+  const run = await play('first-light', [5]);
+  const later = await run.engine.move(run.frame.cursor, { kind: 'time', target: 2_000_000 });
+  await extendDiagramData(run.data, run.engine, later.info);
+  const scene = sceneOf({ ...run, ...later });
+  expect(computeContent(scene).phases.at(-1).messages).toBe(0);
+  const { phases } = computeContent(fitScene(createInk(new SvgPen('t'), false), scene, 'sheet'));
+  expect(phases.at(-1).name).toBe('reply');
+});
+
+it('two clients of one account have different lanes', () => {
+  const clients = ['c0', 'c1'].map((id) => ({ id, onlyAccount: 1 }));
+  const { all } = nameLanes(createLanes(2, 1), { names: { accounts: { 1: 'Ann' } }, clients });
+  expect(all.map(({ label }) => label)).toEqual(['Ann (c0)', 'Ann (c1)', 'R0']);
 });
 
 it('a column shows all that has happened, wherever the playhead is', async () => {

@@ -1,12 +1,13 @@
 /**
- * Lays out the visible stretch of the diagram for a file, with its key and without the playhead. The layout
- * suits a slide or one column of a paper, whatever the size of the window.
+ * Lays out the visible stretch of the diagram for a file, up to the end of its story. It has a key and no
+ * playhead. The layout suits a slide or one column of a paper, whatever the size of the window.
  */
-import { greatest } from 'd3';
+import { greatest, max } from 'd3';
 import { applyNames } from '../../../core/text/display-names.ts';
 import type { PrintLayout, PrintScene } from '../../widgets/canvas/printable.ts';
 import type { Pen } from '../../widgets/canvas/sprites.ts';
 import { figureGeometry, fitNames, printGeometry } from '../scene/lanes.ts';
+import type { AxisMoment } from '../scene/mark-store.ts';
 import { lastKnownCursor, type Scene } from '../scene/scene.ts';
 import { viewFrom } from '../scene/view.ts';
 import { chipWidth, drawChip } from './arrow-values.ts';
@@ -66,12 +67,17 @@ export function layOutForPrint(shown: Scene, layout: PrintLayout, ruler: Pen): P
   };
 }
 
-export function fitScene(ink: Ink, shown: Scene, layout: PrintLayout): Scene {
+export function fitScene(ink: Ink, whole: Scene, layout: PrintLayout): Scene {
   const { widths, pitch, lanes, margin } = LAYOUTS[layout];
+  const from = Math.max(0, whole.view.invertX(whole.geometry.head));
+  const storyEnd = findStoryEnd(whole, from);
+  const shown = {
+    ...whole,
+    axis: { ...whole.axis, folds: whole.axis.folds.filter(({ at }) => at < storyEnd) },
+  };
   const { phases } = computeContent(shown);
   const end = Math.max(shown.axis.length, ...phases.map((phase) => phase.to));
-  const from = Math.max(0, shown.view.invertX(shown.geometry.head));
-  const to = Math.min(end, shown.view.invertX(shown.geometry.along));
+  const to = Math.min(end, storyEnd, shown.view.invertX(shown.geometry.along));
   const count = shown.lanes.all.length;
   const units = Math.max(1, to - from);
   const simultaneous = phases.map(
@@ -88,8 +94,37 @@ export function fitScene(ink: Ink, shown: Scene, layout: PrintLayout): Scene {
     const view = viewFrom(from - margin / scale, scale, geometry);
     return { ...shown, geometry, view, focus: 0, playhead: Number.POSITIVE_INFINITY };
   });
-  const whole = phases.filter((phase) => phase.from >= from && phase.to <= to);
-  return greatest(scenes, (scene: Scene) => placeHeadings(ink, scene, whole).length) ?? shown;
+  const inside = phases.filter((phase) => phase.from >= from && phase.to <= to);
+  return greatest(scenes, (scene: Scene) => placeHeadings(ink, scene, inside).length) ?? shown;
+}
+
+/**
+ * The position of the first wait after which nothing happens that matters. Once all clients have their
+ * answers, late replies and repeated messages do not matter. Infinite if there is no such wait.
+ */
+function findStoryEnd(scene: Scene, from: number): number {
+  const { axis, marks, figure } = scene;
+  const isKnown = ({ cursor }: AxisMoment): boolean => cursor <= lastKnownCursor(scene);
+  const clients = marks.clients.filter(isKnown);
+  const answers = clients.filter(({ kind }) => kind === 'accepted').length;
+  const isOver = answers > 0 && 2 * answers >= clients.length;
+  const moments = [
+    ...clients,
+    ...marks.reached.filter(({ kind }) => kind === 'executed'),
+    ...marks.faults.filter(({ command }) => command?.do !== 'choose'),
+    ...[...marks.views.values()].flat(),
+  ];
+  const positions = [
+    from,
+    ...moments.filter(isKnown).map((moment) => axis.moment(moment)),
+    ...(isOver
+      ? []
+      : computeContent(scene).phases.flatMap(({ messages, to }) => (messages > 0 ? to - 1 : []))),
+    // A run that is stuck ends in the wait that says what is missing.
+    ...(isOver ? [] : (figure?.whole?.waits ?? []).map(({ at }) => axis.deadline(at) ?? 0)),
+  ];
+  const last = max(positions) ?? 0;
+  return axis.folds.find(({ at }) => at >= last && at > from)?.at ?? Number.POSITIVE_INFINITY;
 }
 
 /** A paper shows all that has happened, wherever the playhead is. */

@@ -53,7 +53,13 @@ export function nameLanes(lanes: Lanes, { names, clients }: Pick<Frame, 'names' 
     const isOwnLane = label === end || clients.length === 1;
     return (isOwnLane && clientName(client?.onlyAccount, names)) || label;
   };
-  return { ...lanes, all: lanes.all.map((lane) => ({ ...lane, label: nameOf(lane) })) };
+  const named = lanes.all.map((lane) => ({ ...lane, label: nameOf(lane) }));
+  // Two clients can act for one account, as in a double spend.
+  const isShared = (lane: Lane): boolean =>
+    named.some((other) => other !== lane && other.label === lane.label);
+  const tellApart = (lane: Lane): Lane =>
+    typeof lane.end === 'string' && isShared(lane) ? { ...lane, label: `${lane.label} (${lane.end})` } : lane;
+  return { ...lanes, all: named.map(tellApart) };
 }
 
 /** Between so many lanes, the arrows of a vote need thinner lines and more width. */
