@@ -58,6 +58,8 @@ export interface ChosenDetails {
   readonly kept: readonly string[];
   /** True if the file has no such line, so that they follow from its English words. */
   readonly isInferred: boolean;
+  /** The listed columns and types of messages that this run does not have. Absent if there are none. */
+  readonly unknown?: readonly string[];
 }
 
 export interface CaptionName {

@@ -1,6 +1,7 @@
 /**
  * Reads a lesson file into steps, and checks its form. What its lines say is checked when they are played.
  */
+import { closestName } from '../../../../core/scenario/closest-name.ts';
 import { readOptionalSteps, readStepIds } from '../../path/model/path.ts';
 import { type Details, readDetails } from '../../script/model/details.ts';
 import { limits } from '../../script/model/limits.ts';
@@ -89,6 +90,8 @@ const ASIDE = [...ONCE_IN_STEP, 'slot', 'beside', 'note', 'notes'];
 const DRAWN = ['focus', 'point', 'details'];
 const QUESTION = ['ask', 'task', 'tools', 'proof', '-', 'answer', 'right if', 'attack works if', 'explain'];
 
+const MAX_TYPOS = 2;
+
 export function readLesson(text: string): Lesson {
   const { head, sections } = readScript(text);
   checkKeys(head.lines, HEAD, 'above the first step');
@@ -108,6 +111,7 @@ export function checkLength(text: string, { line }: ScriptLine): string {
 }
 
 function parseStep(section: ScriptLine, id: number, isOptional: boolean): LessonStep {
+  checkSpelling(section.lines);
   for (const key of ONCE_IN_STEP) singleLine(section.lines, key);
   const notes = section.lines.filter(({ key }) => key === 'notes');
   const { length } = notes.map(({ text }) => text).join('');
@@ -122,6 +126,15 @@ function parseStep(section: ScriptLine, id: number, isOptional: boolean): Lesson
   const question = parseQuestion(main, beat);
   const after = parts.slice(before.length + 1).map((part) => parseBeat(part, section));
   return { id, isOptional, section, notes, before, ...beat, ...question, after };
+}
+
+/** It comes first, because a misspelt key would otherwise be reported as a missing line somewhere else. */
+function checkSpelling(lines: readonly ScriptLine[]): void {
+  const keys = ['say', ...RUN, ...ASIDE, ...DRAWN, ...QUESTION];
+  for (const { key, line } of lines) {
+    const meant = keys.includes(key) ? null : closestName(key, keys, MAX_TYPOS);
+    if (meant !== null) throw expectedError(`a key such as "${meant}:"`, key, line);
+  }
 }
 
 /** A beat ends with its `say:`, or with the last line of its question. The last beat takes the rest. */

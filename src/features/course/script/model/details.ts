@@ -35,7 +35,9 @@ export type Details = readonly string[];
 
 const ONLY_SLOT = /^only slot (\d{1,9})$/;
 const ONLY_COLUMN = /^only "([^"]+)"$/;
-const OPEN_FORMS = [/^[A-Z][A-Z\d_-]*$/, /^"[^"]+"$/, ONLY_SLOT, ONLY_COLUMN];
+const COLUMN = /^"([^"]+)"$/;
+const TYPE = /^[A-Z][A-Z\d_-]*$/;
+const OPEN_FORMS = [TYPE, COLUMN, ONLY_SLOT, ONLY_COLUMN];
 
 /** Undefined without a line. */
 export function readDetails(line: ScriptLine | undefined): Details | undefined {
@@ -50,6 +52,15 @@ export function readDetails(line: ScriptLine | undefined): Details | undefined {
 
 function isDetail(text: string): boolean {
   return NAMED_DETAILS.some((name) => name === text) || OPEN_FORMS.some((form) => form.test(text));
+}
+
+/** The details that name none of these columns and types of messages. A later slot may still come. */
+export function listUnknown(details: Details, columns: readonly string[], types: readonly string[]): Details {
+  return details.filter((detail) => {
+    const column = (COLUMN.exec(detail) ?? ONLY_COLUMN.exec(detail))?.[1];
+    if (column !== undefined) return !columns.includes(column) && !/^slot \d+$/.test(column);
+    return TYPE.test(detail) && !types.includes(detail);
+  });
 }
 
 export function columnDetail(name: string): string {

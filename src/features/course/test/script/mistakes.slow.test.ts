@@ -19,6 +19,8 @@ it.each([
   ['an unknown key', step('untill: R1 decides', 'say: A.'), 4, 'untill'],
   ['a key without a text', step('do:', 'say: A.'), 4, 'do:'],
   ['no caption', step('do: crash R1'), 2, 'say:'],
+  ['a misspelt caption', step('do: crash R1', 'until: R0 decides', 'sya: A.'), 6, '"say:"'],
+  ['a misspelt last caption', step('say: A.', 'do: crash R1', 'sya: B.'), 6, 'sya'],
   ['too many beats', step(...Array(21).fill('say: A.')), 24, '20 beats'],
   ['a false check in a later beat', step('say: A.', 'check: R1 leads', 'say: B.'), 5, 'R1 leads'],
   ['an unknown key in a later beat', step('say: A.', 'untill: R1 decides', 'say: B.'), 5, 'untill'],

@@ -14,6 +14,7 @@ export interface ReviewFinding {
     | 'par'
     | 'misconception'
     | 'limit'
+    | 'detail'
     | 'seed';
   readonly line: number;
   readonly text: string;

@@ -13,6 +13,7 @@ import { readLesson } from '../../../course/lessons/model/lesson.ts';
 import type { Shot } from '../../../course/lessons/model/played.ts';
 import { playLesson } from '../../../course/lessons/service/play.ts';
 import type { ItemKind } from '../../../course/path/model/custom-file.ts';
+import { readDetails } from '../../../course/script/model/details.ts';
 import { requireLine, type ScriptLine, singleLine } from '../../../course/script/model/lines.ts';
 import { Mistake } from '../../../course/script/model/mistake.ts';
 import { atLine } from '../../../course/script/service/at-line.ts';
@@ -28,19 +29,44 @@ export function reviewText(kind: ItemKind, text: string): Promise<Review> {
 }
 
 async function lessonReview(text: string): Promise<Review> {
-  const captions = readLesson(text).steps.flatMap((step) => [...step.before, step, ...step.after]);
+  const lesson = readLesson(text);
+  const captions = lesson.steps.flatMap((step) => [...step.before, step, ...step.after]);
   const shots: Shot[] = [];
+  const explained: Shot[] = [];
   let steps = 0;
   let answers = 0;
   for await (const step of playLesson(text, {})) {
     shots.push(...step.before, step.shot, ...step.after);
+    explained.push(...step.answers.map(({ shot }) => shot), ...(step.proof?.lines ?? []));
     steps += 1;
     answers += step.answers.length;
   }
   const pictures = captions.flatMap(({ say }, index) => notePicture(say, shots[index]));
   const played = answers === 0 ? '' : ` and ${formatCount(answers, 'answer')}`;
   const says = `No mistakes were found in ${formatCount(steps, 'step')}${played}.`;
-  return { findings: [], says, pictures };
+  const sections = lesson.steps.map(({ section }) => section);
+  return { findings: detailFindings(sections, [...shots, ...explained]), says, pictures };
+}
+
+/** A line `details:` lasts for a whole step, so a name is wrong only if none of its pictures has it. */
+function detailFindings(lines: readonly ScriptLine[], shots: readonly Shot[]): readonly ReviewFinding[] {
+  const chosen = shots.flatMap(({ focus }) => focus?.details ?? []);
+  const isNeverKnown = (detail: string): boolean => {
+    const listing = chosen.filter(({ kept }) => kept.includes(detail));
+    return listing.length > 0 && listing.every(({ unknown }) => unknown?.includes(detail));
+  };
+  return lines.flatMap((line) => {
+    if (line.key !== 'details') return detailFindings(line.lines, shots);
+    return (readDetails(line) ?? []).filter(isNeverKnown).map((detail): ReviewFinding => {
+      const name = /".*"/.exec(detail)?.[0];
+      const missing = name ? `a column ${name}` : `a message ${detail}`;
+      return {
+        kind: 'detail',
+        line: line.line,
+        text: `None of its pictures has ${missing}. Check the spelling.`,
+      };
+    });
+  });
 }
 
 function notePicture({ line }: ScriptLine, shot: Shot | undefined): readonly PictureNote[] {
@@ -72,7 +98,9 @@ async function challengeReview(text: string): Promise<Review> {
   findings.push(...(await misconceptionFindings(begun, spend)));
   const seeds = challenge.seed === 'fixed' ? '' : ` with the ${OTHER_SEEDS.length + 1} seeds that were tried`;
   const says = `The solution needs ${scoreWords(par)}, which matches the par. Doing nothing fails${seeds}.`;
-  const pictures = notePicture(requireLine(challenge.head, 'task'), await playingShot(begun));
+  const shot = await playingShot(begun);
+  findings.push(...detailFindings(challenge.head.lines, [shot]));
+  const pictures = notePicture(requireLine(challenge.head, 'task'), shot);
   return { findings, says, pictures };
 }
 

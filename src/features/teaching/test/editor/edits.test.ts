@@ -61,6 +61,15 @@ it('a draft without a goal cannot be handed out, also inside a course', async ()
   expect(findBlocker(await reviewDraft(engine, course))).toMatchObject({ kind: 'no goal', line: 10 });
 });
 
+it('a misspelt column or type in `details:` gets a warning at its line', async () => {
+  const found = async (details: string) =>
+    (await reviewDraft(engine, `# L\n## One\nscenario: first-light\ndetails: ${details}\nsay: Hello.`))
+      .findings;
+  for (const details of ['only "inptu"', 'votes, "inptu"', 'PREPAER'])
+    expect(await found(details)).toMatchObject([{ kind: 'detail', line: 4 }]);
+  expect(await found('PREPARE, "view", "slot 3"')).toEqual([]);
+});
+
 it('the turns of the preview replace the solution', () => {
   const turns = ['Deliver', 'Deliver', 'R0: Crash', 'Wait', 'R1: Crash', 'Wait'];
   const text = applyEdit(findExample('challenge'), '#', edits.withSolution, solutionLines(turns));

@@ -2,6 +2,7 @@
 
 import { letterOfNumber } from '../../../../../core/text/letters.ts';
 import { endpointNames, formatCount, joinWithAnd } from '../../../../../core/text/names.ts';
+import { viewWordOf } from '../../../../../session/frames/focus.ts';
 import {
   type CaptionName,
   type ChosenDetails,
@@ -11,7 +12,13 @@ import {
   type StepFocus,
 } from '../../../../../session/frames/step-focus.ts';
 import { messageAt } from '../../../../../session/inspection/inspect-message.ts';
-import { type Details, listOnlyColumns, listSlots, slotDetail } from '../../../script/model/details.ts';
+import {
+  type Details,
+  listOnlyColumns,
+  listSlots,
+  listUnknown,
+  slotDetail,
+} from '../../../script/model/details.ts';
 import type { ScriptLine } from '../../../script/model/lines.ts';
 import { atLine } from '../../../script/service/at-line.ts';
 import { fillForParsing } from '../../../script/service/blanks.ts';
@@ -147,7 +154,18 @@ function linkName({ at, text, name, marks }: ResolvedName, drawn: readonly Pictu
 function chooseDetails(scene: ScriptState, { frame }: FocusTargets, source: FocusSource): ChosenDetails {
   const { caption, question, context, line, details, required } = source;
   const named = inferDetails([line?.text, required].join('. '), frame, scene);
-  if (details !== undefined) return { kept: [...new Set([...details, ...named])], isInferred: false };
+  if (details !== undefined) {
+    const { messages, variants = [] } = scene.run.assembly.manifest;
+    const columns =
+      frame.board && 'columns' in frame.board ? frame.board.columns.map(({ name }) => name) : [];
+    const types = [...messages, ...variants].map(({ type }) => type);
+    const unknown = listUnknown(details, [...columns, viewWordOf(frame)], types);
+    return {
+      kept: [...new Set([...details, ...named])],
+      isInferred: false,
+      ...(unknown.length > 0 && { unknown }),
+    };
+  }
   const words = [caption, question, context, line?.text].join('. ');
   const said = [...inferDetails(words, frame, scene), ...inferSubjects(caption)];
   const slots = namedSlots(frame, words).map(slotDetail);
