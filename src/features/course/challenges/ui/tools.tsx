@@ -4,11 +4,13 @@ import { ToolButton, ToolRow } from '../../../../app/controls/fault-tools/tool-b
 import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import { LIVE_TEXT } from '../../../../app/widgets/live-text.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
+import { formatCount } from '../../../../core/text/names.ts';
 import { type Fault, type FaultTool, whyNotTarget } from '../../../../session/frames/fault-tools.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import type { PlayState } from '../../frame/ui/use-play.ts';
 import { gesturesOf } from '../../lessons/model/gestures.ts';
 import { TOOL_HINTS, useHeldTool } from '../../lessons/ui/tools/use-held-tool.ts';
+import { singleLine } from '../../script/model/lines.ts';
 import { findSide, formatPartition, parsePartition } from '../model/tools.ts';
 import { type GameView, isJudged, replaceTurns, takeTurn } from './game.ts';
 import '../../lessons/ui/tools/task-tools.css';
@@ -48,10 +50,16 @@ export function ChallengeTools({ game, isReady, change }: ChallengeToolsProps): 
         ))}
       </ToolRow>
       <p className="task-hint" {...LIVE_TEXT}>
-        {describeTool(game, picked, side)}
+        {`${describeTool(game, picked, side)} ${describeBudget(game)}`}
       </p>
     </div>
   );
+}
+
+/** It is said before the first turn, so that the player can plan. */
+function describeBudget({ challenge: { head, budget }, turns }: GameView): string {
+  const isLimited = singleLine(head.lines, 'moves') !== undefined;
+  return isLimited && turns.length === 0 ? `You have ${formatCount(budget.moves, 'move')}.` : '';
 }
 
 function describeTool({ standing }: GameView, tool: FaultTool | null, side: readonly ReplicaId[]): string {

@@ -11,6 +11,7 @@ import { commandCursor } from '../../../../session/branches/carried.ts';
 import { describeIntervention } from '../../../../session/branches/intervention-words.ts';
 import { FAULT_TOOLS } from '../../../../session/frames/fault-tools.ts';
 import { findCatalogueEntry, loadSession } from '../../../../session/loading/load-session.ts';
+import { formatTime } from '../../../../session/outcome/text/outcome.ts';
 import { cursorAt, openingCursor } from '../../../../session/playback/moves.ts';
 import { PageRun } from '../../../../session/run/page-run.ts';
 import { type PageSession, withInterventions, withScenario } from '../../../../session/run/page-session.ts';
@@ -100,7 +101,7 @@ function listStarts(run: PageRun, { moves }: Recorded): readonly Start[] {
     const place = run.session.interventions[index];
     if (place === undefined) return [];
     const words = describeIntervention(run, index, commandCursor(run, place));
-    return { label: `At ${inMs(at)}, before “${words}”`, index, place };
+    return { label: `At ${formatTime(at)}, before “${words}”`, index, place };
   });
   const beginning = { label: 'At the beginning of the run', index: 0, place: { atMs: 0 } };
   return moves[0]?.at === 0 ? starts : [beginning, ...starts];

@@ -8,6 +8,7 @@ import { DELIVER, WAIT } from '../../../course/challenges/model/challenge-state.
 import type { Grade } from '../../../course/challenges/model/grade.ts';
 import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { likeliestFirst, rulesId } from '../../../course/challenges/model/versions.ts';
+import { isCustomId } from '../../../course/path/model/custom-file.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import { isHomeworkId } from '../../banks/model/homework.ts';
 import type { Exercise } from '../model/assignment.ts';
@@ -35,7 +36,8 @@ export async function replaySubmission(
   }
   const grade = await replayer.judge(file, current);
   // The judge refuses a challenge that it lacks, and a round whose situations it cannot draw.
-  const isUnknown = !grade.ok && (await namesUnknownRules(file, replayer));
+  const lacksFile = current === undefined && isCustomId(file.handIn.challenge);
+  const isUnknown = !grade.ok && !lacksFile && (await namesUnknownRules(file, replayer));
   return { challenge: current, grade, ...(isUnknown && { rulesMismatch: 'unknown' }) };
 }
 

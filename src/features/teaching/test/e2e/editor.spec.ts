@@ -1,4 +1,4 @@
-/** A teacher makes a challenge in the sandbox, and a student solves it from the link of a course. */
+/** A teacher makes a challenge in the sandbox, a student solves it from a link, and the teacher grades it. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
 import { judgement, pressTurns, waitUntilIdle } from '../../../../../test/e2e/support/course.ts';
@@ -124,6 +124,33 @@ test(
       await expect(judgement(page)).toHaveAttribute('data-outcome', 'solved');
       await button(page, 'To the course').click();
       await expect(page.getByRole('heading', { name: '1 of 1 done' })).toBeVisible();
+    },
+    'a challenge with a partition is made, solved and graded without a file': async (page) => {
+      await openPage(page, '#/pbft/proving-ground');
+      await button(page, 'Partition').click();
+      await button(page, 'Split in half').click();
+      await button(page, 'Teach with it').click();
+      await page.getByRole('button', { name: /^Make a challenge/ }).click();
+      await button(page, 'Create the challenge').click();
+      await button(page, 'Copy the students’ link').click();
+      await expect(page.getByText('Copied.')).toBeVisible();
+      await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+      await expect(page.locator('.fault-targets g:not(.is-chosen)')).toHaveCount(4);
+      for (const [index, replica] of [1, 2].entries()) {
+        await page.locator(`[data-replica="${replica}"]`).press('Enter');
+        await expect(page.locator('.fault-targets .is-chosen')).toHaveCount(index + 1);
+        await waitUntilIdle(page);
+      }
+      await button(page, 'Run to the end').click();
+      await expect(judgement(page)).toHaveAttribute('data-outcome', 'solved');
+      await button(page, 'Hand in').click();
+      await page.getByRole('textbox', { name: 'Your name or id' }).fill('Ada Day');
+      const buffer = Buffer.from(await textOf(await savedBy(button(page, 'Save submission'))));
+      await page.goto('./#/teach/grade');
+      const files = page.getByLabel('Submissions, assignment or class list');
+      await files.setInputFiles({ name: 'ada.json', mimeType: 'application/json', buffer });
+      await page.getByRole('button', { name: /^Grade with/ }).click();
+      await expect(page.getByRole('heading', { name: /1 solved/ })).toBeVisible();
     },
   }),
 );
