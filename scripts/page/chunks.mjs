@@ -85,7 +85,7 @@ export function unnumberedSharedFiles() {
 
 /** Home would have to carry the list of each part's imports. These parts find theirs when they load. */
 const RARE_PARTS =
-  /^((custom|embed|manual|terms|unknown)-screen|custom-protocol|message-menu|open-files|results|sandbox|site-notice|table)-/;
+  /^((custom|embed|manual|terms|unknown)-screen|custom-protocol|open-files|results|sandbox|site-notice|table)-/;
 
 /** So does all that a feature's `ui/index.ts` loads, unless it is one of these screens. */
 const COMMON_SCREENS = featureBuilds.flatMap(({ commonScreens = [] }) => commonScreens);

@@ -4,7 +4,7 @@ import { faultStatus, livenessStatus, safetyStatus } from '../../src/app/guarant
 import { known } from '../../src/assembly/known.ts';
 import { protocols } from '../../src/assembly/protocols.ts';
 import { reportAsText } from '../../src/cli/run/format.ts';
-import { faultyNow } from '../../src/core/text/fault-budget.ts';
+import { faultySummary } from '../../src/core/text/fault-budget.ts';
 import { explainRepaired } from '../../src/core/text/faults.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { runBatch } from '../../src/explore/swarm/swarm.ts';
@@ -80,7 +80,7 @@ describe('faults in turn', () => {
     expect(frame.faulty).toMatchObject({ now: [], repaired: replicas });
     expect([faultStatus, safetyStatus, livenessStatus].map((status) => status(moment).state)).toEqual(states);
     says(faultStatus(moment).text);
-    says(faultyNow(frame.faulty));
+    says(faultySummary(frame.faulty));
     const text = reportAsText((await runSource(value)).report, 1).replace(/\s+/g, ' ');
     expect(text.split(explainRepaired(frame.faulty)[0])).toHaveLength(2);
   });

@@ -1,8 +1,6 @@
 /** What is asked of every protocol with inputs, where other suites ask for clients, a ledger or a log. */
 
 import { describe, expect, it } from 'vitest';
-import { replicaFaults } from '../../src/app/controls/faults/fault-list.ts';
-import { listNamedLies } from '../../src/app/controls/lies/named-lies.ts';
 import { replicaLines } from '../../src/app/stage/glyphs/replica-lines.ts';
 import { goalId, listGoals } from '../../src/app/store/state/goals.ts';
 import { packs } from '../../src/assembly/protocols.ts';
@@ -97,11 +95,7 @@ describe.each(packs.filter(({ definition }) => taskIds.includes(definition.id)))
 
   it('the page offers nothing about clients, and a liar says what its form makes up', async () => {
     const { engine, at } = await openScenario(first.id);
-    const offered = [
-      ...replicaFaults(at.frame, at.info, 1).flatMap(({ items }) => items.map(({ id }) => id)),
-      ...listNamedLies(at.frame, at.info, 1).map(({ id }) => id),
-      ...listGoals(at.info).map(goalId),
-    ];
+    const offered = [...at.info.protocol.behaviours.map(({ id }) => id), ...listGoals(at.info).map(goalId)];
     expect(offered.filter((id) => /client|repl(y|ies)|REQUEST|REPLY|corrupt|answer/.test(id))).toEqual([]);
     let { cursor } = good(
       await engine.intervene(at.frame.cursor, { do: 'behave', replica: 1, as: 'silent' }),

@@ -62,7 +62,6 @@ const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
 const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
 const ReasonLayer = lazyPart(() => import('./reason/reason-layer.tsx'), 'ReasonLayer');
 const ChoiceLayer = lazyPart(() => import('./liar-choice/choice-layer.tsx'), 'ChoiceLayer');
-const MessageMenu = lazyPart(() => import('../controls/faults/message-menu.tsx'), 'MessageMenu');
 
 type StageProps = Pick<LabelContext, 'replacesBoard'> & {
   /** True if it should say little. */
@@ -237,7 +236,7 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageP
 }
 
 const STAGE_KEYS = 'Up and Down choose a replica, a client or a message';
-const SANDBOX_KEYS = 'Enter opens it, F shows its menu, and Shift+Right delivers the messages';
+const SANDBOX_KEYS = 'Enter opens it, and Shift+Right delivers the messages';
 
 interface RingStageProps extends DrawnScene {
   readonly telling: LabelContext;
@@ -273,8 +272,6 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
   const chosen = useUi((state) => state.highlight);
   const highlight = aimed === null ? chosen : { messages: [aimed], links: [], replicas: [] };
   const drawUnderlay = useContext(UnderlayContext);
-  const onMenu = (id: string, opener: HTMLElement) =>
-    editable && pointer.setMenu({ id, anchor: opener, opener });
   const ring = (
     <div
       ref={root}
@@ -304,9 +301,7 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
           flight={walk.message}
           layer={layer}
           layout={layout}
-          onMenu={onMenu}
-          // The menu takes the focus and returns it, so the message stays focused until then.
-          onLeave={() => pointer.menu === null && walk.setMessage(null)}
+          onLeave={() => walk.setMessage(null)}
         />
       )}
       {pointer.stroke !== null && <StrokeView stroke={pointer.stroke} layout={layout} />}
@@ -318,13 +313,11 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
       <output className="stage-tip small-text" ref={tip} hidden aria-hidden="true" />
     </div>
   );
-  // Inside the ring, a press on the menu would reach the ring's handlers and begin a stroke.
   return (
     <>
       {ring}
       {walk.message === null && pointer.stroke === null && drawReason(taken)}
       {(editable || hasTool) && <FaultOverlay {...{ frame, info, layout, layer }} onPlaced={setCures} />}
-      {pointer.menu !== null && <MessageMenu {...pointer.menu} onClose={() => pointer.setMenu(null)} />}
     </>
   );
 }

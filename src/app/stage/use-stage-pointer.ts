@@ -6,9 +6,7 @@ import {
   type KeyboardEvent,
   type MouseEvent as ReactMouseEvent,
   type PointerEvent as ReactPointerEvent,
-  type TouchEvent as ReactTouchEvent,
   type RefObject,
-  useRef,
   useState,
 } from 'react';
 import type { ClientId } from '../../core/kernel/ids.ts';
@@ -23,24 +21,10 @@ import { useStroke } from './links/use-stroke.ts';
 import type { Target } from './messages/mark.ts';
 import type { MessageLayer } from './messages/message-layer.ts';
 
-const LONG_PRESS_MS = 500;
-
-/** The menu of a message in flight; `anchor` is its position. */
-export interface OpenMessageMenu {
-  readonly id: string;
-  readonly anchor: { readonly getBoundingClientRect: () => DOMRect };
-  /** Gets the focus when the menu closes. */
-  readonly opener: Element | null;
-}
-
 export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: Layout) {
   const { store } = usePage();
   const actions = useActions();
-  const pressed = useRef<number | undefined>(undefined);
-  /** True from the opening of a menu by a long press until the finger is lifted. */
-  const held = useRef(false);
   const [link, setLink] = useState<LinkEnds | null>(null);
-  const [menu, setMenu] = useState<OpenMessageMenu | null>(null);
   const stroke = useStroke(layout);
   const { editable = false } = useGestures();
   const onReplica = useReplicaClick();
@@ -57,12 +41,6 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
     hidesMessages ? null : (layer.current?.point(pointOf(event)) ?? null);
   const showLink = (next: LinkEnds | null) =>
     setLink((before) => (before && next && linkKey(before) === linkKey(next) ? before : next));
-  const endPress = () => window.clearTimeout(pressed.current);
-  const openMessage = (id: string, event: ClientPoint) => {
-    if (selectPlaying(store.getState())) actions.pause();
-    const place = new DOMRect(event.clientX - 12, event.clientY - 12, 24, 24);
-    setMenu({ id, anchor: { getBoundingClientRect: () => place }, opener: document.activeElement });
-  };
 
   const handlers = {
     onPointerMove(event: ReactPointerEvent) {
@@ -72,21 +50,9 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       // The last link stays over empty space, so that somebody with a magnifier can move to its description.
       showLink(editable && isEmpty && !hidesMessages ? (linkAt(layout, pointOf(event)) ?? link) : null);
     },
-    onPointerUp() {
-      endPress();
-      stroke.end();
-    },
-    /** After a long press, the click would take the focus out of the menu and close it. */
-    onTouchEnd(event: ReactTouchEvent) {
-      if (held.current && event.cancelable) event.preventDefault();
-      held.current = false;
-    },
-    onPointerCancel() {
-      endPress();
-      stroke.cancel();
-    },
+    onPointerUp: stroke.end,
+    onPointerCancel: stroke.cancel,
     onPointerLeave() {
-      endPress();
       layer.current?.point(null);
       showLink(null);
     },
@@ -104,14 +70,6 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       // Only the first finger draws, and no other tool cuts links.
       if (tool === 'partition' && isFree && event.isPrimary && event.button === 0)
         stroke.begin(pointOf(event), event);
-      if (!editable || isEmpty || event.pointerType !== 'touch') return;
-      const { clientX, clientY } = event;
-      held.current = false;
-      pressed.current = window.setTimeout(() => {
-        held.current = target !== null || figure?.replica !== undefined;
-        if (target !== null) openMessage(target.id, { clientX, clientY });
-        else if (figure?.replica !== undefined) actions.openFaultMenu(figure.replica, figure.element);
-      }, LONG_PRESS_MS);
     },
     onClick(event: ReactMouseEvent) {
       if (stroke.wasDrawn()) return;
@@ -125,28 +83,15 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       else if (figure !== null) void actions.pickTarget(figure.selection);
       else actions.closeReason();
     },
-    onContextMenu(event: ReactMouseEvent) {
-      const target = under(event);
-      const figure = findFigure(event.target);
-      if (!editable || (target === null && figure?.replica === undefined)) return;
-      event.preventDefault();
-      if (target !== null) openMessage(target.id, event);
-      else if (figure?.replica !== undefined) actions.openFaultMenu(figure.replica, figure.element);
-    },
     onKeyDown(event: KeyboardEvent) {
       const figure = findFigure(event.target);
       if (figure === null || (event.key !== 'Enter' && event.key !== ' ')) return;
       if (figure.replica === undefined) void actions.pickTarget(figure.selection);
-      else onReplica(figure.replica, figure.element, true);
+      else onReplica(figure.replica, figure.element);
       event.preventDefault();
     },
   };
-  return { handlers, link, menu, setMenu, stroke: stroke.shown };
-}
-
-interface ClientPoint {
-  readonly clientX: number;
-  readonly clientY: number;
+  return { handlers, link, stroke: stroke.shown };
 }
 
 interface Figure {

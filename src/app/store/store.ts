@@ -54,10 +54,8 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       showSide: (side) => {
         const { enlarged } = get();
         if (side === 'inside' || side === 'faults') set({ restingTab: side });
-        if (side === 'inside' && enlarged === 'panel')
-          set({ side: 'machine', faultMenu: null, enlarged: null });
-        else
-          set({ side, faultMenu: null, enlarged: side === null && enlarged === 'panel' ? null : enlarged });
+        if (side === 'inside' && enlarged === 'panel') set({ side: 'machine', enlarged: null });
+        else set({ side, enlarged: side === null && enlarged === 'panel' ? null : enlarged });
       },
       setPanel: (panel, open) => set({ panels: { ...get().panels, [panel]: open } }),
       enlarge: (enlarged) => {
@@ -67,8 +65,8 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         else if (enlarged !== null) set({ side: null });
         else if (side === 'machine') set({ side: 'inside' });
       },
-      editLie: (lieTarget) => set({ side: 'compose', lieTarget, faultMenu: null }),
-      openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
+      editLie: (lieTarget) => set({ side: 'compose', lieTarget }),
+      openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf }),
       setHighlight: (highlight) => set({ highlight }),
       coverStage: (cover) => set({ cover }),
       setGoal: (goal) => set({ goal }),
@@ -82,8 +80,6 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       setTheme: (theme) => setPreference(store, { theme }),
       setLetterKeys: (letterKeys) => setPreference(store, { letterKeys }),
       notify: (control, notice) => set({ notices: withNotice(get(), control, notice) }),
-      openFaultMenu: (replica, anchor) => set({ faultMenu: { replica, anchor } }),
-      closeFaultMenu: () => set({ faultMenu: null }),
     },
   }));
 }

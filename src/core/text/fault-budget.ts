@@ -1,24 +1,8 @@
-/** How many replicas are faulty and how many more may fail. */
-import type { ReplicaId } from '../kernel/ids.ts';
+/** How many replicas count as faulty, and why. */
 import { weightOf } from '../kernel/members.ts';
 import { type Faulty, listCounted } from '../kernel/verdicts/tolerance.ts';
 import { explainRepaired, tooManyFaulty, workWords } from './faults.ts';
-import { endpointName, endpointNames, formatCount, plural } from './names.ts';
-
-/** "2", or with weights "5 votes". */
-function faultyCount(faulty: Faulty): string {
-  const count = weightOf(faulty, listCounted(faulty));
-  return faulty.weights === undefined ? `${count}` : formatCount(count, 'vote');
-}
-
-/** "Faulty now: 1 (R2), and f = 1.", and what of that the protocol does not tolerate. */
-export function faultyNow(faulty: Faulty): string {
-  const { limit, work } = faulty;
-  const now = listCounted(faulty);
-  const count = `Faulty now: ${faultyCount(faulty)}${now.length === 0 ? '' : ` (${endpointNames(now)})`}`;
-  if (work !== undefined) return `${count}. ${workWords(faulty)}`;
-  return `${count}, and f = ${limit}. ${tooManyFaulty(faulty) ?? ''}`.trimEnd() + explainCounted(faulty);
-}
+import { endpointName, endpointNames, plural } from './names.ts';
 
 /** Why replicas that work again still count as faulty. Each sentence begins with a space. */
 export function explainCounted(faulty: Faulty): string {
@@ -50,24 +34,4 @@ export function faultySummary(faulty: Faulty): string {
   if (work !== undefined) return `${who}. ${workWords(faulty, true)}`;
   const details = `${tooManyFaulty(faulty) ?? ''}${explainCounted(faulty)}`.trim();
   return `${who}, f = ${limit}${details && `. ${details}`}`;
-}
-
-/** The faults so far, and what it would mean if this replica failed too. */
-export function faultBudget({ faulty }: { readonly faulty: Faulty }, id: ReplicaId): string {
-  const { protocol, beyond, work } = faulty;
-  const so = faultyNow(faulty);
-  if (beyond !== undefined) return so;
-  if (work !== undefined) return `${so} Any number of miners may be down.`;
-  const kinds = protocol && `${protocol} tolerates no liar, no lost disk and no damaged state.`;
-  return `${so} ${nextFault(faulty, id)} ${kinds ?? ''}`.trimEnd();
-}
-
-function nextFault(faulty: Faulty, id: ReplicaId): string {
-  const { now, liveness, weights, protocol } = faulty;
-  if (now.includes(id)) return `${endpointName(id)} counts already.`;
-  if (weights !== undefined)
-    return `${endpointName(id)} would add ${formatCount(weightOf(faulty, [id]), 'vote')}.`;
-  if (now.length >= liveness.faulty) return 'With one more, liveness is no longer guaranteed.';
-  const fails = protocol === undefined ? 'is down, lies or has a damaged state' : 'is down';
-  return `A replica that ${fails} counts; a cut link does not.`;
 }

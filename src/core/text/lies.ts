@@ -13,7 +13,7 @@ export function editWords(edits: LieEdits): string {
   return words.length === 0 ? 'nothing else' : truncate(words.join(', '));
 }
 
-/** The lies of a protocol by name. Their titles are the entries of the editor of lies. */
+/** The lies of a protocol by name. Their titles are the options in a lie's sentence. */
 export type LieTitles = Readonly<Record<string, { readonly title: string }>>;
 
 type Lie = { readonly as: string } & Readonly<Record<string, unknown>>;

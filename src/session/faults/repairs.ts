@@ -7,7 +7,7 @@ import type { FaultCommand, Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
 
 /** What `corrupt` adds if it names no amount, in smallest units. */
-const DEFAULT_DELTA = 1_000_000;
+export const DEFAULT_DELTA = 1_000_000;
 
 /** Empty if the damage has been taken back. Null if the replica's present process was not corrupted. */
 export function listRepairs(

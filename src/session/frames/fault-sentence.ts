@@ -21,6 +21,16 @@ export interface FaultOptions {
   /** What the fault affects now. */
   readonly affected: Affected;
   readonly options: readonly SentenceOption[];
+  /** Present if the user may also type a number. */
+  readonly entry?: NumberEntry;
+}
+
+export interface NumberEntry {
+  readonly value: number;
+  readonly min: number;
+  readonly max: number;
+  readonly decimals: number;
+  readonly unit: string;
 }
 
 export interface SentenceOption {
@@ -55,12 +65,11 @@ export const NO_SENTENCES: FaultSentences = {
   prepared: { sentences: [], summary: null },
 };
 
-/** The option with this label, in one choice of one fault. */
-export interface FaultEdit {
-  readonly id: string;
-  readonly choice: string;
-  readonly label: string;
-}
+/** The option with this label, or a typed number, in one choice of one fault. */
+export type FaultEdit = { readonly id: string; readonly choice: string } & (
+  | { readonly label: string }
+  | { readonly value: number }
+);
 
 /** The words of a sentence, as they stand now. */
 export function sentenceText(parts: FaultSentence['parts']): string {

@@ -164,7 +164,7 @@ export function listBehaviours({ behaviours, spec }: Manifest): RunInfo['protoco
     }));
 }
 
-function getTask({ assembly: { manifest, plan } }: PageRun): Pick<RunInfo, 'task'> {
+export function getTask({ assembly: { manifest, plan } }: PageRun): Pick<RunInfo, 'task'> {
   const task = taskOf(manifest);
   if (task === undefined) return {};
   const inputs = Array.from({ length: plan.replicas }, (_, replica) => inputAt(plan.options, replica));

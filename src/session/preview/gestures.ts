@@ -72,7 +72,7 @@ async function addPartition(
   if (overlaps)
     return { problem: 'The network is split already at that time. Change that partition instead.' };
   const end = until === null ? null : { place: placeAt(until), isShared: false };
-  const { actions } = planPartition({ everybody, side, holds: false, place: placeAt(at), end });
+  const { actions } = planPartition({ everybody, sides: [side], holds: false, place: placeAt(at), end });
   return { actions, words: `a partition cuts off ${nameSet(side)} at ${inMs(at)}` };
 }
 

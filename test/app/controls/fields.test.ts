@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { linkTexts, readLink } from '../../../src/app/controls/faults/link-fields.ts';
 import { detectFileKind, readUserFile } from '../../../src/app/controls/files/file-kind.ts';
 import { type FieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';
 import { readTyped } from '../../../src/app/widgets/fields/typed.ts';
@@ -94,47 +93,6 @@ describe('the fields of Settings', () => {
         if (typeof value === 'number') expect(value >= 1 && value <= 100).toBe(true);
       }),
     );
-  });
-});
-
-describe('the fields of one link', () => {
-  const texts = { min: '5', max: '40', lossPercent: '12.5', twicePercent: '4' };
-
-  it('become delays and a rate', () => {
-    expect(readLink(texts)).toEqual({
-      link: { delayMs: { min: 5, max: 40 }, lossRate: 0.125, duplicateRate: 0.04 },
-    });
-  });
-
-  it.each([
-    [{ min: '50' }, 'max', 'at least the shortest delay, 50'],
-    [{ lossPercent: '101' }, 'lossPercent', 'from 0 to 100'],
-    [{ twicePercent: '-1' }, 'twicePercent', 'from 0 to 100'],
-    [{ max: '' }, 'max', 'found nothing'],
-  ])('refuse %j beside the field', (changes, field, words) => {
-    expect(readLink({ ...texts, ...changes })).toHaveProperty(
-      `problems.${field}`,
-      expect.stringContaining(words),
-    );
-  });
-});
-
-describe('what holds on a link', () => {
-  const network = { delayMs: { min: 10, max: 30 }, lossRate: 0.1, duplicateRate: 0.05 };
-
-  it('is what the network does, its losses included, until the link is set', () => {
-    expect(linkTexts({ links: [] }, [0, 1], network)).toEqual({
-      min: '10',
-      max: '30',
-      lossPercent: '10',
-      twicePercent: '5',
-    });
-    const own = { from: 0, to: 1, delay: null, lossRate: 0, duplicateRate: 0.5 };
-    expect(linkTexts({ links: [own] }, [0, 1], network)).toMatchObject({
-      max: '30',
-      lossPercent: '0',
-      twicePercent: '50',
-    });
   });
 });
 

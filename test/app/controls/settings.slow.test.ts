@@ -2,7 +2,6 @@
  * Every setting and every preset that the sandbox offers can be run, in the first scenario of a protocol.
  */
 import { describe, expect, it } from 'vitest';
-import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { bounds } from '../../../src/app/widgets/fields/bounds.ts';
 import type { RunInfo } from '../../../src/session/open/run-info.ts';
 import type { RestartWith } from '../../../src/session/run/sources.ts';
@@ -48,18 +47,6 @@ describe.each(sampleScenarios)('%s', (id) => {
       if ('problem' in restarted) continue;
       const { info } = await page.engine.move(restarted.frame.cursor, { kind: 'step' });
       expect.soft(info.ended?.kind, JSON.stringify(changes)).not.toBe('failed');
-    }
-  });
-
-  it('takes every lie as its form opens', async () => {
-    const page = await sandbox(id);
-    const { frame, info } = page.now();
-    const lies = listNamedLies(frame, info, 0).filter(({ parameters }) => Object.keys(parameters).length > 0);
-    expect(lies.length).toBeGreaterThan(0);
-    for (const lie of lies) {
-      await page.act(page.menu(0, lie.id));
-      expect(page.now().frame.replicas[0]?.behaviour).toBe(lie.id);
-      await page.press(page.engine.undo());
     }
   });
 

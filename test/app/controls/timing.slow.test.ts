@@ -1,10 +1,11 @@
 /** The controls for timeouts, GST and single replicas, in the first scenario of a protocol. */
 import { describe, expect, it } from 'vitest';
-import { sendRequest, timeOutNow } from '../../../src/app/controls/faults/replica-actions.tsx';
 import { fieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';
 import { whyNoEffect, whyNoGst, withGst, withoutGst } from '../../../src/app/controls/settings/gst.ts';
 import { openTimeouts, readTimeouts } from '../../../src/app/controls/settings/timeouts.ts';
+import { focusTimer } from '../../../src/session/frames/focus.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
+import { choose, listOptions } from '../../support/app/sentences.ts';
 import { good } from '../../support/pages.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';
 import { runWritten } from '../../support/runs/written.ts';
@@ -59,28 +60,25 @@ describe.each(sampleScenarios)('%s', (id) => {
 
   it('lets a replica time out if the protocol has timeouts', async () => {
     const page = await sandbox(id);
-    const find = () =>
-      page
-        .now()
-        .frame.replicas.map((replica) => timeOutNow(replica, page.now().info))
-        .findLast((action) => typeof action !== 'string');
+    const find = () => page.now().frame.replicas.findLast(focusTimer);
     for (let round = 0; round < 3 && !find(); round++) await page.play(1);
-    const command = find();
-    expect(command !== undefined).toBe(page.now().info.timing === 'timeouts');
-    if (command === undefined) return;
-    await page.act([command]);
-    const { cursor, at } = page.now().frame;
-    await page.press(page.engine.move(cursor, { kind: 'step' }));
-    expect(page.caption().words).toContain(`R${command.replica}`);
-    expect(page.now().frame.line).toMatchObject({ at, where: command.replica, message: null });
+    const replica = find()?.id ?? 1;
+    await page.use('crash', replica);
+    const isOffered = (await listOptions(page, -1, 'What happens')).some(({ label }) =>
+      /times out/.test(label),
+    );
+    expect(isOffered).toBe(page.now().info.timing === 'timeouts');
+    if (!isOffered) return;
+    const { at } = page.now().frame;
+    await choose(page, -1, 'What happens', /times out/);
+    expect(page.caption().words).toContain(`R${replica}`);
+    expect(page.now().frame.line).toMatchObject({ at, where: replica, message: null });
   });
 
-  it('sends a request to one replica at once', async () => {
+  it('sends a request to one replica at once', async ({ skip }) => {
     const page = await sandbox(id);
-    const { frame, info } = page.now();
-    const command = sendRequest(frame.replicas[1], info);
-    if (typeof command === 'string') return expect(info.task).toBeDefined();
-    await page.act([command]);
+    if (page.now().info.task !== undefined) return skip('it has no requests');
+    await page.act([{ do: 'pay', to: 1 }]);
     const client = page.now().info.session.session.commands.at(-1).client;
     expect(page.now().frame.inFlight.filter(({ from }) => from === `c${client}`)).toMatchObject([{ to: 1 }]);
     expect(page.caption().words).toContain('R1');

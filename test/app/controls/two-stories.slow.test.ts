@@ -4,9 +4,9 @@
  */
 
 import { expect, it } from 'vitest';
-import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
+import { conspiracyOf } from '../../support/app/sandbox.ts';
 
 const pay = {
   do: 'submit',
@@ -42,28 +42,21 @@ it('one liar: R1 hears another payment, and each payment is made once', async ()
   expect(new Set(frame.replicas.map(({ root }) => root)).size).toBe(1);
 });
 
-it.each([0, 5])(
-  'two liars, by one press of the menu after %i rounds: two honest ones disagree',
-  async (rounds) => {
-    const { actions, press, now } = await firstLight(rounds);
-    const menu = listNamedLies(now().frame, now().info, 1);
-    const { fault, title } = menu.find(({ id }) => id === 'conspiracy') ?? {};
-    expect(title).toContain('R0');
-    await actions.applyFault(fault);
-    await press(5 - rounds);
-    await actions.intervene(pay);
-    await press(6);
-    const { broken } = now().frame;
-    expect([broken?.property, broken?.replicas.toSorted()]).toEqual(['agreement', [2, 3]]);
-  },
-);
+it.each([0, 5])('two liars, added at once after %i rounds: two honest ones disagree', async (rounds) => {
+  const { actions, press, now } = await firstLight(rounds);
+  await actions.applyFault(conspiracyOf(1, now().frame));
+  await press(5 - rounds);
+  await actions.intervene(pay);
+  await press(6);
+  const { broken } = now().frame;
+  expect([broken?.property, broken?.replicas.toSorted()]).toEqual(['agreement', [2, 3]]);
+});
 
 it.each([5, 6, 7, 8])('as many liars as it takes, with %i replicas', async (replicas) => {
   const { actions, press, now } = await firstLight(0);
   await actions.restart({ replicas });
   await press(5);
-  const menu = listNamedLies(now().frame, now().info, 1);
-  await actions.applyFault(menu.find(({ id }) => id === 'conspiracy')?.fault);
+  await actions.applyFault(conspiracyOf(1, now().frame));
   await actions.intervene(pay);
   await press(6);
   expect(now().frame.broken?.property).toBe('agreement');

@@ -4,10 +4,10 @@ import { NetworkTab } from '../../../src/app/inspector/network/network-tab.tsx';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { markup, runInfo, textOf } from '../../support/app/render.ts';
 
-it('what is true is told and edited', async () => {
+it('what is true is told', async () => {
   const text = textOf(await markup(<NetworkTab />));
   expect(text).toContain('no link');
-  expect(text).toContain('Groups');
+  expect(text).toContain('unless its link');
 });
 
 it('regions are named with those who are in them', async () => {
@@ -23,5 +23,5 @@ it('regions are named with those who are in them', async () => {
 it('from a seat nothing is said of links: cut, slow and silent look alike there', async () => {
   const text = textOf(await markup(<NetworkTab />, { frame: { ...scriptedFrame(16), viewer: 2 } }));
   expect(text).toContain('R2 cannot know');
-  expect(text).not.toMatch(/cut\.|unless its link|Groups/);
+  expect(text).not.toMatch(/cut\.|unless its link/);
 });

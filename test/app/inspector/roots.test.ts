@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeRole, listConditions } from '../../../src/app/controls/faults/status.ts';
 import { compareRoots, rootSentence } from '../../../src/app/inspector/replica/roots.ts';
+import { describeRole, listConditions } from '../../../src/app/inspector/replica/status.ts';
 import type { Frame, ReplicaFrame } from '../../../src/session/frames/frame.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { goldenWords } from '../../support/golden-words.ts';

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { LinkForm } from '../../../src/app/controls/faults/link-form.tsx';
-import { LinkMatrix } from '../../../src/app/controls/faults/link-matrix.tsx';
 import { SettingsForm } from '../../../src/app/controls/settings/settings-form.tsx';
 import { StoryCard } from '../../../src/app/feed/feed.tsx';
 import { CertificateCard } from '../../../src/app/inspector/certificates/certificate-card.tsx';
 import { MessageDetails } from '../../../src/app/inspector/evidence/evidence-tab.tsx';
+import { LinkMatrix } from '../../../src/app/inspector/network/link-matrix.tsx';
 import { ReplicaLog } from '../../../src/app/inspector/replica/replica-log.tsx';
 import { ReplicaHead } from '../../../src/app/inspector/replica/replica-tab.tsx';
 import { VerdictsTab } from '../../../src/app/inspector/verdicts/verdicts-tab.tsx';
@@ -125,7 +124,7 @@ describe('evidence', () => {
     expect(text).toContain('Dropped: ');
     expect(text).toContain('1,412 bytes');
     expect(text).toContain('event 2');
-    expect(text).toContain('not on its');
+    expect(text).not.toContain('Deliver now');
   });
 });
 
@@ -143,39 +142,12 @@ describe('replica and network', () => {
     expect(text).toContain('396 ms');
   });
 
-  it('has a button per link that says its state, one of them a tab stop', async () => {
-    const frame = { ...scriptedFrame(16), cuts: [[0, 3]] as const };
-    const html = await markup(<LinkMatrix frame={frame} open={[0, 3]} onPress={() => {}} />);
-    expect(html.match(/<button/g)).toHaveLength(12);
-    expect(html.match(/tabindex="0"/g)).toHaveLength(1);
-    expect(html).toMatch(/aria-label="R0 to R3, cut[^>]*aria-pressed="true"/);
-  });
-
-  it('has the links from and to one replica in its menu, where a pressed one is cut', async () => {
-    const frame: Frame = { ...scriptedFrame(16), cuts: [[2, 1]] };
-    const html = await markup(<LinkMatrix frame={frame} of={1} onPress={() => {}} />);
-    expect(html.match(/<button/g)).toHaveLength(6);
-    expect(html.match(/aria-pressed="true"/g)).toHaveLength(1);
-    expect(html).toMatch(/aria-label="R2 to R1, cut[^>]*aria-pressed="true"/);
-  });
-
-  it('shows what was set for one link, and opens the form with it', async () => {
+  it('says the state and the settings of each link', async () => {
     const slow = { from: 1, to: 2, delay: { min: 40_000, max: 80_000 }, lossRate: 0.25, duplicateRate: null };
-    const frame = { ...scriptedFrame(16), links: [slow] };
-    const matrix = await markup(<LinkMatrix frame={frame} open={[0, 1]} onPress={() => {}} />);
-    expect(matrix).toMatch(/R1 to R2.*40–80.*25/);
-    expect(textOf(matrix)).toMatch(/40–80 ms.*25/);
-    const info = await runInfo();
-    const form = (link: readonly [number, number]) =>
-      markup(<LinkForm frame={frame} info={info} link={link} onLink={() => {}} />);
-    expect((await form([1, 2])).match(/value="(40|80|25)"/g)).toEqual([
-      'value="40"',
-      'value="80"',
-      'value="25"',
-    ]);
-    expect((await form([2, 1])).match(/value="(20|0)"/g)).toContain('value="20"');
-    const own = textOf(await form([2, 2]));
-    expect(own).toContain('no link');
+    const html = await markup(<LinkMatrix frame={{ ...scriptedFrame(16), cuts: [[0, 3]], links: [slow] }} />);
+    expect(html.match(/aria-label="R\d to R\d/g)).toHaveLength(12);
+    expect(html).toMatch(/aria-label="R0 to R3, cut/);
+    expect(html).toMatch(/aria-label="R1 to R2[^"]*40–80[^"]*25/);
   });
 });
 

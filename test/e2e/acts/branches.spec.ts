@@ -21,6 +21,7 @@ import {
   spoken,
   tabTo,
   twin,
+  useTool,
   waitForMove,
 } from '../support/page.ts';
 
@@ -36,11 +37,7 @@ test(
         await waitForMove(page, () => runUntil(page, 'commit'));
       for (let rounds = 0; rounds < 3; rounds += 1)
         await waitForMove(page, () => button(page, 'Back').click());
-      await clickOn(page, 3, 'right');
-      await page
-        .getByRole('dialog', { name: 'Faults of R3' })
-        .getByRole('button', { name: /^Crash/ })
-        .click();
+      await useTool(page, 'Crash', 3);
       await expect(replica(page, 3)).toHaveAccessibleName(/^R3, down/);
       await expect(page.getByText('branch 2 of 2')).toBeVisible();
 

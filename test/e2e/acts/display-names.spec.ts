@@ -46,8 +46,10 @@ test(
         await act(page, 'showSide', view);
         await expectNames(page);
       }
-      await page.getByRole('button', { name: /^Lima, / }).press('Enter');
-      await page.getByRole('dialog').getByRole('button', { name: 'More', exact: true }).press('Enter');
+      await act(page, 'applyFault', { tool: 'corrupt', target: { kind: 'replica', replica: 1 } });
+      await act(page, 'showSide', 'faults');
+      await page.getByRole('button', { name: 'Replica: Lima' }).press('Enter');
+      await expect(page.locator('.fault-options')).toBeVisible();
       await expectNames(page);
       await page.keyboard.press('Escape');
     },

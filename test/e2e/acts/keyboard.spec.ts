@@ -54,17 +54,10 @@ test(
         await expect(opener).toBeFocused();
       }
     },
-    'Enter on a replica offers seven actions and opens no panel; Inspect does': async (page) => {
+    'Enter on a replica selects it, and opens nothing': async (page) => {
       await replica(page, 1).press('Enter');
-      const menu = page.getByRole('dialog', { name: 'Faults of R1' });
-      await expect(menu.getByRole('toolbar').getByRole('button')).toHaveCount(7);
-      await expect(button(page, 'Close the panel')).toHaveCount(0);
-      await expectNoAxeViolations(menu);
-      await menu.getByRole('button', { name: 'Inspect' }).press('Enter');
-      await expect(areas(page, 'side').getByRole('heading', { name: 'R1', exact: true })).toBeVisible();
-      await expect(areas(page, 'side')).toBeFocused();
-      await page.keyboard.press('Escape');
-      await expect(replica(page, 1)).toBeFocused();
+      await expect(replica(page, 1)).toHaveAttribute('aria-pressed', 'true');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
     },
     'crash, view change, recovery, corruption, healing, and the same trace from the link': async (page) => {
       await openPage(page, '#/fault-free');
@@ -101,24 +94,11 @@ test(
   }),
 );
 
-/** Through the fault menu, by arrow keys and Enter alone. */
+/** With the tool, by Enter alone. */
 async function corrupt(page: Page): Promise<void> {
-  await page.keyboard.press('f');
-  const menu = page.getByRole('dialog', { name: 'Faults of R2' });
-  await expect(menu).toBeVisible();
-  await menu.getByRole('button', { name: 'More' }).press('Enter');
-  const item = menu.getByRole('button', { name: /^Corrupt/ }).first();
-  for (
-    let presses = 0;
-    presses < 30 && !(await item.evaluate((element) => element === document.activeElement));
-    presses += 1
-  ) {
-    await page.keyboard.press('ArrowDown');
-  }
-  await expect(item).toBeFocused();
-  await page.keyboard.press('Enter');
-  const send = menu.locator('form').getByRole('button').last();
-  await send.focus();
+  await button(page, 'Corrupt').press('Enter');
+  await expect(replica(page, 0)).toBeFocused();
+  await replica(page, 2).focus();
   await moveByKey(page, 'Enter');
 }
 

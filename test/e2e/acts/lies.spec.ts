@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, chooseLie, replica, useTool, waitForMove } from '../support/page.ts';
+import { button, changeFault, faultChoice, useTool, waitForMove } from '../support/page.ts';
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Details' });
 
@@ -63,22 +63,18 @@ test(
       await waitForMove(page, () => button(page, 'Change the message').click());
       expect(await proposals(page)).toEqual({ 1: 'A2', 2: 'A1', 3: 'B1' });
     },
-    'an address opens the editor, and a named lie takes one press': async (page) => {
-      await openPage(page, '#/pbft/proving-ground?tool=compose');
-      await panel(page).getByRole('button', { name: 'R1' }).click();
-      await expectNoAxeViolations(panel(page));
-      await button(page, 'Let R1 do so').click();
-      await expect(replica(page, 1)).toHaveAccessibleName(/liar/);
-    },
     'a number of a lie may have a decimal comma, and one with two readings is not sent': async (page) => {
-      await chooseLie(page, 0, 'delay');
+      await openPage(page, '#/pbft/first-light');
+      await waitForMove(page, () => useTool(page, 'Lie', 0));
+      await changeFault(page, 'Lie', 'it waits before it sends');
+      await faultChoice(page, 'How long it waits').click();
       const wait = page.getByRole('textbox', { name: /How long it waits/ });
       await wait.fill('2,500');
       await wait.press('Enter');
       await expect(page.getByRole('alert')).toContainText('2500 or 2.5');
       await wait.fill('2,5');
       await wait.press('Enter');
-      await expect(wait).toHaveCount(0);
+      await expect(faultChoice(page, 'How long it waits')).toHaveText('2.5 ms');
     },
     'what a puppet of an older session holds back is released from the message': async (page) => {
       await openPage(page, '#/pbft/first-light');

@@ -1,9 +1,9 @@
-/** Settings, the number of replicas, and the two actions of a replica's menu. */
+/** Settings, the number of replicas, and a request and a timeout for one replica. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, caption, replica, round, side, waitForMove } from '../support/page.ts';
+import { button, caption, changeFault, replica, round, side, useTool, waitForMove } from '../support/page.ts';
 
 const settings = (page: Page) => page.getByRole('button', { name: /^Settings of the run/ });
 const timeout = (page: Page) => page.getByRole('textbox', { name: 'Replica timeout of R2' });
@@ -14,13 +14,13 @@ test(
   journey({
     'a replica gets a request of its own, and then times out': async (page) => {
       await openPage(page, '#/pbft/first-light');
-      await replica(page, 2).press('Enter');
-      await expect(page.getByRole('button', { name: /^Time out now/ })).toBeDisabled();
-      await waitForMove(page, () => button(page, 'Send it a request').click());
+      await button(page, 'More ways to pay').click();
+      await waitForMove(page, () => button(page, 'Pay through R2').click());
+      await page.keyboard.press('Escape');
       await expect(caption(page)).toContainText('R2');
       await round(page);
-      await replica(page, 2).press('Enter');
-      await button(page, 'Time out now').click();
+      await useTool(page, 'Crash', 2);
+      await changeFault(page, 'What happens', 'times out early');
       await expect(foot(page)).toContainText('view change');
     },
     'the stepper restarts with one more replica, and stays under the pointer': async (page) => {

@@ -22,10 +22,10 @@ test(
       await resize(page, 820, 1180);
       await expectReadable(page, 'a protocol on a tablet');
     },
-    'an open tab shows its controls': async (page) => {
+    'an open tab shows its table': async (page) => {
       await visitOnLaptop(page, '#/sandbox');
       await side(page, 'Network');
-      await expect(button(page, 'Set the link')).toBeInViewport({ ratio: 1 });
+      await expect(page.getByRole('img', { name: /^R3 to R0/ })).toBeInViewport({ ratio: 1 });
     },
     'the orders of four generals are named on a tablet': async (page) => {
       await resize(page, 820, 1180);

@@ -7,7 +7,7 @@ import { resize, stillBox } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { layoutFaults } from '../support/layout-faults.ts';
 import { openPage } from '../support/open.ts';
-import { allFaults, button, restartWith, round, side, VIEW_TITLES } from '../support/page.ts';
+import { button, restartWith, round, side, VIEW_TITLES } from '../support/page.ts';
 
 const CONTROLS = 'main :is(button, select, summary, input):not(.picture *, .visually-hidden):visible';
 
@@ -88,8 +88,6 @@ test(
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toHaveCount(0);
       }
-      await expect(await allFaults(page, 2)).toBeInViewport({ ratio: 1 });
-      await page.keyboard.press('Escape');
       await button(page, 'Partition').click();
       await button(page, 'Split in half').click();
       for (const name of ['Step', 'Deliver', 'Play'])

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, expectCursor, runUntil, side, waitForMove } from '../support/page.ts';
+import { button, changeFault, expectCursor, runUntil, side, useTool, waitForMove } from '../support/page.ts';
 
 test(
   'one replica and its links',
@@ -67,34 +67,23 @@ test(
       await expect(proof).toContainText('R1, ba9a');
       await expect(proof.getByRole('listitem').last().locator('code').first()).toHaveText('ba9a');
       await expectNoAxeViolations(proof);
-      await page.keyboard.press('f');
-      await button(page, 'More').click();
-      await page
-        .getByRole('dialog')
-        .getByRole('button', { name: /^Corrupt/ })
-        .first()
-        .click();
-      await page.getByRole('dialog').locator('form').getByRole('button').last().click();
+      await useTool(page, 'Corrupt', 1);
       await expect(proof).toContainText('has that root');
     },
-    'a link is set in place, both ways, and shows what holds': async (page) => {
-      await openPage(page, '#/pbft/fault-free?at=20&open=inspector&tab=network');
-      await page.getByRole('button', { name: 'R1 to R2, whole' }).click();
-      const form = page.getByRole('form', { name: 'The link R1 to R2' });
-      await form.getByRole('textbox', { name: 'shortest delay of the link, ms' }).fill('40');
-      await form.getByRole('textbox', { name: 'longest delay of the link, ms' }).fill('80');
-      await form.getByRole('textbox', { name: 'messages lost on the link, %' }).fill('25');
-      await form.getByRole('textbox', { name: 'messages that arrive twice, %' }).fill('100');
-      await page.getByRole('checkbox', { name: 'and back' }).check();
-      await form.getByRole('button', { name: 'Set the link' }).click();
+    'links that a sentence has set show what holds': async (page) => {
+      await openPage(page, '#/pbft/fault-free?at=20');
+      await useTool(page, 'Drop', 1);
+      await changeFault(page, 'What happens', /^Disturb/);
+      await changeFault(page, 'Direction', 'both ways');
+      await changeFault(page, 'Longest delay', 80);
+      await changeFault(page, 'Shortest delay', 40);
+      await changeFault(page, 'Doubled', 100);
+      await side(page, 'Network');
       for (const name of [
         /^R1 to R2, whole, 40–80 ms loses 25 % doubles 100 %/,
         /^R2 to R1, whole, 40–80 ms loses 25 % doubles 100 %/,
       ])
-        await expect(page.getByRole('button', { name })).toBeVisible();
-      await expect(form.getByRole('textbox', { name: 'shortest delay of the link, ms' })).toHaveValue('40');
-      await form.getByRole('button', { name: 'Cut it' }).click();
-      await expect(page.getByRole('button', { name: /^R2 to R1, cut/ })).toBeVisible();
+        await expect(page.getByRole('img', { name })).toBeVisible();
       await expectNoAxeViolations(areas(page, 'side'));
     },
   }),
@@ -158,14 +147,7 @@ test(
       await expectNoAxeViolations(page.getByRole('table', { name: 'Messages per decision', exact: true }));
 
       await page.keyboard.press('2');
-      await page.keyboard.press('f');
-      await button(page, 'More').click();
-      await page
-        .getByRole('dialog')
-        .getByRole('button', { name: /^Corrupt/ })
-        .first()
-        .click();
-      await page.getByRole('dialog').locator('form').getByRole('button').last().click();
+      await useTool(page, 'Corrupt', 2);
       await side(page, 'Log and ledger');
       await page.getByRole('combobox', { name: /^Mark what/ }).selectOption('1');
       await expect(page.getByText(/^They differ at slot \d+, first in account \d+, USD: /)).toBeVisible();

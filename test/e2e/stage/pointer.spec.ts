@@ -1,5 +1,5 @@
 /**
- * What pointer and keys do on the picture: catch a message, choose a replica, open their menus, and move the
+ * What pointer and keys do on the picture: catch a message, choose a replica, and move the
  * playhead.
  */
 import { expect, type Page } from '@playwright/test';
@@ -9,6 +9,7 @@ import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import {
   button,
+  changeFault,
   cursor,
   expectCursor,
   moreMoves,
@@ -19,6 +20,7 @@ import {
   runUntil,
   side,
   twin,
+  useTool,
 } from '../support/page.ts';
 
 test(
@@ -75,34 +77,15 @@ test(
       await expect(page.getByRole('tabpanel')).toContainText('REQUEST');
       await expectNoAxeViolations(areas(page, 'side'));
     },
-    'a right click on a message opens its menu': async (page) => {
-      const { x, y } = await findRequest(page);
-      await page.mouse.click(x, y, { button: 'right' });
-      await expect(page.getByRole('dialog', { name: /^Message: REQUEST/ })).toBeVisible();
-      await page.keyboard.press('Escape');
-    },
-    'a replica’s button or a right click opens its faults, and Escape closes them': async (page) => {
-      for (const [id, key] of [
-        [2, 'left'],
-        [1, 'right'],
-      ] as const) {
-        await clickOn(page, id, key);
-        if (key === 'left') await button(page, `Actions for R${id}`).click();
-        const menu = page.getByRole('dialog', { name: `Faults of R${id}` });
-        await expect(menu).toBeVisible();
-        await page.keyboard.press('Escape');
-        await expect(menu).toBeHidden();
-      }
-    },
     'a hint leaves when what it asks for is done': async (page) => {
       await openPage(page);
-      await page.keyboard.press('f');
+      await page.keyboard.press('x');
       const hint = page.getByText('Select a replica first');
       await expect(hint).toBeVisible();
       await page.keyboard.press('1');
       await expect(hint).toHaveCount(0);
     },
-    'arrows walk replicas, clients and messages; a message has its menu and can be dropped': async (page) => {
+    'arrows walk replicas, clients and messages; a message can be dropped': async (page) => {
       await openPage(page);
       await round(page);
       await replica(page, 0).focus();
@@ -113,30 +96,12 @@ test(
       await page.keyboard.press('ArrowDown');
       const message = page.getByRole('button', { name: /^PRE-PREPARE .* from R0 to R1/ });
       await expect(message).toBeFocused();
-      await page.keyboard.press('f');
-      const menu = page.getByRole('dialog', { name: /^Message: PRE-PREPARE/ });
-      await expect(menu).toBeVisible();
-      for (const act of ['Deliver now', 'Delay…', 'Drop', 'Duplicate'])
-        await expect(menu.getByRole('button', { name: act })).toBeVisible();
-      // It stands beside its message, not in a corner of the page, and gives the focus back.
-      const far = async () => {
-        const [box, at] = [await menu.boundingBox(), await page.locator('.message-stop').boundingBox()];
-        return box === null || at === null ? Number.NaN : Math.abs(box.x - (at.x + at.width));
-      };
-      await expect.poll(far).toBeLessThan(40);
-      await expect(menu).toBeInViewport({ ratio: 1 });
-      const lie = menu.getByRole('button', { name: 'Edit the message…' });
-      await expect(lie).toBeDisabled();
-      const drop = menu.getByRole('button', { name: 'Drop' });
-      await expect(lie).not.toHaveCSS('color', await drop.evaluate((act) => getComputedStyle(act).color));
-      await expect(lie).toHaveAccessibleDescription('Edit the message R0 is honest. Make it a liar first.');
-      await expect(menu.getByText('R0 is honest. Make it a liar first.')).toBeVisible();
-      await expectNoAxeViolations(menu);
-      await page.keyboard.press('Escape');
-      await expect(menu).toHaveCount(0);
-      await expect(message).toBeFocused();
-      await page.keyboard.press('f');
-      await drop.press('Enter');
+      await page.keyboard.press('Enter');
+      await expect(button(page, 'Deliver now')).toBeVisible();
+      await expect(button(page, 'Edit the message…')).toHaveCount(0);
+      await useTool(page, 'Drop');
+      await replica(page, 0).press('ArrowUp');
+      await page.keyboard.press('Enter');
       await expect(page.getByRole('img', { name: 'In flight: 2 PRE-PREPAREs', exact: true })).toBeVisible();
     },
     'Delete drops the message that is open; a late one says that it is held back': async (page) => {
@@ -150,31 +115,27 @@ test(
       await expect(page.getByRole('tabpanel', { name: 'Evidence' })).toBeVisible();
       await page.keyboard.press('Delete');
       await expect(page.getByRole('img', { name: 'In flight: 2 PRE-PREPAREs', exact: true })).toBeVisible();
-      await replica(page, 0).focus();
-      await page.keyboard.press('ArrowUp');
-      await page.keyboard.press('f');
-      const menu = page.getByRole('dialog', { name: /^Message/ });
-      await menu.getByRole('button', { name: 'Delay…' }).press('Enter');
-      await menu.getByRole('button', { name: 'Delay it' }).press('Enter');
-      await expect(menu.getByRole('button', { name: 'Delay it' })).toHaveCount(0);
-      await page.keyboard.press('Escape');
+      await useTool(page, 'Delay');
+      await replica(page, 0).press('ArrowUp');
+      await page.keyboard.press('Enter');
+      await changeFault(page, 'Delay', 50);
       await expect.poll(() => twin(page)).toMatch(/in flight, held back/);
     },
     'a message that a cut takes is in the table with its fate': async (page) => {
       await openPage(page);
-      await replica(page, 0).press('Enter');
-      await page.getByRole('button', { name: 'Cut all its links' }).click();
+      await useTool(page, 'Partition', 0);
+      await button(page, 'Cut off R0').click();
       await expect(replica(page, 0)).toHaveAccessibleName(/cut off/);
       await round(page);
       await expect
         .poll(() => twin(page))
         .toMatch(/PRE-PREPARE\s+1\s+A \(\d+ USD to Tom\)\s+[\d.]+ ms\s+dropped: cut/);
     },
-    'the menu cuts a link in one direction': async (page) => {
+    'a sentence cuts a link in one direction': async (page) => {
       await openPage(page);
-      await replica(page, 0).press('Enter');
-      await page.getByRole('dialog').getByRole('button', { name: 'More' }).click();
-      await page.getByRole('button', { name: /^R0 to R1, / }).click();
+      await useTool(page, 'Drop', 0);
+      await changeFault(page, 'What happens', 'Cut the links');
+      await changeFault(page, 'Receivers', 'R1');
       await expect
         .poll(() => page.evaluate(() => quorumscope.store.getState().frame?.cuts))
         .toEqual([[0, 1]]);

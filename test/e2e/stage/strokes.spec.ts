@@ -99,22 +99,6 @@ test.describe(() => {
         await expect(page.locator('.stroke-label')).toHaveCount(0);
         await finger.up();
       },
-      'a long press opens the faults, and they stay when the finger leaves': async (page) => {
-        await openPage(page);
-        const r1 = await middleOf(page, 1);
-        const finger = await fingerOn(page);
-        await finger.down(r1.x, r1.y);
-        const menu = page.getByRole('dialog');
-        await expect(menu).toHaveAccessibleName('Faults of R1');
-        await finger.up();
-        // No event says that the browser makes no click of it.
-        await page.waitForTimeout(300);
-        await expect(menu).toHaveAccessibleName('Faults of R1');
-        await page.keyboard.press('Escape');
-        await page.touchscreen.tap(r1.x, r1.y);
-        await button(page, 'Actions for R1').tap();
-        await expect(menu).toHaveAccessibleName('Faults of R1');
-      },
     }),
   );
 });

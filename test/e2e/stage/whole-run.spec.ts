@@ -7,6 +7,9 @@ import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { button, replica, textOf, useTool } from '../support/page.ts';
 
+/** R0 crashes at the start, and R3 is cut off from 530 to 770 ms. */
+const CRASH_AND_PARTITION = '#3.JZTso5kFpkQ0C03hvX-cbW8dI2DrG6XtbW6O2vYGNqRBhQzY2Za1tQA';
+
 const headline = (page: Page) => page.locator('.whole-run-headline[aria-busy="false"] strong');
 /** A gesture counts only once the picture is that of the open run. */
 const expectReady = (page: Page) =>
@@ -84,6 +87,50 @@ test(
     'the list of faults leads back to the diagram': async (page) => {
       await button(page, 'Edit them on the diagram').click();
       await expect(headline(page)).toContainText('560 ms');
+    },
+    'two faults and their explanation are whole on a laptop': async (page) => {
+      await expectReady(page);
+      for (const part of [page.locator('.whole-run-headline p'), ...(await page.locator('.fault-row').all())])
+        await expect(part).toBeInViewport({ ratio: 1 });
+    },
+    'no arrow key is lost while the last one is replayed': async (page) => {
+      await openPage(page, `${CRASH_AND_PARTITION}?at=6&open=diagram,end`);
+      await expectReady(page);
+      const end = page.getByRole('slider', { name: /^End of the partition/ });
+      await end.focus();
+      for (let presses = 0; presses < 2; presses++) await page.keyboard.press('ArrowLeft');
+      await expect(page.locator('.fault-sentence').last()).toContainText('until 730 ms');
+    },
+    'the end of a partition stays under the pointer, in a wait too': async (page) => {
+      await openPage(page, `${CRASH_AND_PARTITION}?at=6&open=diagram,end`);
+      await expectReady(page);
+      const end = page.getByRole('slider', { name: /^End of the partition/ });
+      const { x, y, width, height } = await stillBox(end);
+      await page.mouse.move(x + width / 2, y + height / 2);
+      await page.mouse.down();
+      await page.mouse.move(x + width / 2 - 60, y + height / 2, { steps: 6 });
+      await expect(end).toHaveAttribute('aria-valuenow', '750');
+      expect((await stillBox(end)).x).toBeCloseTo(x - 60, 0);
+      await page.keyboard.press('Escape');
+      await page.mouse.up();
+    },
+    'a second finger or a cancellation abandons a gesture': async (page) => {
+      await expectReady(page);
+      await useTool(page, 'Partition');
+      const strip = page.locator('.whole-run-figure .timeline-strip');
+      await expect(strip).toHaveCSS('touch-action', 'pinch-zoom');
+      const { x, y, width, height } = await stillBox(strip);
+      for (const type of ['pointerdown', 'pointercancel']) {
+        await page.mouse.move(x + 0.8 * width, y + 0.7 * height);
+        await page.mouse.down();
+        await page.mouse.move(x + 0.9 * width, y + 0.8 * height);
+        await expect(page.locator('.whole-run-span')).toBeVisible();
+        await strip.dispatchEvent(type, { isPrimary: false, pointerId: 1 });
+        await expect(page.locator('.whole-run-span')).toHaveCount(0);
+        await page.mouse.up();
+      }
+      await expectReady(page);
+      await expect(page.locator('.fault-sentence')).toHaveCount(2);
     },
   }),
 );

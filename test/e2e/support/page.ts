@@ -69,19 +69,25 @@ export async function moreMoves(page: Page): Promise<Locator> {
   return more;
 }
 
-/** Opens a replica's menu with all its faults, by keys. */
-export async function allFaults(page: Page, id: number): Promise<Locator> {
-  await replica(page, id).press('Enter');
-  const menu = page.getByRole('dialog', { name: `Faults of R${id}` });
-  await menu.getByRole('button', { name: 'More', exact: true }).press('Enter');
-  return menu;
+/** A bold word in the sentence of the last fault that has this choice. */
+export function faultChoice(page: Page, name: string): Locator {
+  return page
+    .getByRole('region', { name: 'Faults of this run' })
+    .getByRole('button', { name: new RegExp(`^${name}:`) })
+    .last();
 }
 
-/** Opens the editor of lies from a replica's menu, and selects a named lie. */
-export async function chooseLie(page: Page, id: number, lie: string): Promise<void> {
-  await replica(page, id).press('Enter');
-  await button(page, 'Choose a lie…').press('Enter');
-  await page.getByRole('combobox', { name: `The lie of R${id}` }).selectOption(lie);
+/** Changes such a word: it presses an option, or types a number. */
+export async function changeFault(page: Page, name: string, wanted: string | RegExp | number): Promise<void> {
+  const sentence = page.locator('.fault-sentence').last();
+  const before = await sentence.innerText();
+  await faultChoice(page, name).press('Enter');
+  const options = page.locator('.fault-options');
+  if (typeof wanted === 'number') {
+    await options.getByRole('textbox').fill(String(wanted));
+    await page.keyboard.press('Enter');
+  } else await options.getByRole('button', { name: wanted, exact: true }).press('Enter');
+  await expect(sentence).not.toHaveText(before, { useInnerText: true });
 }
 
 /** Picks a fault tool, and then these replicas by keys. */

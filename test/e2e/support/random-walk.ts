@@ -49,7 +49,7 @@ const CONTROLS: Readonly<Record<string, Control>> = {
   deliver: { weight: 4, press: (walk) => pressAny(walk, '.transport-moves .primary') },
   move: { weight: 3, press: (walk) => pressAny(walk, '.transport-moves button:not(.playback-play)') },
   play: { weight: 1, press: playAndPause },
-  fault: { weight: 3, press: fault },
+  sentence: { weight: 3, press: changeFault },
   tool: { weight: 5, press: faultTool },
   cure: { weight: 2, press: (walk) => pressAny(walk, '.cure, .fault-row > .button:last-child') },
   undo: { weight: 1, press: (walk) => pressAny(walk, '.transport-undo') },
@@ -224,16 +224,13 @@ async function playAndPause(walk: Walk): Promise<void> {
   });
 }
 
-async function fault(walk: Walk): Promise<void> {
-  const { page, draw, now, log } = walk;
-  const replica = draw(now.replicas);
-  log.push(`R${replica}`);
-  await page.locator(`[data-replica="${replica}"]`).first().press('Enter');
-  await until(walk, '.ctl-item');
-  if (draw(3) === 0) await pressAny(walk, '.ctl-foot button', 'More');
-  // An item that opens a form has this attribute.
-  if (!(await pressAny(walk, '.ctl-item:not([aria-expanded])'))) await page.keyboard.press('Escape');
-  await until(walk, '.ctl-faults', false);
+/** Chooses another word in the sentence of some fault. */
+async function changeFault(walk: Walk): Promise<void> {
+  if (!(await pressAny(walk, '.fault-choice'))) return;
+  await until(walk, '.fault-options');
+  await pressAny(walk, '.fault-options .toggles button');
+  if ((await walk.page.locator('.fault-options').count()) > 0) await walk.page.keyboard.press('Escape');
+  await until(walk, '.fault-options', false);
 }
 
 /** Any tool on any target, also a wrong one. */

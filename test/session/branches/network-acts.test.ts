@@ -1,6 +1,5 @@
 /** Standing rules, lists of links and combined lies as acts on the page. */
 import { expect, it } from 'vitest';
-import { messageFaults } from '../../../src/app/controls/faults/fault-list.ts';
 import { dropsInFlight } from '../../../src/session/branches/drops-in-flight.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
@@ -17,9 +16,9 @@ async function open() {
 
 const preparesOf = ({ inFlight }) => inFlight.filter(({ summary }) => summary.type === 'PREPARE');
 
-it('"Lose all like this" takes those on their way too, in one act', async () => {
+it('a rule takes the messages on their way too, in one act', async () => {
   const { engine, frame } = await open();
-  const [act] = messageFaults(frame, preparesOf(frame)[0].id).find(({ id }) => id === 'drop-all').runs;
+  const act = { do: 'drop-all', ...rule.pattern };
   const acted = good(await engine.intervene(frame.cursor, act)).frame;
   expect([acted.rules, preparesOf(acted), acted.faulty.now]).toEqual([[rule], [], []]);
   const undone = good(await engine.undo()).frame;

@@ -1,6 +1,7 @@
 /** A fault is a sentence that can be changed or removed, while the other faults stay. */
 import { describe, expect, it } from 'vitest';
 import { faultStatus } from '../../../src/app/guarantees/status.ts';
+import { sentenceText } from '../../../src/session/frames/fault-sentence.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { choose, listOptions, listSentences, remove } from '../../support/app/sentences.ts';
 import { good } from '../../support/pages.ts';
@@ -100,7 +101,7 @@ describe('the choices that lecturers say aloud', () => {
 
   it.each([
     [/with its/, 1],
-    [/without its/, 0],
+    [/restarts .* without its/, 0],
   ])('a replica restarts %s disk, and so with this term', async (label, term) => {
     const page = await afterDeliveries(5, 'raft-first');
     await page.use('crash', 1);
@@ -248,7 +249,7 @@ describe('a prepared run', () => {
     expect(page.now().info.length).toBe(length);
   });
 
-  it('with hundreds of commands is summarised, and what no sentence can edit stays whole', async () => {
+  it('with hundreds of commands is summarised, and the other commands stay whole', async () => {
     const page = await sandbox('first-light');
     const link = { do: 'link', from: 0, to: 1, delayMs: { min: 5, max: 9 }, atMs: 1 };
     const pauses = Array.from({ length: 300 }, (_, index) => ({
@@ -266,7 +267,7 @@ describe('a prepared run', () => {
     const { prepared } = await page.engine.faultSentences(true);
     expect(prepared.sentences).toHaveLength(20);
     expect(prepared.summary).toMatch(/131 pauses/);
-    expect(prepared.sentences[0].parts).toEqual([expect.stringContaining('R0 → R1')]);
+    expect(sentenceText(prepared.sentences[0].parts)).toMatch(/R0 to R1.*5 ms to 9 ms/);
     await remove(page, 1);
     expect(sessionOf(page).scenario.commands).toEqual([link, ...pauses.slice(2)]);
   });

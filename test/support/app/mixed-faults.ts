@@ -1,11 +1,11 @@
 /** Plays a protocol's first scenario as a lecturer does who improvises three to six faults. */
-import { replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
 import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
 import { createRng, type Rng } from '../../../src/explore/swarm/draw/rng.ts';
 import { FAULT_TOOLS } from '../../../src/session/frames/fault-tools.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
 import { narrated } from './narrated.ts';
+import { listReplicaFaults } from './replica-faults.ts';
 import { firstScenarios } from './sandbox.ts';
 
 const PRESSES = 24;
@@ -35,15 +35,13 @@ export async function narrateMixedFaults(protocol: string, seed: number) {
   return { ...told, faults };
 }
 
-/** A tool on a replica or a message, an entry of a replica's menu, or a standing rule. */
-export function drawFault({ frame, info }: Moved, rng: Rng): object {
+/** A tool on a replica or a message, another fault of a replica, or a standing rule. */
+export function drawFault({ frame }: Moved, rng: Rng): object {
   const { id: replica, timers } = rng.pick('replica', frame.replicas);
   const onReplica = { tool: rng.pick('tool', FAULT_TOOLS), target: { kind: 'replica', replica } };
-  const entries = replicaFaults(frame, info, replica)
-    .flatMap(({ items }) => items)
-    .filter(({ refused, runs }) => refused === null && runs?.length > 0);
+  const entries = Object.values(listReplicaFaults(frame, replica));
   const faults: object[] = [onReplica, onReplica];
-  if (entries.length > 0) faults.push({ commands: rng.pick('entry', entries).runs });
+  if (entries.length > 0) faults.push({ commands: rng.pick('entry', entries) });
   if (timers.length > 0)
     faults.push({ commands: [{ do: 'expire', replica, timer: rng.pick('timer', timers).name }] });
   if (frame.groups.length > 1) faults.push({ commands: [{ do: 'heal' }] });

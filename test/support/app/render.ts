@@ -37,7 +37,6 @@ export async function markup(component: ReactElement, changes: Partial<UiState> 
     letterKeys: true,
     notices: {},
     ...INITIAL_TOOLS,
-    faultMenu: null,
     actions: new Proxy({}, { get: () => () => Promise.resolve(true) }),
     ...changes,
   };

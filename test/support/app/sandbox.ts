@@ -1,24 +1,29 @@
 /**
  * The sandbox without a browser: the calls that its controls make to the engine, and what its caption says.
  */
-import { replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
-import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
-import { chosenValues, firstValues } from '../../../src/app/controls/lies/parameters.ts';
 import { captionForFrame } from '../../../src/app/picture/caption/content.ts';
 import { captionWords } from '../../../src/app/picture/caption/words.ts';
 import { engineForSession } from '../../../src/engine/engine.ts';
 import { createSession } from '../../../src/engine/first-calls.ts';
 import * as registry from '../../../src/protocols/registry.ts';
 import type { Intervention } from '../../../src/session/branches/intervention.ts';
+import { findFellows } from '../../../src/session/faults/named-lies.ts';
 import { limits, type RetentionLimits } from '../../../src/session/limits.ts';
+
 import type { Moved } from '../../../src/session/open/call.ts';
 import { requireFilled } from '../blanks.ts';
 import { good } from '../pages.ts';
+import { listReplicaFaults } from './replica-faults.ts';
 
 /** The scenario that the address of each protocol opens. */
 export const firstScenarios: readonly string[] = Object.values(registry).flatMap(
   ({ scenarios }) => scenarios[0]?.id ?? [],
 );
+
+/** The Lie tool for a liar and for as many fellows as a fork needs. */
+export function conspiracyOf(replica: number, frame: Moved['frame']) {
+  return { tool: 'lie', target: { kind: 'replica', replica }, fellows: findFellows(replica, frame) } as const;
+}
 
 /** No Play of these tests takes more deliveries. */
 const MAX_DELIVERIES = 400;
@@ -55,26 +60,15 @@ export async function sandbox(id: string, cursor?: number, keeping?: RetentionLi
       const target = typeof on === 'number' ? { kind: 'replica', replica: on } : { kind: 'message', id: on };
       now = good(await engine.applyFault(now.frame.cursor, { tool, target }));
     },
-    /** Presses an entry of a replica's menu, or chooses a named lie in the editor. */
-    async choose(replica: number, entry: string): Promise<void> {
-      const lie = listNamedLies(now.frame, now.info, replica).find(({ id }) => id === entry);
-      now = good(
-        await engine.applyFault(now.frame.cursor, lie?.fault ?? { commands: this.menu(replica, entry) }),
-      );
+    /** Gives a replica the fault with this name, in one action. */
+    async choose(replica: number, name: string): Promise<void> {
+      const fault =
+        name === 'conspiracy' ? conspiracyOf(replica, now.frame) : { commands: this.menu(replica, name) };
+      now = good(await engine.applyFault(now.frame.cursor, fault));
     },
-    /** The commands of such an entry. The form of a lie is sent as it opens. */
-    menu(replica: number, entry: string): readonly Intervention[] {
-      const { frame, info } = now;
-      const lie = listNamedLies(frame, info, replica).find(({ id }) => id === entry);
-      if (lie?.fault) throw new Error(`expected commands for ${entry}, found a tool: use choose()`);
-      if (lie) {
-        const values = chosenValues(firstValues(lie.parameters, replica, info), lie.parameters, info);
-        return [{ do: 'behave', replica, as: entry, ...values }];
-      }
-      const items = replicaFaults(frame, info, replica).flatMap((group) => group.items);
-      const item = items.find((candidate) => candidate.id === entry);
-      if (item?.refused !== null) throw new Error(`expected ${entry} in the menu, found ${item?.refused}`);
-      return item.runs;
+    /** The commands of such a fault. Any other name is that of a lie. */
+    menu(replica: number, name: string): readonly Intervention[] {
+      return listReplicaFaults(now.frame, replica)[name] ?? [{ do: 'behave', replica, as: name }];
     },
     caption() {
       const said = captionForFrame(now.frame, now.info, now.stopped);

@@ -30,3 +30,9 @@ export async function remove(page: Sandbox, index: number): Promise<void> {
   const { key } = (await listSentences(page)).at(index);
   await page.press(page.engine.removeFault(page.now().frame.cursor, key));
 }
+
+/** Types a number into a choice of the sentence at this index. */
+export async function enter(page: Sandbox, index: number, choice: string, value: number): Promise<void> {
+  const { id } = (await listSentences(page)).at(index);
+  await page.press(page.engine.editFault(page.now().frame.cursor, { id, choice, value }));
+}

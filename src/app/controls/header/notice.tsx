@@ -41,9 +41,7 @@ export function TransportNotices({ width }: { readonly width: number }): ReactNo
 
 function useNotices(controls: readonly ControlId[]): readonly ReactNode[] {
   const notices = useUi((state) => state.notices);
-  // An open menu of faults shows their notice itself.
-  const isMenuOpen = useUi((state) => state.faultMenu !== null);
   return controls
-    .filter((control) => notices[control] !== undefined && !(control === 'faults' && isMenuOpen))
+    .filter((control) => notices[control] !== undefined)
     .map((control) => <NoticeFor key={control} control={control} />);
 }

@@ -1,13 +1,21 @@
 /** One choice in a fault's sentence. While it is open, the stage lights what an option would affect. */
 import { ChevronDown } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
-import type { FaultOptions, SentenceChoice, SentenceOption } from '../../../session/frames/fault-sentence.ts';
+import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
+import { clearText } from '../../../core/scenario/formats/numbers.ts';
+import type {
+  FaultOptions,
+  NumberEntry,
+  SentenceChoice,
+  SentenceOption,
+} from '../../../session/frames/fault-sentence.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectCursor } from '../../store/state/state.ts';
 import { focusNextButton, onArrows } from '../../widgets/arrows.ts';
 import { Button } from '../../widgets/button.tsx';
 import { DropDown } from '../../widgets/drop-down.tsx';
+import { NumberField } from '../../widgets/fields/number-field.tsx';
+import { readTyped } from '../../widgets/fields/typed.ts';
 import { useNamed } from '../../widgets/names.ts';
 
 /** Options with longer labels stand below each other. */
@@ -35,6 +43,10 @@ export function ChoiceButton({ id, choice: { name, text } }: ChoiceButtonProps):
     if (!isToggle) setOpen(false);
     void editFault({ id, choice: name, label });
   };
+  const enter = (typed: number): void => {
+    setOpen(false);
+    void editFault({ id, choice: name, value: typed });
+  };
   const face = (
     <>
       {named(text)} <ChevronDown size={12} />
@@ -51,7 +63,8 @@ export function ChoiceButton({ id, choice: { name, text } }: ChoiceButtonProps):
       open={isOpen && value !== null}
       onOpenChange={onOpenChange}
     >
-      {value && <OptionButtons {...value} onChoose={choose} />}
+      {value && value.options.length > 0 && <OptionButtons {...value} onChoose={choose} />}
+      {value?.entry && <NumberForm name={name} entry={value.entry} onEnter={enter} />}
     </DropDown>
   );
 }
@@ -88,6 +101,31 @@ function OptionButtons({ affected, options, onChoose }: OptionButtonsProps): Rea
         </Button>
       ))}
     </div>
+  );
+}
+
+interface NumberFormProps {
+  readonly name: string;
+  readonly entry: NumberEntry;
+  readonly onEnter: (value: number) => void;
+}
+
+function NumberForm({ name, entry: { value, unit, ...range }, onEnter }: NumberFormProps): ReactNode {
+  const [text, setText] = useState(clearText(value));
+  const [problem, setProblem] = useState<string | null>(null);
+  const onSubmit = (event: FormEvent): void => {
+    event.preventDefault();
+    const typed = readTyped(text, { ...range, units: unit === '' ? [] : [unit] });
+    if (typeof typed === 'string') setProblem(typed);
+    else onEnter(typed);
+  };
+  return (
+    <form className="ctl-row" onSubmit={onSubmit}>
+      <NumberField label={name} unit={unit} value={text} width={88} problem={problem} onChange={setText} />
+      <button type="submit" className="button">
+        Set
+      </button>
+    </form>
   );
 }
 

@@ -13,6 +13,7 @@ import { Button, LinkButton } from '../../widgets/button.tsx';
 import { FaultsOutcome } from '../outcome/outcome.tsx';
 import { Substitutes } from '../rules/substitutes.tsx';
 import { FaultRow } from './fault-row.tsx';
+import '../../widgets/controls.css';
 import './sentences.css';
 
 interface FaultListProps {

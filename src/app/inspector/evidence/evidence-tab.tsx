@@ -7,7 +7,6 @@ import type { CertificateInspection } from '../../../session/inspection/inspect-
 import type { MessageInspection } from '../../../session/inspection/inspect-message.ts';
 import { fateWords } from '../../../session/inspection/text/inspected.ts';
 import { CardView, useCard } from '../../card/card-view.tsx';
-import { MessageActions } from '../../controls/faults/message-actions.tsx';
 import { endpointName, groupDigits, inMs, sentenceCase } from '../../format/names.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useCursor, useUi } from '../../store/hooks/use-store.ts';
@@ -19,6 +18,7 @@ import type { KeptCertificate } from '../certificates/quorums.ts';
 import { CauseTree } from './cause-tree.tsx';
 import { EventCard } from './event-card.tsx';
 import { FlightList } from './flight-list.tsx';
+import { MessageActions } from './message-actions.tsx';
 
 /** The log cell that holds a certificate. */
 export interface CertificatePlace {

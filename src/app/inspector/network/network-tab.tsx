@@ -1,24 +1,17 @@
-/**
- * The Network tab: links, messages in flight, and groups of a partition. Links and groups can be changed
- * here.
- */
+/** The Network tab: the links, and the messages in flight. */
 
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { Region } from '../../../core/scenario/types.ts';
 import { topologyWords } from '../../../core/text/topology.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { formatPercent } from '../../controls/faults/link-fields.ts';
-import { LinkForm } from '../../controls/faults/link-form.tsx';
-import { LinkMatrix, type ReplicaLink } from '../../controls/faults/link-matrix.tsx';
-import { PartitionEditor } from '../../controls/faults/partition-editor.tsx';
 import { whyNoGst } from '../../controls/settings/gst.ts';
 import { endpointName, formatCount } from '../../format/names.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
-import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { FlightList } from '../evidence/flight-list.tsx';
+import { LinkMatrix } from './link-matrix.tsx';
 import '../inspector.css';
 
 /** With more replicas than this, a list of cuts replaces the matrix. */
@@ -28,34 +21,25 @@ export function NetworkTab() {
   const named = useNamed();
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
-  const [chosen, setLink] = useState<ReplicaLink>([0, 1]);
   if (frame === null || info === null) return null;
   if (frame.viewer !== undefined) return <InLocalView viewer={frame.viewer} />;
   const { min, max } = info.delayMs;
-  // The chosen link may not exist in another run.
-  const link: ReplicaLink = Math.max(...chosen) < info.replicas ? chosen : [0, 1];
   return (
     <>
       <section className="insp-section">
         <h3 className="visually-hidden">Links</h3>
-        <div className="insp-links flex-wrap">
-          {frame.replicas.length <= maxMatrixSize ? (
-            <div>
-              <LinkMatrix frame={frame} open={link} onPress={setLink} />
-              <p className="hint">
-                Each number counts messages in flight. − is the share that is lost, + the share that arrives
-                twice. Choose a link to set it.
-              </p>
-              <CsvButton name="Links" data={() => linksTable(frame)} />
-            </div>
-          ) : (
-            <CutList cuts={frame.cuts} />
-          )}
-          <div>
-            <NoticeFor control="network" />
-            <LinkForm frame={frame} info={info} link={link} onLink={setLink} />
+        {frame.replicas.length <= maxMatrixSize ? (
+          <div className="insp-links">
+            <LinkMatrix frame={frame} />
+            <p className="hint">
+              Each number counts messages in flight. − is the share that is lost, + the share that arrives
+              twice. To change a link, use Drop on its sender, and change “Lose” in the fault’s sentence.
+            </p>
+            <CsvButton name="Links" data={() => linksTable(frame)} />
           </div>
-        </div>
+        ) : (
+          <CutList cuts={frame.cuts} />
+        )}
         <p>
           {min === max ? `A message takes ${min} ms` : `A message takes ${min} to ${max} ms`}
           {sharesWords(info)} unless its link was set otherwise;{' '}
@@ -74,10 +58,6 @@ export function NetworkTab() {
             {info.regions.map((region) => `${region.name}: ${named(listMembers(region))}`).join('; ')}.
           </p>
         )}
-      </section>
-      <section className="insp-section">
-        <h3>Groups</h3>
-        <PartitionEditor key={JSON.stringify(frame.groups)} frame={frame} control="network" />
       </section>
       <FlightList />
     </>
@@ -111,6 +91,11 @@ function sharesWords({ lossRate, duplicateRate }: RunInfo): string {
   const lost = lossRate > 0 ? `, ${formatPercent(lossRate)} % are lost` : '';
   const twice = duplicateRate > 0 ? `, ${formatPercent(duplicateRate)} % arrive twice` : '';
   return `${lost}${twice}${lost + twice === '' ? '' : ','}`;
+}
+
+/** 0.125 as "12.5". */
+function formatPercent(rate: number): string {
+  return String(Number((rate * 100).toFixed(3)));
 }
 
 function CutList({ cuts }: { readonly cuts: readonly (readonly [string | number, string | number])[] }) {

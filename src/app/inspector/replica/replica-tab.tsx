@@ -10,14 +10,12 @@ import { repliesWords, timerName } from '../../../core/text/names.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { ClientFrame, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { describeTally } from '../../../session/frames/text/clients.ts';
-import { describeRole, listConditions, type ReplicaCondition } from '../../controls/faults/status.ts';
 import { OperationForm } from '../../controls/operations/operation-form.tsx';
 import { endpointName, formatCount, inMs, othersThan, sentenceCase } from '../../format/names.ts';
 import { FollowButton } from '../../parts/follow-button.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { selectSubjectReplica } from '../../store/state/subject.ts';
-import { Button } from '../../widgets/button.tsx';
 import { TOOL_ICONS } from '../../widgets/fault-icons.ts';
 import { Select } from '../../widgets/fields/select.tsx';
 import { useNamed } from '../../widgets/names.ts';
@@ -28,6 +26,7 @@ import { SeatPicker } from './picker.tsx';
 import { ReplicaLedger } from './replica-ledger.tsx';
 import { ReplicaLog } from './replica-log.tsx';
 import { ReplicaVariables } from './replica-variables.tsx';
+import { describeRole, listConditions, type ReplicaCondition } from './status.ts';
 import { VoteGrid } from './vote-grid.tsx';
 
 const icons: Readonly<Record<ReplicaCondition['kind'], LucideIcon>> = {
@@ -188,10 +187,9 @@ export function ClientCard({ client }: { readonly client: ClientFrame }) {
   );
 }
 
-/** A replica's role, view, condition and timers, what it waits for, and the button for its faults. */
+/** A replica's role, view, condition and timers, and what it waits for. */
 export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaFrame }) {
   const named = useNamed();
-  const { openFaultMenu } = useActions();
   const info = useUi((state) => state.info);
   const leads = replica.glyph?.leaders.includes(replica.id) === true;
   return (
@@ -201,9 +199,7 @@ export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonl
           {named(endpointName(replica.id))} {leads && <Crown size={16} />}
         </h2>
         <span className="hint">{named(describeRole(replica))}</span>
-        <Button aria-haspopup="dialog" onClick={(click) => openFaultMenu(replica.id, click.currentTarget)}>
-          Faults…
-        </Button>
+        <FollowButton subject={{ replica: replica.id }} />
       </div>
       {replica.decided !== undefined && (
         <p className="inset">

@@ -41,7 +41,6 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   'Shift+c': move('commit', true),
   v: move('view-change'),
   'Shift+v': move('view-change', true),
-  f: openFaults,
   x: crashOrRecover,
   z: (store) => void store.getState().actions.undo(),
   'Shift+z': (store) => void store.getState().actions.redo(),
@@ -92,7 +91,7 @@ const FIELDS = [TEXT_INPUT, 'textarea', 'select', '[contenteditable=true]'].join
 export function actionForKey(
   event: Pick<KeyboardEvent, 'key' | 'shiftKey' | 'target'>,
   state: Pick<UiState, 'letterKeys'> &
-    Partial<Pick<UiState, 'isPresenting' | 'progress' | 'faultMenu' | 'panels'>>,
+    Partial<Pick<UiState, 'isPresenting' | 'progress' | 'panels'>>,
 ): Act | null {
   const place = classifyTarget(event.target);
   if (place === 'field') return null;
@@ -109,12 +108,9 @@ export function actionForKey(
 }
 
 /** Some remote controls send arrows. Escape returns to the slide, unless it has something to stop first. */
-function isPresentersKey(
-  key: string,
-  { isPresenting, progress, faultMenu, panels }: Partial<UiState>,
-): boolean {
+function isPresentersKey(key: string, { isPresenting, progress, panels }: Partial<UiState>): boolean {
   if (!isPresenting) return false;
-  return key === 'Escape' ? !progress && !faultMenu && !panels?.keys : key.startsWith('Arrow');
+  return key === 'Escape' ? !progress && !panels?.keys : key.startsWith('Arrow');
 }
 
 type Place = 'field' | 'control' | 'radio' | 'button' | 'page';
@@ -170,9 +166,8 @@ function seatBeside(store: UiStore): void {
 
 function closeOpen(store: UiStore): void {
   const state = store.getState();
-  const { faultMenu, panels, selection, progress, side, cover, beside, actions } = state;
+  const { panels, selection, progress, side, cover, beside, actions } = state;
   if (progress !== null) actions.stopSearch();
-  else if (faultMenu !== null) actions.closeFaultMenu();
   else if (panels.keys) actions.setPanel('keys', false);
   else if (cover !== null) actions.coverStage(null);
   // The editor of a choice closes before the choice itself.
@@ -196,7 +191,7 @@ function selectReplica(store: UiStore, replica: number): void {
     return;
   }
   actions.select({ kind: 'replica', replica });
-  // If a glyph has the focus, the focus moves too, because F and X act on the focused replica.
+  // If a glyph has the focus, the focus moves too, because X acts on the focused replica.
   if (document.activeElement?.closest('[data-replica]')) findGlyphElement(replica)?.focus();
 }
 
@@ -206,13 +201,6 @@ function currentReplica(store: UiStore): number | null {
   if (focused !== null && focused !== undefined) return Number(focused);
   const { selection } = store.getState();
   return selection?.kind === 'replica' ? selection.replica : null;
-}
-
-function openFaults(store: UiStore): void {
-  const replica = currentReplica(store);
-  const anchor = replica === null ? null : findGlyphElement(replica);
-  if (replica === null || anchor === null) askForReplica(store);
-  else store.getState().actions.openFaultMenu(replica, anchor);
 }
 
 function askForReplica(store: UiStore): void {

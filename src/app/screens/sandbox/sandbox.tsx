@@ -29,11 +29,9 @@ const PLAYING = 'quorumscope playing';
 const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');
 const FeatureButtons = lazyPart(() => import('./cards/controls.ts'), 'FeatureButtons');
 const AlgorithmButton = lazyPart(() => import('./cards/controls.ts'), 'AlgorithmButton');
-const FaultMenu = lazyPart(() => import('../../controls/faults/faults.tsx'), 'FaultMenu');
 
 export function Sandbox() {
   const page = usePage();
-  const faultMenu = useUi((state) => state.faultMenu);
   const isBoardEnlarged = useUi(({ enlarged }) => enlarged === 'board');
   const description = useMemo(
     () => ({ ...SANDBOX_PICTURE, showsCounts: isBoardEnlarged }),
@@ -55,7 +53,6 @@ export function Sandbox() {
   return (
     <DescriptionContext.Provider value={description}>
       <Laboratory />
-      {faultMenu !== null && <FaultMenu replica={faultMenu.replica} anchor={faultMenu.anchor} />}
     </DescriptionContext.Provider>
   );
 }

@@ -46,7 +46,6 @@ const keys: readonly (readonly [readonly string[], string])[] = [
   [['e'], 'search events'],
   [['i'], 'inspect the selected replica'],
   [['0', '…', '9'], 'select R0 to R9'],
-  [['f'], 'open the menu of the selected replica'],
   [['x'], 'crash or recover the selected replica'],
   [['z', 'Shift z'], 'undo or redo'],
   [['t'], 'show the picture as a table'],

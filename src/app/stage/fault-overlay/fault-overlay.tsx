@@ -1,9 +1,8 @@
 /**
  * Lies over the sandbox's stage. While a tool is active, it shows the targets. Unless the tool waits for its
- * first target, it shows the cure of each standing fault, and the button for the selected replica's menu.
+ * first target, it shows the cure of each standing fault.
  */
 
-import { Ellipsis } from 'lucide-react';
 import {
   type CSSProperties,
   type MouseEvent,
@@ -14,9 +13,10 @@ import {
 } from 'react';
 import { type Cure, listCures, listTakeovers, nameCure } from '../../../session/frames/cures.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectCanChoose } from '../../store/state/choosing.ts';
-import { Button, IconButton } from '../../widgets/button.tsx';
+import { Button } from '../../widgets/button.tsx';
 import { CURE_ICONS } from '../../widgets/fault-icons.ts';
 import { type Box, boxAround, gapTo } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
@@ -64,11 +64,10 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
 
 function StageButtons(scene: FaultOverlayProps): ReactNode {
   const named = useNamed();
-  const { applyFault, openFaultMenu } = useActions();
-  const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : 0));
+  const { applyFault } = useActions();
   const canChoose = useUi(selectCanChoose);
   const cures = [...listCures(scene.frame), ...(canChoose ? listTakeovers(scene.frame) : [])];
-  const places = usePlaces(scene, cures, selected);
+  const places = usePlaces(scene, cures);
   const { zoom } = scene.layout;
   const styleOf = (box?: Box): CSSProperties | undefined =>
     box && {
@@ -76,9 +75,10 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
       top: Math.round(box.top * zoom),
       minWidth: Math.round((box.right - box.left) * zoom),
     };
-  const onCure = ({ commands }: Cure, { currentTarget }: MouseEvent): void => {
+  const onCure = ({ commands, replicas: [replica = 0] }: Cure, { currentTarget }: MouseEvent): void => {
     // The button goes away with its fault.
-    currentTarget.parentElement?.querySelector<HTMLElement>('[aria-haspopup]')?.focus();
+    const glyph = currentTarget.closest('.stage')?.querySelector<SVGElement>(`[data-replica="${replica}"]`);
+    (glyph ?? document.getElementById(STAGE_ID))?.focus({ preventScroll: true });
     void applyFault({ commands });
   };
   return (
@@ -99,28 +99,14 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
           </Button>
         );
       })}
-      <IconButton
-        icon={Ellipsis}
-        label={named(`Actions for R${selected}`)}
-        title={named(`Actions for R${selected}`)}
-        aria-haspopup="dialog"
-        style={styleOf(places.at(-1))}
-        onClick={({ currentTarget }) =>
-          openFaultMenu(
-            selected,
-            currentTarget.closest('.stage')?.querySelector(`[data-replica="${selected}"]`) ?? currentTarget,
-          )
-        }
-      />
     </>
   );
 }
 
-/** The places of the cures, and then that of the menu's button. Empty over the matrix. */
+/** The places of the cures. Empty over the matrix. */
 function usePlaces(
   { frame, info, layout, onPlaced }: FaultOverlayProps,
   cures: readonly Cure[],
-  selected: number,
 ): readonly ButtonPlace[] {
   const [fence] = onPlaced ? computeFences(computeSides(frame, layout), layout) : [];
   const scissors = fence === undefined ? [] : [boxAround(pointAt(fence, 0.3), BUTTON / 2)];
@@ -129,7 +115,6 @@ function usePlaces(
     width: BUTTON + shortName(cure).length * CHARACTER,
     isOwned: cure.replicas.length === 1,
   }));
-  wanted.push({ near: endpointPosition(layout, selected), isOwned: true });
   const lost = onPlaced
     ? fateMarks({ frame, layout }, Infinity).filter(({ kind }) => kind === 'dropped')
     : [];

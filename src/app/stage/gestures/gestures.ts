@@ -6,11 +6,11 @@ import { createContext, useContext } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
-import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { nextOption, selectOpenChoice, type TaskChoice } from '../../store/state/choosing.ts';
 
 export interface Gestures {
-  /** The sandbox: replicas and messages have menus, and a stroke cuts links. */
+  /** The sandbox: faults have their cures, and a stroke cuts links. */
   readonly editable?: boolean | undefined;
   /** Takes the place of what a click or Enter on a replica does. `anchor` is the replica's circle. */
   readonly onReplica?: ((replica: ReplicaId, anchor: Element) => void) | undefined;
@@ -56,17 +56,15 @@ export function useNextOption(): (replica: ReplicaId) => boolean {
   };
 }
 
-/** What a click on a replica does on this screen. Enter passes `opensMenu`. */
-export function useReplicaClick(): (replica: ReplicaId, anchor: Element, opensMenu?: boolean) => void {
-  const { store } = usePage();
-  const { editable, onReplica } = useGestures();
+/** What a click or Enter on a replica does on this screen. */
+export function useReplicaClick(): (replica: ReplicaId, anchor: Element) => void {
+  const { pickTarget } = useActions();
+  const { onReplica } = useGestures();
   const isChoiceAlone = useIsChoiceAlone();
   const selectNext = useNextOption();
-  return (replica, anchor, opensMenu) => {
+  return (replica, anchor) => {
     if (onReplica !== undefined) return onReplica(replica, anchor);
     if (isChoiceAlone && selectNext(replica)) return;
-    const { activeTool, actions } = store.getState();
-    void actions.pickTarget({ kind: 'replica', replica });
-    if (opensMenu && editable && !activeTool) actions.openFaultMenu(replica, anchor);
+    void pickTarget({ kind: 'replica', replica });
   };
 }

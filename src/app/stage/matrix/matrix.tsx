@@ -18,7 +18,7 @@ import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { delayWords } from '../../widgets/geometry/link-words.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useSize } from '../../widgets/use-size.ts';
-import { useGestures, useReplicaClick } from '../gestures/gestures.ts';
+import { useReplicaClick } from '../gestures/gestures.ts';
 import type { LabelContext } from '../glyphs/replica-lines.ts';
 import { describeRole } from '../glyphs/roles.ts';
 import { cellAt, drawMatrix, linkNumber, MARGIN, type NewestByLink, newestByLink } from './draw-matrix.ts';
@@ -44,8 +44,7 @@ export function MatrixStage({ frame, info, layout, telling, drawReason }: Matrix
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(box);
-  const { pickTarget, openFaultMenu } = useActions();
-  const { editable } = useGestures();
+  const { pickTarget } = useActions();
   const onReplica = useReplicaClick();
   const selection = useUi((state) => state.selection);
   const newest = useMemo(() => newestByLink(frame), [frame]);
@@ -94,12 +93,6 @@ export function MatrixStage({ frame, info, layout, telling, drawReason }: Matrix
           tipTimer.current = window.setTimeout(setTip, REST_MS, text);
         }}
         onMouseLeave={cancelTip}
-        onContextMenu={(event) => {
-          const cell = cellAtPointer(event);
-          if (!editable || cell === null || cell.from !== cell.to) return;
-          event.preventDefault();
-          openFaultMenu(cell.from, event.currentTarget);
-        }}
       />
       {hasBars && <VoteBars {...{ telling, side, zoom }} />}
       <p className="matrix-tip" aria-hidden="true">

@@ -1,6 +1,6 @@
 /** A button over the mark of the message that has the keyboard focus. It moves with the mark. */
 
-import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react';
+import { type RefObject, useEffect, useRef } from 'react';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
@@ -18,11 +18,10 @@ interface MessageStopProps {
   readonly flight: Flight;
   readonly layer: RefObject<MessageLayer | null>;
   readonly layout: Layout;
-  readonly onMenu: (id: string, element: HTMLElement) => void;
   readonly onLeave: () => void;
 }
 
-export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageStopProps) {
+export function MessageStop({ flight, layer, layout, onLeave }: MessageStopProps) {
   const named = useNamed();
   const { clock } = usePage();
   const { pickTarget } = useActions();
@@ -44,11 +43,6 @@ export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageS
   // The focus follows from message to message.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the id is what changes.
   useEffect(() => button.current?.focus(), [flight.id]);
-  const onKeyDown = (event: KeyboardEvent<HTMLButtonElement>) => {
-    if (event.key.toLowerCase() !== 'f' || event.ctrlKey || event.metaKey || event.altKey) return;
-    event.preventDefault();
-    onMenu(flight.id, event.currentTarget);
-  };
   return (
     <button
       ref={button}
@@ -60,12 +54,6 @@ export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageS
         event.stopPropagation();
         void pickTarget({ kind: 'message', id: flight.id });
       }}
-      onContextMenu={(event) => {
-        event.preventDefault();
-        event.stopPropagation();
-        onMenu(flight.id, event.currentTarget);
-      }}
-      onKeyDown={onKeyDown}
       onBlur={onLeave}
     />
   );

@@ -57,7 +57,7 @@ export function createFaultToolActions(store: UiStore): Pick<ToolActions, 'pickT
       if (tool !== null && selectPlaying(get())) get().actions.pause();
       // The pickers would hide what the tool does to the messages, and the button that ends its fault.
       if (tool !== null && tool !== 'lie' && get().frame?.choices) get().actions.closeChoice();
-      set({ activeTool: tool && { tool, side: [] }, faultMenu: null });
+      set({ activeTool: tool && { tool, side: [] } });
     },
     async pickTarget(target) {
       const { activeTool, frame, actions } = get();

@@ -330,7 +330,6 @@ function withoutLastRun(
     filter: NO_FILTER,
     search: null,
     minimising: null,
-    faultMenu: null,
     highlight: null,
     question: null,
     keepsPaying: false,

@@ -26,7 +26,7 @@ export const SIDE_VIEWS = [...PANEL_TABS, ...Object.values(VIEWS_OF_TAB).flat(),
 export const TOOL_VIEWS = ['search', 'branches', 'mailbox', 'members', 'compose'] as const;
 
 type PanelTab = (typeof PANEL_TABS)[number];
-/** `compose` is not listed. It opens from the menu of the replica that is to lie. */
+/** `compose` is not listed. It opens from a liar's message or choice. */
 export type SideView = (typeof SIDE_VIEWS)[number] | 'compose';
 export type Tool = (typeof TOOL_VIEWS)[number];
 

@@ -46,7 +46,6 @@ export type ControlId =
   | 'branches'
   | 'search'
   | 'share'
-  | 'network'
   | 'algorithm'
   | 'message'
   | 'act'
@@ -61,7 +60,7 @@ export interface Notice {
   readonly offer?: { readonly text: string; readonly hash: string };
 }
 
-/** The open fault menu; `anchor` is the element that opened it. */
+/** The open menu of a replica in a challenge; `anchor` is the element that opened it. */
 export interface OpenFaultMenu {
   readonly replica: ReplicaId;
   readonly anchor: Element;
@@ -126,7 +125,6 @@ export interface UiState extends PanelState, Preferences, ToolState, TeachingSta
   /** Null unless Search or the menu has opened a prepared run. */
   readonly question: ShownQuestion | null;
   readonly notices: Readonly<Partial<Record<ControlId, Notice>>>;
-  readonly faultMenu: OpenFaultMenu | null;
 }
 
 /** Each promise resolves when the page shows the result. `false` means that a notice gives the reason. */
@@ -147,8 +145,6 @@ export interface UiActions extends MoveActions, RunActions, ToolActions, ViewAct
   setTheme(theme: ThemeChoice): void;
   setLetterKeys(on: boolean): void;
   notify(control: ControlId, notice: Notice | null): void;
-  openFaultMenu(replica: ReplicaId, anchor: Element): void;
-  closeFaultMenu(): void;
 }
 
 /** Actions that move the playhead. */
@@ -340,7 +336,6 @@ export function initialState(kept: Preferences): UiState {
     ...kept,
     ...INITIAL_TOOLS,
     ...INITIAL_TEACHING,
-    faultMenu: null,
   };
 }
 

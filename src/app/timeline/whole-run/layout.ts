@@ -62,12 +62,15 @@ export interface DragScale {
  * @param at null for an end that never comes
  */
 export function createDragScale(drawn: RunLayout, without: RunLayout, at: TimeUs | null): DragScale {
-  const joint = at === null ? Number.POSITIVE_INFINITY : drawn.map.position(at);
+  // A wait that follows the edge keeps the scale at which it is drawn.
+  const wait = drawn.map.folds.find(({ from, to }) => at !== null && from <= at && at < to);
+  const last = wait?.to ?? at;
+  const joint = drawn.map.position(last ?? 0);
   return {
     timeAt: (position) =>
-      at === null || position <= joint
+      last === null || position <= joint
         ? snapToTime(drawn, position)
-        : Math.max(at, snapToTime(without, without.map.position(at) + position - joint)),
+        : Math.max(last, snapToTime(without, without.map.position(last) + position - joint)),
     stepFrom: (time, by) => stepFrom(at === null || time + by < at ? drawn : without, time, by),
   };
 }

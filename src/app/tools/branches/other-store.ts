@@ -94,7 +94,6 @@ function looking(actions: UiActions, state: () => Pick<UiState, 'beside' | 'info
         : 'You can open messages only in the first of the two runs.';
       actions.notify('branches', { tone: 'info', text });
     },
-    openFaultMenu: refuse,
     intervene: refuseAction,
     interveneAll: refuseAction,
     applyFault: refuseAction,

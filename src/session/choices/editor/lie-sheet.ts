@@ -22,7 +22,7 @@ import { sortByLetter } from '../values.ts';
 import { findFieldOfValue, listVersions, tryVersion, type Version } from '../versions.ts';
 import { withBlocksOnStage, withLetters } from './fields.ts';
 
-/** What the editor of lies works on. Without `about` and `message`, it offers only the named lies. */
+/** What the editor of lies works on. It has either `about` or `message`. */
 export interface LieTarget {
   readonly liar: ReplicaId;
   /** The statement of an open choice. */

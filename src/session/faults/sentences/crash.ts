@@ -25,9 +25,12 @@ import {
   type Sentence,
   toPlace,
 } from './sentence.ts';
+import { type Stop, stopChoice } from './stop.ts';
 
 interface Crash {
   readonly replicas: readonly ReplicaId[];
+  /** A paused replica keeps its memory, and its messages and timers wait. */
+  readonly isPause: boolean;
   readonly losesDisk: boolean;
   readonly place: Place;
   /** Who does not get the last messages that the replica has sent. */
@@ -43,9 +46,11 @@ export function readCrash(context: FaultContext): Sentence | null {
   if (cures.some((cure) => !dependents.includes(cure))) return null;
   const drops = dependents.flatMap((command) => ('message' in command ? String(command.message) : []));
   const replicas = causes.flatMap((cause) => ('replica' in cause ? cause.replica : [])).sort((a, b) => a - b);
-  const sent = findLastSent(replicas, context.frame);
+  const isPause = first.do === 'pause';
+  const sent = isPause ? [] : findLastSent(replicas, context.frame);
   const crash: Crash = {
     replicas,
+    isPause,
     sentAt: sent[0]?.sentAt,
     losesDisk: first.do === 'lose-disk',
     place: toPlace(first),
@@ -56,13 +61,17 @@ export function readCrash(context: FaultContext): Sentence | null {
   };
   if (drops.some((id) => !sent.some((flight) => flight.id === id))) return null;
   const receivers = sent.length > 0 ? [' to ', receiversChoice(crash, sent, context)] : [];
+  const withEnd = (stop: Stop): Replacement =>
+    replaceWith({ ...crash, isPause: stop === 'pause', losesDisk: false, missed: [] });
   return {
     tool: 'crash',
     affected: replaceWith(crash).affected,
-    edges: listEdges(crash),
+    edges: isPause ? [] : listEdges(crash),
     parts: [
       replicasChoice(crash, context),
-      plural(crash.replicas.length, ' crashes ', ' crash '),
+      ' ',
+      stopChoice(isPause ? 'pause' : 'crash', replicas, context, withEnd),
+      ' ',
       momentChoice(crash, sent, context),
       ...receivers,
       ', ',
@@ -81,7 +90,8 @@ function findLastSent(replicas: Crash['replicas'], { inFlight }: Frame): readonl
 
 function replaceWith(crash: Crash, isShown = false): Replacement {
   const { replicas, missed, place } = crash;
-  const crashes = replicas.map((replica) => ({ do: crash.losesDisk ? 'lose-disk' : 'crash', replica }));
+  const stop = crash.losesDisk ? 'lose-disk' : 'crash';
+  const crashes = replicas.map((replica) => ({ do: crash.isPause ? 'pause' : stop, replica }));
   const plan: NewAction['plan'] = (run, cursor) => {
     const sent = findLastSent(replicas, run.frame(cursor));
     const lost = sent.filter(({ to, sentAt }) => sentAt === crash.sentAt && missed.includes(to));
@@ -90,7 +100,7 @@ function replaceWith(crash: Crash, isShown = false): Replacement {
   const restarts = [...groupBy(crash.restarts, (restart) => JSON.stringify(restart.place)).values()].map(
     (same) => ({
       place: same[0].place,
-      plan: () => same.map(({ replica }) => ({ do: 'recover', replica })),
+      plan: () => same.map(({ replica }) => ({ do: crash.isPause ? 'resume' : 'recover', replica })),
     }),
   );
   const links = replicas.flatMap((from) => missed.map((to) => [from, to] as const));
@@ -162,7 +172,10 @@ function momentChoice(crash: Crash, sent: readonly Flight[], context: FaultConte
       .filter(({ at }) => sent.length === 0 || at !== sent[0]?.sentAt)
       .map(({ at, type }) => {
         const moment = endOfInstant(at / 1000);
-        return { at, option: offer(describe(moment, replicas.length > 1 ? undefined : type), moment) };
+        return {
+          at,
+          option: offer(describe(moment, replicas.length > 1 || crash.isPause ? undefined : type), moment),
+        };
       });
     const own = { at: toMicroseconds(place.atMs), option: createOption(text, true, replaceWith(crash)) };
     const inOrder = [own, ...others.filter(({ option }) => option.label !== text)].sort(
@@ -228,39 +241,42 @@ function findCommonRestart({ replicas, restarts }: Crash): Place | null {
 }
 
 function restartChoice(crash: Crash, context: FaultContext): Choice {
-  const { replicas, restarts, losesDisk } = crash;
+  const { replicas, restarts, isPause, losesDisk } = crash;
   const count = replicas.length;
   const disk = (isLost: boolean): string =>
-    `${isLost ? 'without' : 'with'} ${plural(count, 'its disk', 'their disks')}`;
-  const staysDown = `and ${plural(count, 'stays', 'stay')} down`;
-  const restart = `and ${plural(count, 'restarts', 'restart')}`;
+    isPause ? '' : ` ${isLost ? 'without' : 'with'} ${plural(count, 'its disk', 'their disks')}`;
+  const verb = (subjects: number): string => `${isPause ? 'resume' : 'restart'}${plural(subjects, 's', '')}`;
+  const stay = (isLost: boolean): string =>
+    `and ${plural(count, 'stays', 'stay')} ${isPause ? 'paused' : 'down'}${isLost ? disk(true) : ''}`;
+  const diskFates = isPause ? [false] : [false, true];
   const common = findCommonRestart(crash);
   const offerRestarts = (when: string, place: Place): readonly Option[] =>
-    [false, true].map((isLost) => {
+    diskFates.map((isLost) => {
       const changed = {
         ...crash,
         losesDisk: isLost,
         restarts: replicas.map((replica) => ({ replica, place })),
       };
       const isSelected = place === common && isLost === losesDisk;
-      return createOption(`${restart} ${when} ${disk(isLost)}`, isSelected, replaceWith(changed));
+      return createOption(`and ${verb(count)} ${when}${disk(isLost)}`, isSelected, replaceWith(changed));
     });
   const commonTime = common && (common.atMs === crash.place.atMs ? 'at once' : `at ${nameTime(common)}`);
   const describe = (): string => {
-    if (commonTime !== null) return `${restart} ${commonTime} ${disk(losesDisk)}`;
-    if (restarts.length === 0) return losesDisk ? `${staysDown} ${disk(true)}` : staysDown;
+    if (commonTime !== null) return `and ${verb(count)} ${commonTime}${disk(losesDisk)}`;
+    if (restarts.length === 0) return stay(losesDisk);
     const back = nameSet(restarts.map(({ replica }) => replica));
-    const how = losesDisk ? ' without a disk' : '';
-    return `and ${back} ${plural(restarts.length, 'restarts', 'restart')} later${how}`;
+    return `and ${back} ${verb(restarts.length)} later${losesDisk ? ' without a disk' : ''}`;
   };
   return {
     name: 'Recovery',
     text: describe(),
     listOptions: () => [
-      createOption(
-        staysDown,
-        restarts.length === 0,
-        replaceWith({ ...crash, losesDisk: false, restarts: [] }),
+      ...diskFates.map((isLost) =>
+        createOption(
+          stay(isLost),
+          restarts.length === 0 && isLost === losesDisk,
+          replaceWith({ ...crash, losesDisk: isLost, restarts: [] }),
+        ),
       ),
       ...(common && commonTime ? offerRestarts(commonTime, common) : []),
       ...(hasBegun(context) && common?.atMs !== context.now.atMs ? offerRestarts('now', context.now) : []),

@@ -143,7 +143,8 @@ function listSteps(open: PageRun, { script, fault, actions }: Change): readonly 
   for (const original of script) {
     if (original === first) steps.push(...actions.map((step) => ({ step, isOwn: isOwn(original) })));
     if (removed.has(original)) continue;
-    const command = first?.do === 'behave' ? withoutFellow(original, first.replica) : original;
+    const command =
+      first?.do === 'behave' && !actions[0]?.keepsLiar ? withoutFellow(original, first.replica) : original;
     const last = steps.at(-1);
     const action = last?.isOwn === isOwn(original) && !('place' in last.step) ? last.step : null;
     if (action === null || !continuesAction(action, command))

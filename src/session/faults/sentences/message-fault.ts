@@ -1,14 +1,15 @@
-/** Lost or delayed messages as one description, and the way from commands to it and back. */
+/** Lost, delayed or duplicated messages as one description, and the way from commands to it and back. */
 import { coversLink, fitsPattern, patternId } from '../../../core/kernel/commands/standing-rules.ts';
+import { affects } from '../../../core/kernel/commands/traits.ts';
 import type { MessagePattern } from '../../../core/kernel/commands/types.ts';
 import { type Endpoint, endpointIndex } from '../../../core/kernel/ids.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
-import { commandsInFlight } from '../../branches/drops-in-flight.ts';
+import { commandsInFlight, MAX_DROPS } from '../../branches/drops-in-flight.ts';
 import type { Intervention, Place } from '../../branches/intervention.ts';
 import type { NewAction } from '../../branches/without/replay.ts';
 import type { ScriptFault } from '../../branches/without/script-faults.ts';
 import type { Flight, Frame } from '../../frames/frame.ts';
-import { type FaultEnd, findEnd, toPlace } from './sentence.ts';
+import { type FaultEnd, findEnd, type Replacement, toPlace } from './sentence.ts';
 
 /** A field that is null fits every message. */
 export interface Messages {
@@ -19,8 +20,10 @@ export interface Messages {
 }
 
 export interface MessageFault extends Messages {
-  /** Null if the messages are lost. */
+  /** Null if the messages are lost or duplicated. */
   readonly byMs: number | null;
+  /** The messages arrive twice. No standing rule can do that. */
+  readonly isCopy: boolean;
   /** It takes the messages in flight, and makes no standing rule. */
   readonly isOnce: boolean;
   readonly place: Place;
@@ -34,9 +37,11 @@ export function readMessageFault(fault: ScriptFault, frame: Frame): MessageFault
   const [byMs = null] = delays;
   const end = findEnd(fault);
   if (delays.size > 1 || end === undefined) return null;
-  const isOnce = first.do === 'drop' || first.do === 'delay';
+  const isOnce = affects(first, 'message');
   const messages = isOnce ? readSingleMessages(fault.causes, frame) : readRules(fault);
-  return messages && { ...messages, byMs, isOnce, place: toPlace(first), end };
+  return (
+    messages && { ...messages, byMs, isCopy: first.do === 'duplicate', isOnce, place: toPlace(first), end }
+  );
 }
 
 /** Null unless the commands take the messages of some types from a set of senders to a set of receivers. */
@@ -107,7 +112,7 @@ export function listEndpoints({ replicas, clients, task }: Frame): readonly Endp
 }
 
 /** The links of the messages in flight that fit, or else all links that a later message could fit. */
-export function listLinks(fault: MessageFault, frame: Frame): readonly (readonly [Endpoint, Endpoint])[] {
+function listLinks(fault: MessageFault, frame: Frame): readonly (readonly [Endpoint, Endpoint])[] {
   const flights = matchFlights(fault, frame);
   if (flights.length > 0 || fault.isOnce) return flights.map(({ from, to }) => [from, to]);
   const replicas = frame.replicas.map(({ id }) => id);
@@ -118,9 +123,17 @@ export function listLinks(fault: MessageFault, frame: Frame): readonly (readonly
   return ends.flatMap((from) => ends.flatMap((to) => (isLink(from, to) ? [[from, to] as const] : [])));
 }
 
-export function planMessageFault(fault: MessageFault, frame: Frame): readonly NewAction[] {
+/** Null if the fault would take no message, or more single ones than an action can hold. */
+export function replaceMessages(fault: MessageFault, frame: Frame): Replacement | null {
+  const links = listLinks(fault, frame);
+  if (links.length === 0 || (fault.isOnce ? links.length > MAX_DROPS : fault.isCopy)) return null;
+  const messages = matchFlights(fault, frame).map(({ id }) => id);
+  return { actions: planMessageFault(fault, frame), affected: { messages, links, replicas: [] } };
+}
+
+function planMessageFault(fault: MessageFault, frame: Frame): readonly NewAction[] {
   const { byMs, place, end } = fault;
-  const effect = byMs === null ? { do: 'drop' } : { do: 'delay', byMs };
+  const effect = byMs === null ? { do: fault.isCopy ? 'duplicate' : 'drop' } : { do: 'delay', byMs };
   if (fault.isOnce) {
     const plan: NewAction['plan'] = (run, cursor) =>
       matchFlights(fault, run.frame(cursor)).map(({ id }) => ({ ...effect, message: id }));

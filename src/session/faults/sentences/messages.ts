@@ -4,24 +4,24 @@ import { listMessageStyles } from '../../../core/kernel/present.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { formatCount, joinWithAnd } from '../../../core/text/names.ts';
-import { MAX_DROPS } from '../../branches/drops-in-flight.ts';
 import { HOLD_MS } from '../../frames/holding.ts';
 import { viewWordFor } from '../../frames/task.ts';
 import { describeSettings } from '../../open/settings-of.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import { isBeforeStart, startCursor } from '../../run/run-start.ts';
+import { isBeforeStart } from '../../run/run-start.ts';
 import { toolDelayMs } from '../plan.ts';
+import { verbChoice } from './links.ts';
 import {
   listEndpoints,
-  listLinks,
   type MessageFault,
   matchFlights,
-  planMessageFault,
   readMessageFault,
+  replaceMessages,
 } from './message-fault.ts';
 import {
+  atOpening,
   type Choice,
-  createOption,
+  delayEntry,
   endOfInstant,
   type FaultContext,
   hasBegun,
@@ -31,6 +31,7 @@ import {
   nameStart,
   nameTime,
   type Option,
+  offerIf,
   type Replacement,
   type Sentence,
 } from './sentence.ts';
@@ -41,15 +42,15 @@ const MAX_TYPES = 2;
 export function readMessages(context: FaultContext): Sentence | null {
   const fault = readMessageFault(context.fault, context.frame);
   if (fault === null) return null;
-  // A rule that stands before the first event also takes the messages with which the run opens.
-  const { run } = context;
-  const opened = isBeforeStart(fault.place) ? { ...context, frame: run.frame(startCursor(run)) } : context;
+  const opened = atOpening(context);
+  const undelayed = fault.isCopy ? 'Duplicate' : 'Lose';
   const delay = fault.byMs === null ? [] : [', ', delayChoice(fault, fault.byMs, opened)];
   return {
     tool: fault.byMs === null ? 'drop' : 'delay',
-    affected: replaceWith(fault, opened)?.affected,
+    affected: replaceMessages(fault, opened.frame)?.affected,
     parts: [
-      fault.byMs === null ? 'Lose ' : 'Delay ',
+      verbChoice(fault.byMs === null ? undelayed : 'Delay', fault, opened),
+      ' ',
       typeChoice(fault, opened),
       ' from ',
       endsChoice('from', fault, opened),
@@ -62,14 +63,6 @@ export function readMessages(context: FaultContext): Sentence | null {
   };
 }
 
-/** Null if the fault would take no message, or more single ones than an action can hold. */
-function replaceWith(fault: MessageFault, { frame }: FaultContext): Replacement | null {
-  const links = listLinks(fault, frame);
-  if (links.length === 0 || (fault.isOnce && links.length > MAX_DROPS)) return null;
-  const messages = matchFlights(fault, frame).map(({ id }) => id);
-  return { actions: planMessageFault(fault, frame), affected: { messages, links, replicas: [] } };
-}
-
 /** Empty if the fault is not possible. */
 function offer(
   label: string,
@@ -77,8 +70,7 @@ function offer(
   fault: MessageFault,
   context: FaultContext,
 ): readonly Option[] {
-  const replacement = replaceWith(fault, context);
-  return replacement === null ? [] : [createOption(label, isSelected, replacement)];
+  return offerIf(label, isSelected, replaceMessages(fault, context.frame));
 }
 
 function typeChoice(fault: MessageFault, context: FaultContext): Choice {
@@ -121,7 +113,7 @@ function endsChoice(field: 'from' | 'to', fault: MessageFault, context: FaultCon
     const others = candidates.filter((end) => typeof end === 'number' && !members.includes(end));
     return [
       ...listToggles(candidates, members, (ends) =>
-        ends.length > 0 ? replaceWith(withEnds(ends), context) : null,
+        ends.length > 0 ? replaceMessages(withEnds(ends), frame) : null,
       ),
       ...offer('All', isAll, withEnds(null), context),
       ...(isAll || others.length === 0 ? [] : offer('The others', false, withEnds(others), context)),
@@ -191,7 +183,8 @@ function delayChoice(fault: MessageFault, byMs: number, context: FaultContext): 
       ...(byMs === HOLD_MS && fault.end === null ? offerRelease(fault, context) : []),
     ];
   };
-  return { name: 'Delay', text: describe(byMs), listOptions };
+  const enter = (ms: number): Replacement | null => replaceMessages({ ...fault, byMs: ms }, context.frame);
+  return { name: 'Delay', text: describe(byMs), listOptions, entry: delayEntry(byMs), enter };
 }
 
 /** A single message is released by shortening its delay, so that it arrives just after the playhead. */

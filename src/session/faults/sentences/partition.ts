@@ -10,14 +10,14 @@ import {
   type Choice,
   createOption,
   type Edge,
+  endChoice,
   type FaultContext,
   type FaultEnd,
   findEnd,
-  hasBegun,
   listToggles,
   nameMoment,
   nameSet,
-  nameTime,
+  offerIf,
   type Replacement,
   type Sentence,
   toPlace,
@@ -25,24 +25,26 @@ import {
 
 export interface Partition {
   readonly everybody: readonly ReplicaId[];
-  /** The replicas that are cut off from the others. */
-  readonly side: readonly ReplicaId[];
+  /** The groups that are cut off from each other, and from the remaining replicas. */
+  readonly sides: readonly (readonly ReplicaId[])[];
   /** The messages across the cut arrive when it heals. Otherwise they are lost. */
   readonly holds: boolean;
   readonly place: Place;
   readonly end: FaultEnd | null;
 }
 
+const MAX_SIDES = 7;
+
 export function readPartition(context: FaultContext): Sentence | null {
   const { fault, frame } = context;
   const [first] = fault.causes;
-  const [one, other, third] = readGroups(context) ?? [];
+  const groups = readGroups(context) ?? [];
+  const [one, other] = groups;
   const end = findEnd(fault);
-  if (!one || !other || third || one.length + other.length < frame.replicas.length || end === undefined)
-    return null;
+  if (!one || !other || groups.flat().length < frame.replicas.length || end === undefined) return null;
   const partition: Partition = {
     everybody: frame.replicas.map(({ id }) => id),
-    side: one.length < other.length ? one : other,
+    sides: groups.length === 2 && one.length < other.length ? [one] : groups.slice(1),
     holds: first.do !== 'partition',
     place: toPlace(first),
     end,
@@ -52,13 +54,15 @@ export function readPartition(context: FaultContext): Sentence | null {
     affected: planPartition(partition).affected,
     edges: listEdges(partition),
     parts: [
-      'Cut off ',
-      sideChoice(partition),
+      ...partition.sides.flatMap((_, index) => [
+        index === 0 ? 'Cut off ' : ', and separately ',
+        sideChoice(partition, index),
+      ]),
       ` ${nameMoment(first)} `,
-      endChoice(partition, context),
+      endChoice(end, context, (changed) => planPartition({ ...partition, end: changed })),
       ', and ',
       fateChoice(partition),
-      plural(partition.side.length, ' its messages', ' the messages across'),
+      plural(partition.sides.flat().length, ' its messages', ' the messages across'),
     ],
   };
 }
@@ -72,20 +76,23 @@ function readGroups({ fault: { causes }, frame }: FaultContext): readonly (reado
   return rules.length === 2 ? findHoldingPartition(rules, frame.replicas.length) : null;
 }
 
-export function planPartition({ everybody, side, holds, place, end }: Partition): Replacement {
-  const groups = [everybody.filter((id) => !side.includes(id)), side] as const;
-  const directions = listDirections(groups);
+export function planPartition({ everybody, sides, holds, place, end }: Partition): Replacement {
+  const side = sides.flat();
+  const rest = everybody.filter((id) => !side.includes(id));
+  const groups = [rest, ...sides];
+  const directions = listDirections([rest, side]);
   const cut = holds
     ? directions.map((pattern) => ({ do: 'delay-all', ...pattern, byMs: HOLD_MS }))
     : [{ do: 'partition', groups }];
   const heal = holds ? directions.map((pattern) => ({ do: 'lift', ...pattern })) : [{ do: 'heal' }];
   const ends = end === null || end.isShared ? [] : [withFlights(end.place, heal)];
-  const links = groups[0].flatMap((from) => side.map((to) => [from, to] as const));
+  const links = rest.flatMap((from) => side.map((to) => [from, to] as const));
   return { actions: [withFlights(place, cut), ...ends], affected: { messages: [], links, replicas: side } };
 }
 
 function listEdges(partition: Partition): readonly Edge[] {
-  const { side: replicas, end } = partition;
+  const { sides, end } = partition;
+  const replicas = sides.flat();
   const at = toMicroseconds(partition.place.atMs);
   const endAt = end && toMicroseconds(end.place.atMs);
   const start: Edge = {
@@ -103,37 +110,35 @@ function listEdges(partition: Partition): readonly Edge[] {
   return [start, { edge: 'end', replicas, at: endAt, ...range, moveTo }];
 }
 
-function sideChoice(partition: Partition): Choice {
-  const { everybody, side } = partition;
+/** A replica that joins a side leaves the others, and some replica must remain outside all sides. */
+function sideChoice(partition: Partition, index: number): Choice {
+  const { everybody, sides, holds } = partition;
+  const side = sides[index] ?? [];
+  const rest = everybody.filter((id) => !sides.flat().includes(id));
+  const withSides = (changed: Partition['sides']): Replacement | null => {
+    const filled = changed.filter((members) => members.length > 0);
+    const isSplit = filled.length > 0 && filled.flat().length < everybody.length;
+    return isSplit ? planPartition({ ...partition, sides: filled }) : null;
+  };
   const withSide = (members: readonly ReplicaId[]): Replacement | null =>
-    members.length === 0 || members.length === everybody.length
-      ? null
-      : planPartition({ ...partition, side: members });
-  return { name: 'Replicas', text: nameSet(side), listOptions: () => listToggles(everybody, side, withSide) };
-}
-
-function endChoice(partition: Partition, context: FaultContext): Choice | string {
-  const { end } = partition;
-  const endless = context.isPrepared ? 'for good' : 'until I heal it';
-  const text = end === null ? endless : `until ${nameTime(end.place)}`;
-  if (end?.isShared) return text;
-  const healed = { ...partition, end: { place: context.now, isShared: false } };
+    withSides(sides.map((other) => other.filter((id) => !members.includes(id))).with(index, [...members]));
+  const mayGrow = !holds && sides.length < MAX_SIDES;
   return {
-    name: 'How long',
-    text,
+    name: index === 0 ? 'Replicas' : `Replicas ${index + 1}`,
+    text: nameSet(side),
     listOptions: () => [
-      createOption(endless, end === null, planPartition({ ...partition, end: null })),
-      ...(end === null ? [] : [createOption(text, true, planPartition(partition))]),
-      ...(hasBegun(context) ? [createOption('until now', false, planPartition(healed))] : []),
+      ...listToggles(everybody, side, withSide),
+      ...offerIf('Another group', false, mayGrow ? withSides([...sides, rest.slice(-1)]) : null),
     ],
   };
 }
 
 /** A shared end stays a `heal` or a `lift`, so the other kind of partition would outlast it. */
 function fateChoice(partition: Partition): Choice | string {
-  const { holds, end } = partition;
+  const { holds, sides, end } = partition;
   const text = holds ? 'hold' : 'lose';
-  if (end?.isShared) return text;
+  // Messages can be held only between two groups.
+  if (end?.isShared || sides.length > 1) return text;
   return {
     name: 'Messages across the cut',
     text,

@@ -22,15 +22,23 @@ import { moveFrom } from '../../playback/moves.ts';
 import { planWords } from '../../run/command-words.ts';
 import { PageRun } from '../../run/page-run.ts';
 import { applyFault } from '../service.ts';
+import { readCorruption } from './corruption.ts';
 import { readCrash } from './crash.ts';
+import { readLie } from './lie.ts';
+import { readLinks } from './links.ts';
 import { readMessages } from './messages.ts';
 import { readPartition } from './partition.ts';
-import { readCorruption, readLie } from './replica.ts';
 import type { FaultContext, Sentence } from './sentence.ts';
+import { readTimeout } from './stop.ts';
 
 const READERS: Readonly<Record<string, (context: FaultContext) => Sentence | null>> = {
   crash: readCrash,
   'lose-disk': readCrash,
+  pause: readCrash,
+  expire: readTimeout,
+  cut: readLinks,
+  link: readLinks,
+  duplicate: readMessages,
   behave: readLie,
   corrupt: readCorruption,
   partition: readPartition,
@@ -147,7 +155,7 @@ export async function useTool(
   return copy.run.session.interventions.slice(run.session.interventions.length);
 }
 
-/** A fault that no sentence can edit: "At 20 ms, R1 is paused. That ends at 90 ms." */
+/** A fault that no sentence can edit: "At 20 ms, R1 crashes. That ends at 90 ms." */
 function describeCommands(run: PageRun, { causes, cures }: ScriptFault): string {
   const [first] = causes;
   const at = toMicroseconds(first.atMs);

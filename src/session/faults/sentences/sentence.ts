@@ -9,11 +9,13 @@ import { endpointName, endpointNames, formatCount } from '../../../core/text/nam
 import { type Intervention, isBefore, type Place } from '../../branches/intervention.ts';
 import type { NewAction } from '../../branches/without/replay.ts';
 import type { ScriptFault } from '../../branches/without/script-faults.ts';
-import type { Affected, SentenceChoice, SentenceOption } from '../../frames/fault-sentence.ts';
+import type { Affected, NumberEntry, SentenceChoice, SentenceOption } from '../../frames/fault-sentence.ts';
 import type { Fault, FaultTool } from '../../frames/fault-tools.ts';
 import type { Frame } from '../../frames/frame.ts';
 import type { FaultEdge } from '../../frames/gesture.ts';
+import { HOLD_MS } from '../../frames/holding.ts';
 import type { PageRun } from '../../run/page-run.ts';
+import { isBeforeStart, startCursor } from '../../run/run-start.ts';
 
 export interface FaultContext {
   readonly fault: ScriptFault;
@@ -46,6 +48,9 @@ export interface Edge extends Pick<FaultEdge, 'edge' | 'replicas' | 'at' | 'min'
 
 export interface Choice extends SentenceChoice {
   listOptions(): readonly Option[] | Promise<readonly Option[]>;
+  readonly entry?: NumberEntry;
+  /** Null if the fault is not possible with this typed number. */
+  enter?(value: number): Replacement | null;
 }
 
 export interface Option extends SentenceOption, Replacement {}
@@ -64,11 +69,42 @@ export function createOption(label: string, isSelected: boolean, replacement: Re
   return { label, isSelected, isToggle: false, ...replacement };
 }
 
+/** Empty if the fault is not possible. */
+export function offerIf(label: string, isSelected: boolean, replacement: Replacement | null): Option[] {
+  return replacement === null ? [] : [createOption(label, isSelected, replacement)];
+}
+
+export function numberChoice(
+  name: string,
+  entry: NumberEntry,
+  enter: (value: number) => Replacement | null,
+): Choice {
+  const number = entry.value.toLocaleString('en', { maximumFractionDigits: entry.decimals });
+  return { name, text: `${number} ${entry.unit}`.trim(), listOptions: () => [], entry, enter };
+}
+
+export function delayEntry(ms: number): NumberEntry {
+  return { value: ms, min: 0.001, max: HOLD_MS, decimals: 3, unit: 'ms' };
+}
+
+/** If a sentence repeats some parts, the names of their choices are counted: "Amount", "Amount 2". */
+export function numberedParts(parts: Sentence['parts'], index: number): Sentence['parts'] {
+  return parts.map((part) =>
+    typeof part === 'string' || index === 0 ? part : { ...part, name: `${part.name} ${index + 1}` },
+  );
+}
+
+/** A fault that stands before the first event also concerns the messages with which the run opens. */
+export function atOpening(context: FaultContext): FaultContext {
+  const { fault, run } = context;
+  return isBeforeStart(fault.causes[0]) ? { ...context, frame: run.frame(startCursor(run)) } : context;
+}
+
 /**
  * One option for each candidate, which adds it to the set or takes it away.
  * @param replace returns null for a set that is not possible
  */
-export function listToggles<Member extends Endpoint>(
+export function listToggles<Member extends string | number>(
   candidates: readonly Member[],
   members: readonly Member[],
   replace: (members: readonly Member[]) => Replacement | null,
@@ -79,7 +115,8 @@ export function listToggles<Member extends Endpoint>(
     // The last member stays in sight, although it cannot be taken away.
     const replacement = replace(toggled) ?? (isSelected ? replace(members) : null);
     if (replacement === null) return [];
-    return { label: endpointName(candidate), isSelected, isToggle: true, ...replacement };
+    const label = typeof candidate === 'number' ? endpointName(candidate) : String(candidate);
+    return { label, isSelected, isToggle: true, ...replacement };
   });
 }
 
@@ -133,4 +170,26 @@ export function findEnd({ cures, dependents }: ScriptFault): FaultEnd | null | u
   if (first === undefined) return null;
   if (cures.some(({ atMs }) => atMs !== first.atMs)) return undefined;
   return { place: toPlace(first), isShared: cures.some((cure) => !dependents.includes(cure)) };
+}
+
+/** How long a cut lasts. An end that other faults share stays as it is. */
+export function endChoice(
+  end: FaultEnd | null,
+  context: FaultContext,
+  replace: (end: FaultEnd | null) => Replacement | null,
+): Choice | string {
+  const endless = context.isPrepared ? 'for good' : 'until I heal it';
+  const text = end === null ? endless : `until ${nameTime(end.place)}`;
+  if (end?.isShared) return text;
+  return {
+    name: 'How long',
+    text,
+    listOptions: () => [
+      ...offerIf(endless, end === null, replace(null)),
+      ...(end === null ? [] : offerIf(text, true, replace(end))),
+      ...(hasBegun(context)
+        ? offerIf('until now', false, replace({ place: context.now, isShared: false }))
+        : []),
+    ],
+  };
 }

@@ -13,7 +13,7 @@ import { defineCall, type Moved, type Problem } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
 import { changeFault } from './edit.ts';
 import { listSentences, readSentence } from './read.ts';
-import { NOTHING_AFFECTED, type Option, type Sentence } from './sentence.ts';
+import { type Choice, NOTHING_AFFECTED, type Option, offerIf, type Sentence } from './sentence.ts';
 
 const UNKNOWN: Problem = { problem: 'a single replica does not know the faults: press “What is true” first' };
 const GONE: Problem = { problem: 'that fault has changed in the meantime, so choose again' };
@@ -28,10 +28,12 @@ export const sentenceService = (session: OpenSession) => ({
     async full(cursor: number, id: string, choice: string): Promise<FaultOptions> {
       const fault = listFaults(session.run).find((candidate) => candidate.id === id);
       const sentence = fault && (await readSentence(session, session.within(cursor), fault));
-      const options = await listOptions(sentence, choice);
+      const found = findChoice(sentence, choice);
+      const options = (await found?.listOptions()) ?? [];
       return {
         affected: sentence?.affected ?? NOTHING_AFFECTED,
         options: options.map(({ actions: _actions, ...option }) => option),
+        ...(found?.entry && { entry: found.entry }),
       };
     },
     local: () => ({ affected: NOTHING_AFFECTED, options: [] }),
@@ -46,9 +48,19 @@ export const sentenceService = (session: OpenSession) => ({
   }),
 });
 
-async function listOptions(sentence: Sentence | undefined, name: string): Promise<readonly Option[]> {
-  const choice = sentence?.parts.find((part) => typeof part !== 'string' && part.name === name);
-  return typeof choice === 'object' ? choice.listOptions() : [];
+function findChoice(sentence: Sentence | undefined, name: string): Choice | undefined {
+  return sentence?.parts.filter((part) => typeof part !== 'string').find((part) => part.name === name);
+}
+
+async function findOption(choice: Choice | undefined, edit: FaultEdit): Promise<Option | Problem> {
+  if ('label' in edit)
+    return (await choice?.listOptions())?.find(({ label }) => label === edit.label) ?? GONE;
+  if (choice?.entry === undefined) return GONE;
+  const { value } = edit;
+  const { min, max } = choice.entry;
+  if (!(value >= min && value <= max)) return { problem: `expected ${min} to ${max}, found ${value}` };
+  const [option] = offerIf(String(value), value === choice.entry.value, choice.enter?.(value) ?? null);
+  return option ?? { problem: `expected a number that changes something, found ${value}` };
 }
 
 async function editFault(session: OpenSession, cursor: number, edit: FaultEdit): Promise<Moved | Problem> {
@@ -56,8 +68,8 @@ async function editFault(session: OpenSession, cursor: number, edit: FaultEdit):
   const fault = listFaults(session.run, script).find(({ id }) => id === edit.id);
   if (fault === undefined) return GONE;
   const sentence = await readSentence(session, cursor, fault);
-  const option = (await listOptions(sentence, edit.choice)).find(({ label }) => label === edit.label);
-  if (option === undefined) return GONE;
+  const option = await findOption(findChoice(sentence, edit.choice), edit);
+  if ('problem' in option) return option;
   if (option.isSelected && !option.isToggle) return shownAt(session, cursor);
   const words = `“${sentenceText(sentence.parts)}” is changed`;
   return changeFault(session, cursor, {

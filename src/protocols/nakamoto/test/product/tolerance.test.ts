@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { goldenWords } from '../../../../../test/support/golden-words.ts';
 import { crash, cut, damage, expectBeyond, lie, reportOf } from '../../../../../test/support/runs/faults.ts';
 import type { Act } from '../../../../../test/support/runs/lie-runs.ts';
-import { faultyNow } from '../../../../core/text/fault-budget.ts';
+import { faultySummary } from '../../../../core/text/fault-budget.ts';
 import { createEngine } from '../../../../engine/engine.ts';
 
 const says = goldenWords();
@@ -60,7 +60,7 @@ it('the page counts the work of a lying miner', async () => {
   const moved = await createEngine().open({ kind: 'catalogue', id: 'secret-chain' }, 'inline', 30);
   if ('problem' in moved) throw new Error(moved.problem);
   expect(moved.frame.faulty.work).toBeGreaterThan(0);
-  says(faultyNow(moved.frame.faulty));
+  says(faultySummary(moved.frame.faulty));
 });
 
 const spends = { ...mines(40), as: 'double-spend', also: true };

@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import { deliverToRepair, dropNext, listTold } from '../../../../../test/support/app/lecturer.ts';
 import { sandbox } from '../../../../../test/support/app/sandbox.ts';
-import { timeOutNow } from '../../../../app/controls/faults/replica-actions.tsx';
 
 const terms = (page) => page.now().frame.replicas.map(({ glyph }) => glyph.view);
 
@@ -30,18 +29,6 @@ it('a leader that is cut off is told how many votes its proposal would need', as
   await page.play(1);
   expect(page.now().frame.narration.facts[0]).toMatchObject({ kind: 'proposal', who: [2] });
   expect(page.caption().words).toContain('2 votes');
-});
-
-it('a replica that has just recovered says how its timer starts', async () => {
-  const page = await sandbox('raft-first');
-  await page.play(3);
-  await page.use('crash', 0);
-  await page.play(1);
-  await page.act([{ do: 'recover', replica: 0 }]);
-  const timeOut = () => timeOutNow(page.now().frame.replicas[0], page.now().info);
-  expect(timeOut()).toContain('Step');
-  await page.press(page.engine.move(page.now().frame.cursor, { kind: 'step' }));
-  expect(timeOut()).toMatchObject({ do: 'expire', replica: 0 });
 });
 
 it.each([

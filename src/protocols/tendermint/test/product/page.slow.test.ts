@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import { eraNames } from '../../../../../test/support/app/eras.ts';
 import { good, openScenario } from '../../../../../test/support/pages.ts';
 import { runSource } from '../../../../../test/support/runs/lie-runs.ts';
-import { enoughToFork } from '../../../../app/controls/faults/collusion.ts';
 import { captionWords } from '../../../../app/picture/caption/words.ts';
 import { actsOn } from '../../../../app/tools/members/acts.ts';
 import { findScenario } from '../../../../assembly/catalogue/catalogue.ts';
@@ -14,6 +13,7 @@ import { withPowers } from '../../../../cli/run/run.ts';
 import { accept } from '../../../../core/scenario/problem.ts';
 import type { Scenario } from '../../../../core/scenario/types.ts';
 import { createEngine } from '../../../../engine/engine.ts';
+import { enoughToFork } from '../../../../session/faults/named-lies.ts';
 
 it('the names of views follow the slot, because every slot begins with round 0', async () => {
   const { at } = await openScenario('tendermint-first', 170);

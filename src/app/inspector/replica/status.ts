@@ -1,10 +1,11 @@
 /** Describes what is wrong with a replica. */
 
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { titleClause } from '../../../core/text/lies.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { reachText } from './links.ts';
+import { endpointName, endpointNames, othersThan } from '../../format/names.ts';
 
 export interface ReplicaCondition {
   readonly kind: 'crashed' | 'paused' | 'liar' | 'corrupted' | 'cut';
@@ -49,4 +50,21 @@ export function describeRole(replica: ReplicaFrame): string {
   if (viewName(glyph) === '') return glyph.role ?? 'leader';
   const role = glyph.leaders.includes(replica.id) ? 'leader of ' : '';
   return `${role}${viewName(glyph)}, ${glyph.mode}`;
+}
+
+/** Describes the cuts by direction: "R0 is cut from R1; it does not reach R2." */
+export function reachText(frame: Frame, id: ReplicaId): string {
+  const others = othersThan(id, frame.replicas.length);
+  const isCut = (from: ReplicaId, to: ReplicaId) => frame.cuts.some(([a, b]) => a === from && b === to);
+  const both = others.filter((other) => isCut(id, other) && isCut(other, id));
+  const out = others.filter((other) => isCut(id, other) && !isCut(other, id));
+  const back = others.filter((other) => !isCut(id, other) && isCut(other, id));
+  if (both.length + out.length + back.length === 0) return `${endpointName(id)} reaches everyone.`;
+  if (both.length === others.length) return `${endpointName(id)} reaches nobody.`;
+  const parts = [
+    both.length === 0 ? '' : `is cut from ${endpointNames(both)}`,
+    out.length === 0 ? '' : `does not reach ${endpointNames(out)}`,
+    back.length === 0 ? '' : `hears nothing from ${endpointNames(back)}`,
+  ];
+  return `${endpointName(id)} ${parts.filter((part) => part !== '').join('; it ')}.`;
 }
