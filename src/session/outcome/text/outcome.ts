@@ -290,7 +290,7 @@ function describeNextRequest({ next, replicas }: Outcome): string {
     case 'no-quorum':
       return 'too few replicas can reach each other to serve a further request';
     case 'unsure':
-      return 'with these faults, an answer to a further request is not guaranteed';
+      return 'a further request may be answered, but that is not guaranteed';
     case 'needs-leader': {
       const status = replicas[next.leader]?.status ?? 'crashed';
       const trouble = { crashed: 'is down', paused: 'is paused', up: 'cannot reach a quorum' }[status];
