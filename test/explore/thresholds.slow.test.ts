@@ -66,6 +66,14 @@ it.each([2, 4])('forges NEW-VIEWs with %i reports if the run asks for them', asy
   expect(Math.min(...sizes)).toBe(viewChangeQuorum);
 });
 
+it('tells of no liar for a join threshold that a crash is enough to miss', async () => {
+  const setting = { protocol: 'pbft', replicas: 4, own: { joinThreshold: 3 }, goal: 'stall' };
+  const { conditions } = await checkConditions(toQuestion(setting));
+  const { run } = await ask(setting);
+  expect(run.told.table.replicas.map(({ role }) => role)).not.toContain('liar');
+  expect(conditions.find(({ holds }) => !holds).reason).not.toContain('liar');
+});
+
 it('stops PBFT with nothing but a crashed leader if a view change needs everybody', async () => {
   const { run } = await ask({
     protocol: 'pbft',

@@ -60,5 +60,12 @@ test(
       await expect.poll(() => scenarioId(page)).toBe('votes-twice');
       await expect(page.locator('.hdr-changed')).toHaveCount(0);
     },
+    'the end of a fork opens without an error, although the stage is narrow at first': async (page) => {
+      await button(page, 'Restore the paper’s rules').click();
+      await button(page, 'Lower the prepare quorum').click();
+      await button(page, 'Lower the commit quorum').click();
+      await button(page, 'See how it ends').click();
+      await expect(page.locator('.sandbox-stage')).toBeVisible();
+    },
   }),
 );

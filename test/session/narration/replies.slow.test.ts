@@ -3,6 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../../src/assembly/protocols.ts';
+import { fooledWords } from '../../../src/session/narration/sentences/replies.ts';
 import { narrated } from '../../support/app/narrated.ts';
 import { listSeats } from '../../support/app/reply-seats.ts';
 import { Audit } from '../../support/narration/audit.ts';
@@ -65,6 +66,14 @@ describe('a wrong reply', () => {
   it('loses against one shared seat in a large cluster', async () => {
     const { news } = await watch(scenarioWith([corrupt(0), READ], 'pbft', 10));
     expect(listSeats(news[0])).toEqual(['loses 0', 'counts 1,2,3,4']);
+  });
+
+  it('fools a client that was changed to believe a single reply, and the caption has no blank', async () => {
+    const protocol = { id: 'pbft', replicas: 4, options: { own: { replyThreshold: 1 } } };
+    const { captions } = await narrated({ ...scenarioWith([corrupt(0), READ]), protocol }, 14);
+    const reasons = captions.flatMap(({ frame }) => fooledWords(frame));
+    expect(reasons).not.toEqual([]);
+    expect(reasons.join()).not.toContain('undefined');
   });
 
   it('fools the client if too many agree on it', async () => {

@@ -51,6 +51,9 @@ test('a lie is challenged, and the replicas order the story inside the lab', asy
   await expect(page.locator('.lab-first .lab-card:visible')).toHaveCount(1);
   await button('Skip ahead').click();
   await button('Challenge it').press('Enter');
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await expect(button('Disagree')).toBeInViewport({ ratio: 0.99 });
+  await page.setViewportSize(usual);
   await button('Play the rest for me').click();
   await expect(page.getByRole('region', { name: 'The dispute' })).toContainText('15,000 USD');
   await expectNoAxeViolations(page);
