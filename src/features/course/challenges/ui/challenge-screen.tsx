@@ -288,7 +288,7 @@ function listButtons({ challenge, standing, turns, hints }: GameView, change: Ch
   const count = standing.words.hints.length;
   // The hidden liar of this seed is no secret any more.
   const anotherSeed = () => playWith(crypto.getRandomValues(new Uint32Array(1))[0] ?? 0);
-  return [
+  const buttons = [
     { label: 'Undo', icon: Undo2, act: turns.length === 0 || isSolved ? null : () => change(undo) },
     {
       label: 'Start again',
@@ -298,12 +298,13 @@ function listButtons({ challenge, standing, turns, hints }: GameView, change: Ch
           ? anotherSeed
           : () => change(startAgain),
     },
-    {
-      label: hints < count ? 'Hint (+1 move)' : 'Hint',
-      icon: Lightbulb,
-      act: isSolved || count === 0 ? null : () => change(async (_, now) => withNextHint(now)),
-    },
   ];
+  const hint = {
+    label: hints < count ? 'Hint (+1 move)' : 'Hint',
+    icon: Lightbulb,
+    act: isSolved ? null : () => change(async (_, now) => withNextHint(now)),
+  };
+  return count === 0 ? buttons : [...buttons, hint];
 }
 
 /** The main button at the end of a try. */

@@ -70,8 +70,8 @@ function writeAllPaid(payment: Payment, honest: number): string {
   when: {number of ${late}} > 0
   if: number of who has paid account ${account} = ${honest}
   hopeless: yes
-  explain: {${late}} had not prepared ${letter}, but got the proof of the decision from a replica that had
-    paid. In the end everybody paid ${payee}, so nobody was left to pay ${other}.
+  explain: {${late}} had not prepared ${letter}, but a replica that had paid passed on the COMMITs
+    that prove the decision. In the end everybody paid ${payee}, so nobody was left to pay ${other}.
 - everybody paid ${payee}
   when: number of who has paid account ${account} = ${honest}
   hopeless: yes
@@ -85,8 +85,8 @@ function writeEnd(heir: string): string {
     {who sends PREPARE for ${payment.letter}}, and was prepared by {${whoPrepared(payment)}}.`;
   return `- the news spread
   when: {number of ${whoCaughtUp(TO_TOM)}} > 0
-  explain: {${whoCaughtUp(TO_TOM)}} had not prepared A, but got the proof of the decision from
-    a replica that had paid, and paid Tom too. Nobody paid Susan.
+  explain: {${whoCaughtUp(TO_TOM)}} had not prepared A, but paid Tom too, because a replica that had paid
+    passed on the COMMITs that prove the decision. Nobody paid Susan.
 - B came second
   if: somebody has paid account 2 and somebody decides slot 2
   explain: ${paidTom} B was decided only in slot 2, when Alice’s money was spent.

@@ -30,7 +30,7 @@ export function HomeworkScreen(): ReactNode {
       key={`${challenge.id} ${challenge.bank.seed}`}
       read={challenge}
       course={null}
-      seed={undefined}
+      seed={challenge.bank.seed}
       isHomework={player.site === null}
     />
   );

@@ -39,14 +39,8 @@ export function AsLink({ material }: { readonly material: Material }) {
         Students do not need an account.{' '}
         {kind === 'round'
           ? 'Each student makes six decisions of their own, and sees no answers until you release them.'
-          : 'Their progress stays in their browser, and they send you their solution to each challenge.'}
+          : 'Their progress stays in their browser, and they send you their solutions.'}
       </p>
-      {kind === 'homework' && (
-        <p>
-          <strong>Keep the link or its file, because you need it for grading.</strong> To try a student’s
-          bank, open the link and type their name.
-        </p>
-      )}
       {kind === 'challenge' && material.isBuiltIn && (
         <p>
           <strong>Its solution is public, so use it as practice.</strong> If the grade matters, assign{' '}
@@ -68,6 +62,12 @@ export function AsLink({ material }: { readonly material: Material }) {
             Open it as a student
           </a>
         </div>
+      )}
+      {kind === 'homework' && (
+        <p>
+          <strong>Keep the link or its file, because you need it for grading.</strong> To try a student’s
+          bank, open the link and type their name.
+        </p>
       )}
       {kind !== 'round' && (
         <a

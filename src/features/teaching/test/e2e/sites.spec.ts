@@ -19,11 +19,13 @@ import {
 import { journeyOnNewPage, test } from '../../../../../test/e2e/support/journey.ts';
 import { button, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
 import { ASSIGNED, answersWith, roundOf } from '../../../../../test/support/assigned-round.ts';
+import { HOMEWORK, robBank } from '../../../../../test/support/banks.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
 import { handInsInLinks, joinPieces } from '../../../course/challenges/model/hand-in-link.ts';
 import { judge } from '../../../course/challenges/service/judge.ts';
 import { READY_CLASSES } from '../../../course/path/model/ready-class.ts';
 import { judgeRound } from '../../../practice/service/judge.ts';
+import { chooseBank } from '../../banks/model/homework.ts';
 
 const TITLE = '</title> & "Week" <b>1</b>';
 const COURSE = `# ${TITLE}
@@ -142,6 +144,47 @@ test(
       const frame = await launch(page, site.address, 'corrected', 's17', kept);
       await expect(frame.getByRole('heading', { name: '2 of 2 done' })).toBeVisible();
       expect(await leave(page)).toMatchObject({ score: '100', status: 'passed' });
+    },
+    'personal homework opens the bank of the typed name': async (page) => {
+      await page.goto('./#/assign');
+      await page.getByRole('textbox', { name: 'Title' }).fill(HOMEWORK.title);
+      await upload(page, root, 'banks', await zipBy(page, 'Save the SCORM package'));
+      await page.getByRole('link', { name: /as a student/ }).click();
+      for (const name of ['Ada Abara', 'Bo Costa']) {
+        await page.getByRole('textbox').fill(name);
+        await button(page, 'Open my bank').click();
+        await expect(page.getByText(`the leader R${chooseBank(HOMEWORK, name).leader}`)).toBeVisible();
+        await button(page, 'Change the name').click();
+      }
+    },
+    'a robbed bank is graded once the teacher has given its link': async (page) => {
+      const link = page.url();
+      await page.getByRole('textbox').fill('Ada Abara');
+      await button(page, 'Open my bank').click();
+      await button(page, 'Start your attack').click();
+      await pressTurns(page, (await robBank('Ada Abara')).handIn.turns);
+      await button(page, 'Hand in').click();
+      const buffer = Buffer.from(await textOf(await savedBy(button(page, 'Save submission'))));
+      await page.goto('./#/teach/grade');
+      await page
+        .getByLabel('Submissions, assignment or class list')
+        .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
+      await expect(page.locator('[data-result=open]')).toBeVisible();
+      await page.getByRole('textbox', { name: 'The link' }).fill(link);
+      await button(page, 'Grade with this link').click();
+      await expect(page.locator('[data-result=solved]')).toBeVisible();
+      await page.getByRole('link', { name: 'Ada Abara' }).click();
+      await expect(page.locator('[data-outcome=solved]')).toBeVisible();
+    },
+    'in a package, the login chooses the bank': async (page) => {
+      const { seed, turns, rules } = (await robBank('s17')).handIn;
+      const frame = await launch(page, site.address, 'banks', 's17');
+      await button(frame, 'Start your attack').click();
+      await pressTurns(frame, turns);
+      const done = await leave(page);
+      expect(done).toMatchObject({ score: '100', status: 'passed' });
+      const handIn = { challenge: HOMEWORK.id, name: 's17', seed, turns, rules };
+      expect(handInsInLinks(done.suspend_data)).toMatchObject([{ value: { handIn } }]);
     },
     'the zip of the page plays a lesson': async (page) => {
       await page.goto(`${site.address}quorumscope/#/lesson/one-decision`);
