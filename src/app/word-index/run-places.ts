@@ -6,7 +6,7 @@ import type { Question, Searchable } from './searchable.ts';
 import { toStems } from './stems.ts';
 
 /** An entry of the bare catalogue has no questions. */
-export type IndexedRun = CatalogueEntry & Partial<Pick<ListedRun, 'questions' | 'answer'>>;
+export type IndexedRun = CatalogueEntry & Partial<Pick<ListedRun, 'questions' | 'answer' | 'bug'>>;
 
 export function toRunPlace(run: IndexedRun): Searchable {
   const { id, title, story, protocol, protocolTitle = protocol, replicas, questions = [], answer } = run;
@@ -16,6 +16,7 @@ export function toRunPlace(run: IndexedRun): Searchable {
     title,
     says: `${protocolTitle}. ${story[0] ?? ''}`,
     protocol,
+    hasChangedRule: run.bug !== undefined,
     // An id of one word may be meant as an ordinary word.
     also: id.includes('-') ? [id] : [],
     about: [...story.slice(1), answer, `n = ${replicas}`].join(' '),

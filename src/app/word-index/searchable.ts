@@ -47,6 +47,8 @@ export interface Searchable extends NavEntry {
   readonly isCore?: boolean;
   /** True for a step that has left its lesson's path. */
   readonly isOptional?: boolean;
+  /** True for the run of a planted bug. */
+  readonly hasChangedRule?: boolean;
   /** Its text. A result shows the passage that fits best, and leads there. */
   readonly passages?: readonly Pick<NavEntry, 'hash' | 'says'>[];
   /** The questions that a run answers. A result keeps only the one that fits best. */

@@ -209,6 +209,27 @@ it.each([
   expect(firstThree(typed).map((hash) => hash.split('?')[0])).toContain(`#/${run}`);
 });
 
+it.each([
+  ['Why are there two leaders during a network partition in Raft?', 'raft/raft-both-sides'],
+  ['Raft: a new leader is elected but its last log entry is never committed', 'raft/raft-figure-8'],
+  [
+    'How does a follower catch up if it returns with a much larger term than the leader?',
+    'raft/raft-high-term',
+  ],
+  ['Paxos followers lose their logs and restart, then the leader fails', 'paxos/accepted-forgotten'],
+])('"%s" finds %s within three results', (typed, run) => {
+  expect(firstThree(typed).map((hash) => hash.split('?')[0])).toContain(`#/${run}`);
+});
+
+it.each([
+  ['Why are there two leaders during a network partition in Raft?', false],
+  ['a new Raft leader and entries that are not committed', false],
+  ['PBFT view change with prepared requests', false],
+  ['what if a Raft server forgets its vote', true],
+])('"%s" begins with a planted bug: %s', (typed, isBug) => {
+  expect(search(typed)[0].hasChangedRule === true).toBe(isBug);
+});
+
 it('shows the question that fits, and opens its run with that one', () => {
   const { protocol, id, questions } = runs.find((run) => run.id === 'equivocating-primary');
   const results = questions.map((text) => search(text)[0]);

@@ -4,6 +4,7 @@ import { findBestQuestion } from '../../word-index/run-places.ts';
 import { type Searchable, weigh } from '../../word-index/searchable.ts';
 import { toStems } from '../../word-index/stems.ts';
 import { createIndex, type WordIndex } from '../../word-index/word-index.ts';
+import { classifyQuestion, putOrdinaryFirst, type QuestionKind, weighChange } from './changed-rules.ts';
 import { listExcerpts } from './excerpt.ts';
 import {
   asksOnlyToCompare,
@@ -39,7 +40,9 @@ export function createSearch(places: readonly Searchable[], index: WordIndex = c
   const named = places.filter(({ parent, also }) => parent === undefined || also !== undefined);
   return (typed) => {
     const stems = index.readStems(typed);
-    const ranked = putPathFirst(rank(index, stems, findMeantProtocols(typed)));
+    const kind = classifyQuestion(typed);
+    const scored = rank(index, stems, findMeantProtocols(typed), kind);
+    const ranked = putPathFirst(kind === 'ordinary' ? putOrdinaryFirst(scored) : scored);
     // Whoever types just the name of a screen or a term wants that one.
     const byTitle = named.filter(({ title, parent }) => parent === undefined && isSameName(title, typed));
     const byOtherName = [...ranked, ...named].filter(({ also }) =>
@@ -53,7 +56,12 @@ export function createSearch(places: readonly Searchable[], index: WordIndex = c
   };
 }
 
-function rank(index: WordIndex, stems: readonly string[], protocols: readonly string[]): Searchable[] {
+function rank(
+  index: WordIndex,
+  stems: readonly string[],
+  protocols: readonly string[],
+  kind: QuestionKind,
+): Searchable[] {
   // A run's questions leave out the name of its protocol.
   const subject = withoutNames(stems, protocols);
   const candidates = index.findAny(stems).slice(0, MAX_CANDIDATES);
@@ -66,7 +74,8 @@ function rank(index: WordIndex, stems: readonly string[], protocols: readonly st
     const nameWeight = 1 + NAME_BONUS * likeness;
     // Words that stand in one passage probably answer the question, and scattered ones seldom do.
     const together = Math.max(1, ...passages.map((own) => countShared(stems, own)));
-    return { place, score: score * weigh(place, protocols) * nameWeight * count * together };
+    const weight = weigh(place, protocols) * weighChange(place, kind);
+    return { place, score: score * weight * nameWeight * count * together };
   });
   return scored.sort((a, b) => b.score - a.score).map(({ place }) => place);
 }

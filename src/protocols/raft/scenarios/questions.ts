@@ -30,7 +30,7 @@ export const questions: Questions = {
     answer:
       'An entry from a previous term can still be overwritten, because a server whose last entry is ' +
       'newer can be elected without it. So a leader only counts replicas for entries of its own term. ' +
-      'Earlier entries are committed along with those.',
+      'If a new leader appends none, the last entry of its log is never committed.',
     moment: { on: 'decided' },
   },
   'raft-deaf-leader': {
@@ -265,6 +265,12 @@ export const questions: Questions = {
     questions: [
       'What if a leader answers reads without checking that it still leads?',
       'Why must a leader exchange heartbeats with a majority before it answers a read?',
+    ],
+  },
+  'late-confirmations': {
+    questions: [
+      'What if a late confirmation of an earlier read counts for a new one?',
+      'Why must the answers to ReadIndex name the round that they confirm?',
     ],
   },
   'log-forgotten': {
