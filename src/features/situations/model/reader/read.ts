@@ -19,14 +19,18 @@ import { findSureEvent, HistoryMistake, listEvents } from './history.ts';
 import { type Line, type SituationLines, splitLines } from './lines.ts';
 import { checkLooseFact, statesFact, toSentence } from './loose-facts.ts';
 import type { Mention, Mentions } from './mention.ts';
-import { checkKinds } from './names.ts';
+import { checkKinds, NOUN } from './names.ts';
 import { findPlainRows } from './plain-rows.ts';
 import { changesQuorum } from './quorums.ts';
 import { collectReplicas } from './replicas.ts';
-import { readSentences } from './sentences.ts';
+import { pattern } from './scan.ts';
+import { NUMBER_ROW, readSentences } from './sentences.ts';
 import { checkSize, findSize, listSizes } from './size.ts';
 import { isStatus } from './status.ts';
 import { readTable } from './table.ts';
+
+/** A line such as "S1:" or "Server 1 (leader)". */
+const LONE_NAME = pattern`^\s*(?:${NOUN} ?|\p{L})\d+(?: \(.*\))?:?$`;
 
 export function readText(text: string, protocol: string, solver: Solver): TextResult<Reading> {
   const reading = catchMistake(() => readState(splitLines(text), protocol, solver));
@@ -179,8 +183,12 @@ function findMentions(lines: readonly Line[], notation: Notation, remarks: Remar
   const inTables: Mention[] = [];
   const others: Phrase[] = [];
   const filled = lines.filter(({ text }) => text !== '');
+  const firstName = filled.findIndex(({ text }) => LONE_NAME.test(text));
   for (let at = 0; at < filled.length; ) {
-    const table = readTable(filled.slice(at), notation);
+    const { text = '' } = filled[at] ?? {};
+    // What stands below a name is that replica's, and not the headings of a table.
+    const isOwnRow = firstName >= 0 && at > firstName && (/^\s/.test(text) || NUMBER_ROW.test(text));
+    const table = isOwnRow ? null : readTable(filled.slice(at), notation);
     inTables.push(...(table?.mentions ?? []));
     if (table === null) others.push(...filled.slice(at, at + 1));
     at += table?.length ?? 1;

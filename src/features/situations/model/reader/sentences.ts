@@ -1,7 +1,7 @@
 /** Sorts the lines outside a table into what they say about replicas, and asides such as titles. */
 import type { Notation, Phrase } from '../notation.ts';
 import { isOutcome } from '../outcomes.ts';
-import { checkAside, isQuestion } from './asides.ts';
+import { checkAside, isIndexLine, isQuestion } from './asides.ts';
 import { readCurrentTurn } from './current-turn.ts';
 import { takeLeader } from './leader.ts';
 import type { Mention, Mentions } from './mention.ts';
@@ -22,6 +22,9 @@ const FRAME = /(?<=^\s*)(?:\||\{(?=\s*\w+:))\s*|\|\s*$/g;
 const PLURAL = new RegExp(pattern`\b(${NOUN})(?<!s)s (\d(?:(?:, ?|,? and | to |[–-])1?\d)+)\b`, 'giu');
 /** "The log of S3 is empty" says the same as "S3 is empty". */
 const OWNER = /\b(?:the )?(?:log|state) (?:of|at|on) (?=\p{L}+ ?\d|\p{L} is )/giu;
+/** A row that is nothing but numbers, or that numbers the entries of the row below it. */
+export const NUMBER_ROW =
+  /^\s*(?:(?:log )?(?:ind(?:ex|exes|ices)|terms?)\b[^\p{L}]*|[[(]*\d[^\p{L}]*|\[\s*\])$/iu;
 const ROLE = /(?:[Tt]he )?(?:(?:[Pp]rimary|[Ll]eader|[Pp]roposer) )?/;
 
 /** @param known the names in the text's tables */
@@ -47,6 +50,7 @@ export function readSentences(
   const hasSize = [...asides, ...sentences].flatMap(listSizes).length > 0;
   if (kind === null && !(hasPronoun && hasSize)) return readUnnamedRows(lines, notation);
   const name = kind ?? /R\d/;
+  const hasNumberRows = sentences.filter(({ text }) => NUMBER_ROW.test(text)).length > 1;
   const mentions: Mention[] = [];
   let previous: readonly Mention[] = [];
   for (const indented of sentences.flatMap((one) => splitTitle(one, name))) {
@@ -57,7 +61,10 @@ export function readSentences(
       for (const { name, phrases } of found)
         mentions.push({ name, phrases: phrases.map((one) => ({ ...one, ...(heading && { heading }) })) });
       previous = found;
-    } else if (continues(indented.text, previous, notation)) {
+    } else if (
+      continues(indented.text, previous, notation) ||
+      isRowBelowName(indented.text, previous, hasNumberRows)
+    ) {
       mentions.push(...previous.map((mention) => ({ ...mention, phrases: [sentence] })));
     } else {
       checkAside(sentence, name, notation);
@@ -119,6 +126,17 @@ function splitTitle(sentence: Phrase, name: RegExp): readonly Phrase[] {
     { line, text: title },
     { line, text: match[0] === ' (' ? rest.replace(/\)[:.]?$/, '') : rest },
   ];
+}
+
+/**
+ * Numbers below a name are that replica's, unless its own line has some.
+ * @param hasOthers the text has more such rows, so that "1 2 3" does not number the columns above it
+ */
+function isRowBelowName(text: string, previous: readonly Mention[], hasOthers: boolean): boolean {
+  const [mention, second] = previous;
+  if (mention === undefined || second !== undefined || !NUMBER_ROW.test(text)) return false;
+  const hasOnlyName = mention.phrases.every(({ text: own }) => !/\d/.test(own));
+  return hasOnlyName && (hasOthers || !isIndexLine(text.trim()));
 }
 
 /** A line below a replica's name, such as "log: 1 1 2", or a sentence that begins with "It". */

@@ -51,3 +51,22 @@ it('takes the current term from a sentence that begins with another number', asy
     .value;
   expect(situation.details.term).toEqual(['3', '3']);
 });
+
+it.each([
+  'Node 1:\n 1.1  1.2  2.3\n\nNode 2:\n 1.1  1.2\n\nNode 3:\n 1.1',
+  'S1:\n1 1 2\nS2:\n1 1\nS3:\n1',
+  'S1\n  [1, 1, 2]\n  commitIndex 1\nS2 (down)\n  [1, 1]\nS3\n  [1]',
+  'Server 1 (leader)\n* index [1, 2, 3]\n* term [1, 1, 2]\nServer 2\n* index [1, 2]\n* term [1, 1]\nServer 3\n* index [1]\n* term [1]',
+  'S1\n  term: 3\n  index 4 5 6\n  term 1 1 2\nS2\n  index 4 5\n  term 1 1\nS3\n  index 4\n  term 1',
+])('reads the logs below the names of %j', async (text) => {
+  const { rows } = (await readSituation(text, 'raft')).value.situation;
+  expect(rows.map((cells) => cells.join(' '))).toEqual(['1 1 2', '1 1', '1']);
+});
+
+it.each([
+  ['S1\nindex [1, 2]\nterm [1]\nS2\nindex [1]\nterm [1]', 3],
+  ['S1\nindex [1, 2]\nterm [1, 1]\nS2\nindex [2]\nterm [1]', 5],
+  ['S1:\n 1 1\n 2\nS2:\n 1', 3],
+])('refuses %j at line %i', async (text, line) => {
+  expect((await readSituation(text, 'raft')).problem).toMatch(new RegExp(`at line ${line}$`));
+});

@@ -14,6 +14,7 @@ import { isWhole, pattern } from '../../../model/reader/scan.ts';
 import { NOTHING, UNKNOWN } from '../../../model/situation.ts';
 import { COMMANDS, findCommand } from '../commands.ts';
 import { canBeLog, readLogs } from './entries.ts';
+import { joinIndexRows } from './index-rows.ts';
 import { readServer } from './server.ts';
 import * as words from './words.ts';
 
@@ -28,13 +29,14 @@ export const notation: Notation = {
   isPlausible: canBeLog,
 };
 
-function read({ names = [], rows, asides }: SortedText, remarks: Remarks): readonly Row[] {
+function read({ names = [], rows: written, asides }: SortedText, remarks: Remarks): readonly Row[] {
+  const rows = joinIndexRows(written);
   const servers = nameTermColumn(rows).map((statements, row) =>
     readServer(statements, { name: names[row] ?? '', names }, remarks),
   );
   const firstIndex = findFirstIndex({ rows, asides }, remarks);
-  const written = servers.map(({ entries }) => entries ?? []);
-  const { logs, commands, first = firstIndex } = readLogs(written, asides, remarks);
+  const entriesOfEach = servers.map(({ entries }) => entries ?? []);
+  const { logs, commands, first = firstIndex } = readLogs(entriesOfEach, asides, remarks);
   if (first > 1) remarks.explain(`We assume that all servers agree on the entries before index ${first}.`);
   for (const aside of asides.filter(({ text }) => isWhole(pattern`${words.GIVEN_COMMIT}\.?`, text))) {
     remarks.use(aside);
