@@ -22,6 +22,7 @@ const HARMS = [
   'client-sound',
   'progress',
   'catch-up',
+  'raft/linearizable',
 ];
 
 const DEEP_RUNS = Number(process.env.RUNS ?? (isSoak ? 40 : 1));

@@ -45,6 +45,8 @@ export const limits = {
   isolationShare: 0.2,
   /** Such a run waits for a new leader for this many timeouts. */
   electionTimeouts: 6,
+  /** An answer to a leader that is then deposed is held back for this many timeouts. */
+  lateTimeouts: 4,
   /** A run that is generated view by view has enough views for each replica to lead this often. */
   leadsPerReplica: 2,
   /** Each of its views may take this many rounds and timeouts. */

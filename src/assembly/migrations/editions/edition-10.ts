@@ -21,7 +21,7 @@ const ADDED_SCENARIOS = [
 
 export const edition10: Edition = {
   before: {},
-  added: ({ id }) => ADDED_SCENARIOS.includes(id),
+  added: ({ id, protocol }) => ADDED_SCENARIOS.includes(id) || protocol.bugs.includes('late-confirmations'),
   changed: [],
   corrected: [],
 };

@@ -5,7 +5,7 @@
  */
 
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { Envelope } from '../../../core/kernel/trace.ts';
+import { type Envelope, envelopeId } from '../../../core/kernel/trace.ts';
 import { limits } from '../limits.ts';
 import { type Acts, type AdversarySituation, allReplicas } from '../situation.ts';
 import { advance, canGoOn, dropAll, filterByHue, isolate } from './network.ts';
@@ -32,8 +32,10 @@ export async function deposeLeader(situation: AdversarySituation): Promise<void>
   if (operation !== 'payment') {
     // A client makes one request at a time, so its payment must be answered first.
     await runUntil(situation, request, () => isServed(oldClient));
+    if (operation === 'read') await readWithLateAnswers(situation, oldLeader);
     request = operation === 'members' ? removeMembers(situation, others) : [];
   }
+  const lateEnd = afterTimeouts(situation, operation === 'read' ? limits.lateTimeouts + 1 : 0);
   const newLeader = await waitForLeader(situation, [...isolate(situation, oldLeader), ...request], others);
   if (newLeader === undefined) return;
 
@@ -45,6 +47,20 @@ export async function deposeLeader(situation: AdversarySituation): Promise<void>
   } else {
     await runUntil(situation, connectClient(newClient, newLeader), () => isServed(newClient));
     await runForTimeout(situation, [{ do: 'read', account: paidAccount, client: oldClient }], []);
+    await runUntil(situation, [], () => harness.engine.state.now > lateEnd);
+  }
+}
+
+/** One follower's answers to this read are held back, so that they may arrive during the next read. */
+async function readWithLateAnswers(situation: AdversarySituation, leader: ReplicaId): Promise<void> {
+  const { engine, parts } = situation.harness;
+  const slow = allReplicas(situation).findLast((id) => id !== leader);
+  const byMs = (limits.lateTimeouts * parts.plan.options.requestTimeout) / 1000;
+  let acts: Acts = [{ do: 'read', account: paidAccount, client: oldClient }];
+  while (canGoOn(situation) && (acts.length > 0 || engine.state.clients[oldClient]?.outstanding)) {
+    const inFlight = await advance(situation, acts);
+    const late = inFlight.filter(({ from, to }) => from === slow && to === leader);
+    acts = late.map((envelope) => ({ do: 'delay', message: envelopeId(envelope), byMs }));
   }
 }
 

@@ -21,7 +21,8 @@ export const detailRules = {
       when: 'I lead and a client only wants to read',
       action:
         'I answer once I have executed all that may have been committed before, [and a quorum has ' +
-        'confirmed that I still lead](read-unconfirmed).',
+        'confirmed that I still lead](read-unconfirmed). [Answers that I asked for before this read do ' +
+        'not count](late-confirmations).',
       waitsFor: ['CONFIRMED'],
     },
     sentence: 'R{self} notes that the read of {client} must see the log up to slot {slot}.',
@@ -38,6 +39,12 @@ export const detailRules = {
         drops: 'A leader checks with a majority before it answers a read.',
         instead: 'A leader answers reads on its own.',
         why: 'A deposed leader reports a stale balance.',
+      },
+      'late-confirmations': {
+        title: 'RM20: late confirmations count',
+        drops: 'Only confirmations that the leader asked for after a read arrived count for that read.',
+        instead: 'Any confirmation of the term counts for all waiting reads.',
+        why: 'An old confirmation lets a deposed leader report a stale balance.',
       },
     },
   },

@@ -83,9 +83,11 @@ export function onConfirm(turn: Turn, message: RaftMessageOf<'CONFIRM'>, leaderI
 
 export function onConfirmed(turn: Turn, message: RaftMessageOf<'CONFIRMED'>, follower: ReplicaId): Done {
   adoptHigherTerm(turn, message.term);
-  const { state } = turn;
+  const { state, ctx } = turn;
   if (refusesStaleTerm(turn, message) || roleOf(state) !== 'leader') return;
-  const round = Math.max(state.confirmed[follower] ?? 0, message.round);
+  const latest = state.confirmed[ctx.self] ?? 0;
+  const answered = isPlanted(ctx, 'late-confirmations') ? latest : message.round;
+  const round = Math.max(state.confirmed[follower] ?? 0, answered);
   turn.state = { ...state, confirmed: state.confirmed.with(follower, round) };
   recheck(turn, 'reads');
 }

@@ -8,4 +8,5 @@ it.each([
   ['own-length-acked', 'raft/majority-stored'],
   ['new-members-only', 'raft/leader-completeness'],
   ['read-unconfirmed', 'raft/linearizable'],
+  ['late-confirmations', 'raft/linearizable'],
 ])('finds %s', (bug, verdict) => expectAttackOnLeaders(`protocol=raft&bug=${bug}`, verdict));
