@@ -54,6 +54,8 @@ export interface AlgorithmLinks {
 /** `sandbox.ts`: what stands below the sandbox's transport, and what further letter keys do. */
 export interface SandboxLinks {
   readonly Footer: ComponentType;
+  /** Makes the sandbox show its next run in large type. */
+  readonly present?: () => void;
   readonly keys: Readonly<Record<string, (page: PageServices) => void>>;
 }
 

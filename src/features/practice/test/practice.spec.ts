@@ -138,7 +138,7 @@ test(
         .getByRole('link', { name: /^Show it in class/ })
         .first()
         .click();
-      await expect(page.locator('.stage [data-replica]').first()).toBeVisible();
+      await expect(page.locator('.is-lecture .stage [data-replica]').first()).toBeVisible();
     },
     'the review opens only for a student who was graded': async (page) => {
       await visit(page, reviewHash(ASSIGNED, [NAME]), site.address);

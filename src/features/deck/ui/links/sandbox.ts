@@ -5,7 +5,7 @@ import { useUi } from '../../../../app/store/hooks/use-store.ts';
 import type { UiState } from '../../../../app/store/state/state.ts';
 import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
 import { reportLoadFailure } from '../../../../app/widgets/load-failure.ts';
-import { useTab } from '../tab.ts';
+import { NO_DECK, useTab } from '../tab.ts';
 
 const DeckFooter = lazyPart(() => import('../footer.tsx'), 'DeckFooter');
 const loadActions = () => import('../actions.ts');
@@ -23,6 +23,7 @@ function Footer(): ReactNode {
 
 export const links: SandboxLinks = {
   Footer,
+  present: () => useTab.setState({ ...NO_DECK, isPresenting: true }),
   keys: {
     m: (page) => void loadActions().then(({ addMoment }) => addMoment(page), reportLoadFailure),
     l: (page) => void loadActions().then(({ togglePresenting }) => togglePresenting(page), reportLoadFailure),

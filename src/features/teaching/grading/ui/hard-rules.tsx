@@ -1,6 +1,7 @@
 /** What the class found hard: a bar for each rule, and a run in which the lecturer can show it. */
 
 import { useState } from 'react';
+import { sandboxLinks } from '../../../../app/screens/sandbox/feature-links.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
 import { compareRules, formatTally, type RuleReport } from '../model/hard-rules.ts';
@@ -40,7 +41,12 @@ function Report({ report: { title, rules, failure, review } }: { readonly report
             <span>
               <b>{formatTally(rule)}</b> {failure}
             </span>
-            <a className="button" href={rule.run} aria-label={`Show it in class: ${rule.title}`}>
+            <a
+              className="button"
+              href={rule.run}
+              onClick={present}
+              aria-label={`Show it in class: ${rule.title}`}
+            >
               Show it in class
             </a>
           </li>
@@ -52,6 +58,10 @@ function Report({ report: { title, rules, failure, review } }: { readonly report
       </div>
     </>
   );
+}
+
+function present(): void {
+  for (const [, links] of sandboxLinks) links.present?.();
 }
 
 function ReviewLink({ hash }: { readonly hash: string }) {
