@@ -118,7 +118,7 @@ export function AsScorm({ material }: { readonly material: Material }) {
       />
       {kind === 'round' ? (
         <p className="hint">
-          <strong>The site gets no score, because students could read it there.</strong> Export its data, and{' '}
+          <strong>The site gets no score, which students could read.</strong> Export its data, and{' '}
           <a href="#/teach/grade">grade the answers</a>.
         </p>
       ) : (
