@@ -140,7 +140,7 @@ export function endingViolation(monitor: Monitor, until: Pick<Until, 'violated' 
 }
 
 /** A violation that is more than that of a lemma. A fork comes before what follows from it. */
-export function findHarm(monitor: Monitor): Verdict | null {
+function findHarm(monitor: Monitor): Verdict | null {
   const harm = monitor
     .verdicts(() => null)
     .find(({ property, verdict }) => verdict === 'violated' && isHarm(property));

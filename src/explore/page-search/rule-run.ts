@@ -7,15 +7,15 @@ import type { TakenStep } from '../../core/proof/conformance.ts';
 import { measureQuorums } from '../../core/proof/proof.ts';
 import { findResult } from '../../core/proof/results.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
-import { findHarm } from '../../core/sim/monitor.ts';
+import { findHarm } from '../../session/frames/outcome.ts';
 import { loopFrameAt } from '../../session/loop/loop-at.ts';
+import { readRecord } from '../../session/outcome/record.ts';
+import { watchEnding } from '../../session/outcome/watch-ending.ts';
 import { PageRun } from '../../session/run/page-run.ts';
 import { readSession } from '../../session/run/page-session.ts';
 import { explainAttack, isCausedByAction } from '../explain/explain.ts';
 import type { TableFocus } from '../explain/table/build.ts';
 import type { RuleRun } from './types.ts';
-
-const FURTHER_EVENTS = 500;
 
 const OUTCOMES: Readonly<Record<string, RuleRun['outcome']>> = {
   agreement: 'fork',
@@ -53,14 +53,12 @@ export async function describeRuleRun(session: SessionFile, verdict: string): Pr
   };
 }
 
-/** The verdict that shows real harm soon after the run's first violation. Null if none does. */
+/** The harm that "How does it end?" would announce for this run. Null if there is none. */
 export async function findLaterHarm(session: SessionFile): Promise<string | null> {
   const run = await openRun(session);
-  const { monitor } = run.assembly.engine.state;
-  await run.extend(() => monitor.firstViolation() !== null);
-  const end = run.length + FURTHER_EVENTS;
-  await run.extend(() => run.length >= end || findHarm(monitor) !== null);
-  return findHarm(monitor)?.property ?? null;
+  const findEnding = watchEnding(run, 0);
+  await run.extend(() => findEnding() !== null);
+  return findHarm(readRecord(run.assembly))?.property ?? null;
 }
 
 export function openRun(session: SessionFile): Promise<PageRun> {

@@ -7,7 +7,7 @@ import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import { seenBy } from '../../session/history/taken-in.ts';
 import { defineCall, type Problem } from '../../session/open/call.ts';
 import type { OpenSession } from '../../session/open/open-session.ts';
-import { decisionAt } from '../../session/run/inputs.ts';
+import { readRecord } from '../../session/outcome/record.ts';
 import { PageRun } from '../../session/run/page-run.ts';
 import { readSession } from '../../session/run/page-session.ts';
 import { sessionFile } from '../../session/run/session-data.ts';
@@ -97,20 +97,19 @@ function orderOf({ assembly: { manifest, plan } }: PageRun): string {
 }
 
 function decisionOf(run: PageRun, replica: ReplicaId): string {
-  return decisionAt(run, replica, run.length)?.name ?? 'nothing';
+  return readRecord(run.assembly).replicas[replica]?.decision?.value ?? 'nothing';
 }
 
 async function playWorld(source: ScenarioSource): Promise<GeneralsWorld | Problem> {
   const run = await playToEnd(source);
   if ('problem' in run) return run;
-  const { engine, plan } = run.assembly;
-  const violated = engine.state.monitor.verdicts().filter(({ verdict }) => verdict === 'violated');
+  const { replicas, violations } = readRecord(run.assembly);
   return {
-    liar: engine.state.replicas.findIndex(({ behaviour }) => behaviour !== 'honest'),
+    liar: replicas.findIndex(({ isHonest }) => !isHonest),
     order: orderOf(run),
-    replicas: plan.replicas,
+    replicas: replicas.length,
     seats: lieutenants.map((replica) => summariseSeat(run, replica)),
-    broken: violated.map(({ property }) => property),
+    broken: violations.map(({ property }) => property),
     session: sessionFile(run.session),
   };
 }
