@@ -3,7 +3,7 @@
  * works in the same way for a run that has resumed from a checkpoint.
  */
 import type { Assembly } from '../../assembly/assemble.ts';
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import { isHarm } from '../../core/kernel/verdicts/harm.ts';
 import { nameOfValue } from '../../core/kernel/verdicts/values.ts';
 import { isBusy } from '../../core/sim/clients.ts';
@@ -50,7 +50,7 @@ export function readRecord(assembly: Assembly, ending: Ending = judgeRest(assemb
     }),
     leaders: leadership.leaders,
     leaderChanges: leadership.changes,
-    isLeaderUnstable: isLeaderUnstable(assembly),
+    isLeaderUnstable: listLateElections(assembly).length >= outcomeLimits.electionsWithoutCause,
     leaderWithoutEntry: findLeaderWithoutEntry(assembly),
     violations,
     convicted: [...new Set(monitor.accusations().map(({ replica }) => replica))].sort((a, b) => a - b),
@@ -103,10 +103,11 @@ function listUndecided({ engine, manifest }: Assembly): readonly ReplicaId[] {
   );
 }
 
-function isLeaderUnstable({ engine, plan }: Assembly): boolean {
+/** The times at which a leader took office after the last command and the last answer. */
+export function listLateElections({ engine, plan }: Assembly): readonly TimeUs[] {
   const { leadership, counts, nextCommand } = engine.state;
   const since = Math.max(plan.commands[nextCommand - 1]?.at ?? 0, counts.acceptedRequests.at(-1)?.at ?? 0);
-  return leadership.leaders.filter(({ at }) => at > since).length >= outcomeLimits.electionsWithoutCause;
+  return leadership.leaders.map(({ at }) => at).filter((at) => at > since);
 }
 
 function findLeaderWithoutEntry({ engine, manifest, host, plan }: Assembly): ReplicaId | null {

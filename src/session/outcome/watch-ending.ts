@@ -11,7 +11,7 @@ import { findQuietSince, hasSettled, watchForSilence } from '../playback/outlook
 import { type HoldingRun, hasOnlyHeldMessages, usesHolding } from '../run/held-messages.ts';
 import { outcomeLimits } from './limits.ts';
 import { lacksQuorum } from './next-request.ts';
-import { isAnyoneWaiting, judgeRest, listViolations } from './record.ts';
+import { isAnyoneWaiting, judgeRest, listLateElections, listViolations } from './record.ts';
 
 /**
  * Plays a run without a page to its end. It must have been assembled as `openEnded`.
@@ -47,6 +47,7 @@ export function watchEnding(run: HoldingRun, start: number): () => Ending | null
     const { events, nextCommand } = engine.state;
     // Before its first event, a run without clients looks as idle as one that is over.
     if (!engine.atRest || events < Math.max(1, start) || nextCommand < plan.commands.length) return null;
+    if (mayElectAgain(assembly)) return null;
     if (isDone()) return judgeRest(assembly);
     const stall = findStall();
     // If the protocol has promised progress, its verdict is worth waiting for.
@@ -92,6 +93,15 @@ function watchLength({ engine, plan }: Assembly, start: number): () => boolean {
     }
     return events >= Math.min(last, answeredAt + eventsPerAnswer.least + eventsPerAnswer.perLink * links);
   };
+}
+
+/** A replica that hears nothing may depose each new leader, so one election is not yet the end. */
+function mayElectAgain(assembly: Assembly): boolean {
+  const { engine, plan } = assembly;
+  const elections = listLateElections(assembly);
+  const last = elections.at(-1);
+  if (last === undefined || elections.length >= outcomeLimits.electionsWithoutCause) return false;
+  return engine.state.now - last < outcomeLimits.timeoutsToStall * plan.options.requestTimeout;
 }
 
 /** When all work is done, the running timers may still expire, as after the crash of a leader. */

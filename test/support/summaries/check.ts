@@ -131,7 +131,7 @@ function listHappened(truth: Truth): readonly string[] {
     invariant: truth.invariants.length > 0,
     corrupted: listCorrupted(truth).length > 0,
     behind: listBehind(truth).length > 0 && (truth.takesRequests || !unanswered),
-    leader: truth.leaders.length > 0,
+    leader: truth.leaders.length > 0 || truth.isLeaderUnstable,
     convicted: truth.convicted.length > 0,
   };
   return Object.keys(happened).filter((topic) => happened[topic]);

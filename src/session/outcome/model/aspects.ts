@@ -110,6 +110,7 @@ function listFacts(aspect: Aspect, own: Outcome, other: Outcome): readonly (stri
       return listExecuted(own).filter((key) => common.has(key));
     }
     case 'election': {
+      if (own.isLeaderUnstable || other.isLeaderUnstable) return [];
       const leader = own.leaders.at(-1);
       const isComparable = own.viewWord === other.viewWord && own.leaderChanges + other.leaderChanges === 0;
       return leader && isComparable && other.leaders.length > 0 ? [leader.replica, leader.view] : [];
