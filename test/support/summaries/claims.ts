@@ -268,11 +268,7 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
     'too few replicas (?:can reach each other to serve a further request|are left to decide one)',
     async ({ probe }) => !(await probe()).isAnswered,
   ],
-  [
-    'next',
-    'with these faults, (?:an answer to )?a further request (?:might get no answer|is not guaranteed)',
-    () => true,
-  ],
+  ['next', 'a further request may be answered, but that is not guaranteed', () => true],
   [
     'next',
     String.raw`R\d+ (?:is down|cannot reach a quorum), so the next request needs a new leader`,
