@@ -32,7 +32,7 @@ export interface LinkedView {
   readonly question: number | null;
   /** The bubble that the visitor has opened, or closed. Null shows the delivery's own reason. */
   readonly why: Omit<ReasonChoice, 'frame'> | null;
-  /** Which of the liars' choices is open, counted from 1, or 0 for none. Null opens the first. */
+  /** Which of the liars' choices is open, counted from 1, or 0 for none. Null leaves it to the page. */
   readonly choice: number | null;
   /** Deliver has found nothing more to do, so the caption says why. */
   readonly rests: boolean;

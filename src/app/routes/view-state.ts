@@ -3,6 +3,8 @@
  * anything that does not exist here is ignored.
  */
 
+import { brokenHere } from '../../session/frames/broken-here.ts';
+import type { Frame } from '../../session/frames/frame.ts';
 import type { CatalogueEntry } from '../../session/run/sources.ts';
 import { groupDigits } from '../format/names.ts';
 import { isStill } from '../store/playback/move-shown.ts';
@@ -78,8 +80,14 @@ function chosenReason({ reasonChoice, frame }: Seen): LinkedView['why'] {
 
 function shownChoice({ frame, choosing }: Seen): LinkedView['choice'] {
   if (frame?.choices === undefined || choosing === undefined) return null;
-  if (choosing.isClosed) return 0;
-  return choosing.index === 0 ? null : choosing.index + 1;
+  const shown = choosing.isClosed ? 0 : choosing.index + 1;
+  return shown === usualChoice(frame) ? null : shown;
+}
+
+/** The first choice opens by itself, unless it would hide the news of a violation. */
+function usualChoice(frame: Frame | null): number | null {
+  if (frame?.choices === undefined) return null;
+  return brokenHere(frame) === null ? 1 : 0;
 }
 
 /** The hash of a link to this moment; null if the session is too large for a link. */
@@ -157,7 +165,8 @@ function selectionName(selection: Selection): string {
 
 function lookAt(store: UiStore, place: LinkedView): void {
   const state = store.getState();
-  const { panels, selection, slot, question, why, choice } = place;
+  const { panels, selection, slot, question, why } = place;
+  const choice = place.choice ?? usualChoice(state.frame);
   const selected = selection !== null && exists(selection, state) ? selection : null;
   // An open view would take the room of the answer.
   const keepsView = panels === null && question === null && !isTool(state.side);

@@ -34,7 +34,9 @@ export function Transport() {
   const isSmall = useMedia(`(max-height: ${hasTwoStages ? 899 : 719}px), (max-width: 760px)`);
   // In a narrow window, the listing stands above the stage, and needs the diagram's height.
   const isNarrow = useMedia('(max-width: 900px)');
-  const lacksHeight = useUi(({ panels }) => isSmall || (isNarrow && panels.algorithm));
+  const lacksHeight = useUi(
+    ({ panels, isPresenting }) => isSmall || isPresenting || (isNarrow && panels.algorithm),
+  );
   const isFolded = useUi(({ swapped, panels }) => swapped || (lacksHeight && !panels.timeline));
   const main = useRef<HTMLDivElement>(null);
   const size = useSize(main);

@@ -38,6 +38,8 @@ async function improvise({ store, actions }: Page, step: number, random: (below:
     () => actions.setSwapped(!store.getState().swapped),
     () => actions.closeChoice(),
     () => actions.showWait(),
+    () => actions.follow({ replica }),
+    () => actions.setLocalView(store.getState().frame.viewer === undefined ? replica : null),
   ];
   await views[random(views.length + 3)]?.();
 }
