@@ -67,7 +67,7 @@ export function placeNow(seen: Seen): LinkedView {
     question: seen.question?.hasAnswer ? seen.question.index + 1 : null,
     why: chosenReason(seen),
     choice: shownChoice(seen),
-    rests: !!frame && !!info && isStill(frame, info, seen.stopped ?? null) && !isStill(frame, info, null),
+    rests: !!frame && !!info && isStill(frame, info, seen.stopped ?? null),
   };
 }
 

@@ -96,10 +96,10 @@ async function openAsked(
 }
 
 /** The caption says that the run rests only if Deliver really finds nothing to do. */
-async function confirmRest({ store, engine }: Opener): Promise<void> {
+export async function confirmRest({ store, engine }: Opener): Promise<void> {
   const cursor = selectCursor(store.getState());
   const { frame, info, stopped } = await engine.move(cursor, { kind: 'round', skipsRoutine: true });
-  if (frame.cursor === cursor) store.setState({ info, stopped });
+  if (frame.cursor === cursor) store.setState({ frame, landed: frame, info, stopped });
 }
 
 /** Reports a problem. The open session stays; if there is none, the first scenario opens. */

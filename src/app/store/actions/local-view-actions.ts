@@ -46,7 +46,10 @@ export function createLocalViewActions(
         get().actions.notify('page', { tone: 'problem', text });
       } else if (selectCursor(get()) === cursor) {
         const spoken = `Following ${followed ? followedName(followed) : 'nothing'}.`;
-        set({ frame, landed: frame, spoken });
+        // Only a move knows that the run rests here.
+        const closing = get().frame?.closing;
+        const shown = { ...frame, ...(closing && { closing }) };
+        set({ frame: shown, landed: shown, spoken });
       }
     },
     setLocalView: async (viewer) => {

@@ -1,13 +1,12 @@
 /** Records the sandbox's moments as slides, and shows slides in the sandbox. */
 import { create } from 'zustand';
-import { openAddress } from '../../../app/screens/sandbox/open-address.ts';
+import { confirmRest, openAddress } from '../../../app/screens/sandbox/open-address.ts';
+import type { UiState } from '../../../app/store/state/state.ts';
 import { reportLoadFailure } from '../../../app/widgets/load-failure.ts';
 import { DECK_LIMITS, type Slide } from '../model/deck.ts';
 import { editDeck, editSlide, getOpenDeck } from './decks.ts';
 import { identifyMoment, recordSlide, type Sandbox } from './moment.ts';
 import { useTab } from './tab.ts';
-
-type Recorder = Pick<Sandbox, 'store'>;
 
 /** True while the sandbox is on its way to a slide. */
 export const useIsOpening = create<boolean>(() => false);
@@ -21,7 +20,7 @@ export function selectedIndex(): number {
 }
 
 /** The new slide follows the selected one. */
-export async function addMoment(page: Recorder): Promise<void> {
+export async function addMoment(page: Sandbox): Promise<void> {
   const recorded = await record(page);
   if (recorded === null) return;
   const { slides } = getOpenDeck();
@@ -38,7 +37,7 @@ export async function addMoment(page: Recorder): Promise<void> {
 }
 
 /** The slide keeps its note. */
-export async function replaceSlide(page: Recorder, index: number): Promise<void> {
+export async function replaceSlide(page: Sandbox, index: number): Promise<void> {
   const recorded = await record(page);
   if (recorded === null) return;
   editSlide(`replacing slide ${index + 1}`, index, recorded.slide);
@@ -52,10 +51,12 @@ export function removeSlide(index: number): void {
   useTab.setState({ index: Math.max(0, index - 1), shown: '' });
 }
 
-async function record(page: Recorder): Promise<{ slide: Slide; shown: string } | null> {
+async function record(page: Sandbox): Promise<{ slide: Slide; shown: string } | null> {
   const { store } = page;
   if (store.getState().mode === 'playing') store.getState().actions.pause();
   await untilStill(page);
+  // The link will find out that the run has ended, so the recorded caption must know it too.
+  if (mayHaveEnded(store.getState())) await confirmRest(page);
   const state = store.getState();
   if (state.info === null) return null;
   const slide = await recordSlide(state);
@@ -64,8 +65,13 @@ async function record(page: Recorder): Promise<{ slide: Slide; shown: string } |
   return null;
 }
 
+function mayHaveEnded({ frame, info }: UiState): boolean {
+  if (frame === null || info?.ended !== null || frame.cursor < info.length) return false;
+  return frame.inFlight.length === 0 && frame.replicas.every(({ timers }) => timers.length === 0);
+}
+
 /** A click just after Deliver means the moment at which the messages arrive. */
-function untilStill({ store }: Recorder): Promise<void> {
+function untilStill({ store }: Sandbox): Promise<void> {
   return new Promise((resolve) => {
     const check = (): void => {
       const { mode, busy, frame, landed } = store.getState();
@@ -78,7 +84,7 @@ function untilStill({ store }: Recorder): Promise<void> {
   });
 }
 
-function refuse({ store }: Recorder, text: string): void {
+function refuse({ store }: Sandbox, text: string): void {
   store.getState().actions.notify('share', { tone: 'problem', text });
 }
 
