@@ -5,7 +5,8 @@ const ids = Object.keys(import.meta.glob('../../protocols/*/about.ts')).map((fil
 /** `#/ID` is a protocol's page. `run=SCENARIO` plays that run there, and `part=rules` shows that part. */
 const ADDRESS = /^#\/([^/?]+)\/?(?:\?(.*))?$/;
 /** With one of these settings and none of its own, the address opens the first run in the sandbox. */
-const SANDBOX_SETTINGS = 'at slot select tab tool seat follow beside question open edition seed'.split(' ');
+const SANDBOX_SETTINGS =
+  'at slot select tab tool seat follow beside question why choice rests open edition seed'.split(' ');
 
 export interface ProtocolPlace {
   readonly id: string;
