@@ -139,7 +139,7 @@ async function buildCaption(
   const hash = await engine.traceHash(cursor);
   const { protocol, replicas, faults, seed } = info;
   return {
-    title: applyNames(await figureTitle(info, () => engine.outcome()), frame.names),
+    title: state.slideTitle ?? applyNames(await figureTitle(info, () => engine.outcome()), frame.names),
     line: [
       applyNames(name, frame.names),
       `${protocol.title}, n = ${replicas}, ${info.cluster.byWork ? '' : `f = ${faults}, `}seed ${seed}`,

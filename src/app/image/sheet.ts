@@ -33,10 +33,10 @@ export interface FigureCaption {
  * @param findOutcome gives null if the page may not know how the run ends
  */
 export async function figureTitle(
-  { scenario, protocol, interventions }: RunInfo,
+  { scenario, protocol, branches }: RunInfo,
   findOutcome: () => Promise<OutcomeReport | null>,
 ): Promise<string> {
-  if (interventions.length === 0) return scenario.title;
+  if (!branches.find(({ current }) => current)?.acts?.length) return scenario.title;
   const outcome = (await findOutcome())?.outcome;
   if (outcome === undefined || outcome.ending === 'limit') return `A run of ${protocol.title}`;
   const [main] = listConsequences(outcome).filter((aspect) => aspect !== 'next');

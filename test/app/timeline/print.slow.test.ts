@@ -138,7 +138,7 @@ describe('an improvised view change', async () => {
     expect(await figureTitle(run.info, () => run.engine.outcome())).toContain(
       describeAspect('leader', outcome),
     );
-    const plain = await play('first-light', []);
+    const plain = await play('equivocating-primary', [3]);
     expect(await figureTitle(plain.info, () => plain.engine.outcome())).toBe(plain.info.scenario.title);
   });
 

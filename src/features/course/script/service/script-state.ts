@@ -4,7 +4,6 @@ import { shownNames } from '../../../../assembly/figures.ts';
 import type { ReplicaId, TimeUs } from '../../../../core/kernel/ids.ts';
 import { type Envelope, envelopeId } from '../../../../core/kernel/trace.ts';
 import { normaliseId } from '../../../../core/scenario/ids.ts';
-import { isLink } from '../../../../core/scenario/links/link.ts';
 import type { StepFocus } from '../../../../session/frames/step-focus.ts';
 import { receivedMessage } from '../../../../session/history/taken-in.ts';
 import { limits as sessionLimits } from '../../../../session/limits.ts';
@@ -78,6 +77,9 @@ const phrases: readonly Phrase[] = [
 
 /** Each act simulates again from the last checkpoint, and a file has many acts in a short run. */
 const KEEPING = { ...sessionLimits, eventsPerCheckpoint: 20 };
+
+/** An address with a `#`, or its part from there on. */
+const LINK = /^(\w+:\/\/[^#]*)?#/;
 
 type Effect = (text: string, scene: ScriptState, spend: Spend) => Promise<Partial<ScriptState>>;
 
@@ -186,7 +188,7 @@ async function openScene(
 ) {
   const figure = figureNameOf(line.text) && (await import('./figure-scenario.ts'));
   const text = figure ? await atLine(line, () => figure.scenarioOfFigure(line.text)) : line.text;
-  const link = isLink(text) ? await import('./linked-scene.ts') : null;
+  const link = LINK.test(text) ? await import('./linked-scene.ts') : null;
   const session = await (link?.loadLinkedSession ?? loadScenarioSession)({ ...line, text }, withs, variation);
   const run = await PageRun.begin(session, null, null, KEEPING);
   await loadLabs(run);

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
 import { openCourse, releasedLesson } from '../../../../../test/e2e/support/course.ts';
+import { save } from '../../../../../test/e2e/support/figures.ts';
 import { resize, smallestText } from '../../../../../test/e2e/support/geometry.ts';
 import { journey, test } from '../../../../../test/e2e/support/journey.ts';
 import { openPage } from '../../../../../test/e2e/support/open.ts';
@@ -47,6 +48,10 @@ test(
       await button(page, 'Add this moment').click();
       await expect(slides(page)).toHaveText([/^1 PBFT/, /^2\? PBFT/, /^3 Raft/]);
       await expectNoAxeViolations(page);
+    },
+    'a figure takes the title of its slide': async (page) => {
+      expect(await textOf(await save(page, 'Stage', 'SVG'))).toContain('<title>Raft: ');
+      await page.keyboard.press('Escape');
     },
     'another tab follows the edits, and Undo takes one back': async (page) => {
       const other = await page.context().newPage();

@@ -3,7 +3,6 @@ import { type ReactNode, useMemo } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { customId, listOwnFiles } from '../../../course/path/model/custom-file.ts';
 import { useAllDrafts } from '../../../course/path/ui/drafts.ts';
-import { parseTitle } from '../../editor/model/places.ts';
 import { countPlayers, isAssignment } from '../model/assignment.ts';
 import type { DroppedFile } from './drop.ts';
 import type { Inputs } from './inputs.ts';
@@ -26,7 +25,7 @@ export function PlayedDrafts({ inputs: { found, assignment }, add }: PlayedDraft
           look="primary"
           onClick={() => add([{ path: `${customId(text)}.txt`, file: new Blob([text]) }])}
         >
-          Grade with “{parseTitle(text)}”
+          Grade with “{/^# (.*)/m.exec(text)?.[1]}”
         </Button>
       </p>
     ));

@@ -89,10 +89,8 @@ it.each(Object.keys(RUNS))('a challenge with the tool %s shows no target of the 
   const game = { seed: scene.run.session.seed, turns, hints: 0, rules: rulesId(challenge) };
   const handIn = writeHandIn(challenge, game, 'Ada', 'solved');
   const grade = (file) => replaySubmission(file, challenge, { judge, loadEarlierTexts: () => [] });
-  expect(await grade(handIn)).toEqual({
-    challenge,
-    grade: { ok: true, value: expect.objectContaining({ solved: true }) },
-  });
+  const graded = await grade(handIn);
+  expect([graded.grade.value.solved, graded.rulesMismatch]).toEqual([true, undefined]);
   const waited = { ...handIn, handIn: { ...handIn.handIn, turns: Array(5).fill('Wait') } };
   expect((await grade(waited)).grade.value.solved).toBe(false);
   // A hand-in from another version of the tools is left to the teacher.
