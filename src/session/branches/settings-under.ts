@@ -14,8 +14,11 @@ import { withFewerReplicas } from '../run/resize.ts';
 export interface SettingsUnder {
   readonly replicas: number;
   readonly options: object;
+  readonly delayMs: Scenario['network']['delayMs'];
   /** What both runs have, in place of the other protocol's default. */
   readonly carried: readonly Setting[];
+  /** The other protocol's default delay, if it differs. The times of both runs depend on it. */
+  readonly kept: readonly Setting[];
   /** The changed options that only the open protocol has. */
   readonly ignored: readonly string[];
 }
@@ -49,17 +52,21 @@ export function settingsUnder(open: Scenario, id: string, script: readonly Scena
   const usualSize = other.usual?.protocol.replicas;
   const keepsSize = usualSize !== undefined && fitsSize(open, usual, script, usualSize);
   const replicas = keepsSize ? usualSize : Math.max(open.protocol.replicas, other.manifest.cluster.least);
-  // Both runs have the same network, because their times could not be compared otherwise.
-  const { delayMs } = open.network;
+  const changedDelay = listChanged(
+    { networkDelayMs: open.network.delayMs },
+    () => usual?.network.delayMs ?? open.network.delayMs,
+  );
+  const { delayMs } = (usual && other.usual && changedDelay.length === 0 ? other.usual : open).network;
   const carried = [
     ...(usualSize !== undefined && replicas !== usualSize ? [{ name: 'replicas', value: replicas }] : []),
-    ...listChanged({ networkDelayMs: delayMs }, () => other.usual?.network.delayMs ?? delayMs),
+    ...changedDelay,
     ...changedShared,
     ...commonOwn,
   ];
   const ignored = changedOwn.filter((setting) => !commonOwn.includes(setting)).map(({ name }) => name);
   const bound = open.protocol.faults === usual?.protocol.faults ? [] : ['faultBound'];
-  return { replicas, options, carried, ignored: [...bound, ...ignored] };
+  const kept = listChanged({ networkDelayMs: delayMs }, () => open.network.delayMs);
+  return { replicas, options, delayMs, carried, kept, ignored: [...bound, ...ignored] };
 }
 
 /** A user's protocol has no pack, and so no run on which it opens. */

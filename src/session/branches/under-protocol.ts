@@ -39,7 +39,7 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
   const { expect: _expect, commands: written, ...rest } = withoutCommentary(scenario);
   const commands = singleCommands(written, scenario.protocol);
   const script = [...commands, ...interventions];
-  const { replicas, options, carried, ignored } = settingsUnder(scenario, id, script);
+  const { replicas, options, delayMs, carried, kept, ignored } = settingsUnder(scenario, id, script);
   const sized = { ...scenario.protocol, id, replicas };
   const weights = findWeightsError(sized, getManifest(id).cluster.members) === null && sized.weights;
   const protocol = {
@@ -49,7 +49,8 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
     ...(weights && { weights }),
     ...(operators && { operators }),
   };
-  const empty = validateScenario({ ...rest, protocol, commands: [] }, known);
+  const network = { ...rest.network, delayMs };
+  const empty = validateScenario({ ...rest, protocol, network, commands: [] }, known);
   if (!empty.ok) return { problem: empty.problem };
   // A lie may name a client that only a later command adds.
   const clients = countClients(scenario, script);
@@ -64,7 +65,7 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
     interventions: [],
     notes,
     edition,
-    unplayed: { ...findUnplayed(there, scenario, script), carried, ignored },
+    unplayed: { ...findUnplayed(there, scenario, script), carried, kept, ignored },
   };
   return withInterventions(session, playableCommands(interventions));
 }

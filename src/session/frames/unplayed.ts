@@ -14,6 +14,8 @@ export interface Unplayed {
   readonly others: number;
   /** The settings that replace the other protocol's defaults. */
   readonly carried: readonly Setting[];
+  /** Its own defaults that make its times differ from those of the first run. */
+  readonly kept: readonly Setting[];
   /** The changed options that it does not have. */
   readonly ignored: readonly string[];
   /** The other protocol cannot begin with these weights, so each replica has one vote there. */

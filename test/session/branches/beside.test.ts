@@ -12,6 +12,7 @@ const nothing: Unplayed = {
   others: 0,
   rules: [],
   carried: [],
+  kept: [],
   ignored: [],
 };
 

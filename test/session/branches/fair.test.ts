@@ -62,10 +62,15 @@ const broadcasts = loaded.packs
   .map(({ definition }) => definition)
   .filter(({ spec }) => spec?.solves === 'broadcast');
 
-it.each(broadcasts)('$id keeps its own input, unless the user has chosen one', ({ id }) => {
+it.each(broadcasts)('$id keeps its own delay and input, unless the user has set them', ({ id }) => {
   for (const from of broadcasts) {
     const usual = good(underProtocol(open(from.id), id));
-    expect(usual.scenario.protocol).toEqual(open(id).scenario.protocol);
+    const { protocol, network } = open(id).scenario;
+    expect(usual.scenario).toMatchObject({ protocol, network });
+    const isOtherDelay = open(from.id).scenario.network.delayMs.max !== network.delayMs.max;
+    expect(usual.unplayed.kept).toEqual(
+      isOtherDelay ? [{ name: 'networkDelayMs', value: network.delayMs }] : [],
+    );
     const input =
       1 - Number(open(from.id).scenario.protocol.options.own?.inputs ?? from.options.inputs.default);
     const chosen = good(underProtocol(good(restartSession(open(from.id), { inputs: [input] })), id));

@@ -141,7 +141,7 @@ export const replicationRules = {
         inherited: {
           kind: 'decision',
           says: '{who} {commits|commit} {value}.',
-          why: 'Slot {slot} is from its own term, so committing it also commits the entries of earlier terms.',
+          why: 'Slot {slot} is from its own term, and commits the entries of earlier terms along with it.',
           isKey: true,
         },
         joint: {

@@ -14,7 +14,7 @@ export function answeredWords({ clients }: Frame): string {
 
 /** One sentence for each part that is carried over or left out. Empty if there is none. */
 export function unplayedWords(
-  { lies, messages, forgers, others, rules, carried, ignored, losesWeights, changes }: Unplayed,
+  { lies, messages, forgers, others, rules, carried, kept, ignored, losesWeights, changes }: Unplayed,
   protocol: string,
 ): readonly string[] {
   const acts = formatCount(
@@ -24,6 +24,7 @@ export function unplayedWords(
   );
   return [
     ...(carried.length === 0 ? [] : [`${protocol} takes over ${joinWithAnd(carried.map(describeSetting))}.`]),
+    ...kept.map((setting) => `${protocol} keeps ${describeSetting(setting)}, which is its default.`),
     ...lies.map((lie) => replacedWords(lie, protocol)),
     ...(forgers.length === 0
       ? []
