@@ -19,13 +19,28 @@ export function whoPrepared({ letter }: Payment): string {
 /** The items of `## Explanations`. The first that fits a try is shown. */
 export function writeAccounts(honest: number, heir: string): string {
   const isLost = `if: number of who has paid account 2 = ${honest}\n  hopeless: yes`;
+  const lacksSusan = 'if: nobody has paid account 3';
   return [
+    writeSecondVote(isLost),
+    writeSecondVote(lacksSusan),
     writeUnpaid(),
     writeNewView(heir, isLost),
     ...PAYMENTS.map((payment) => writeAllPaid(payment, honest)),
-    writeNewView(heir, 'if: nobody has paid account 3'),
+    writeNewView(heir, lacksSusan),
     writeEnd(heir),
   ].join('\n');
+}
+
+/** The voters for B have already heard a vote for A from the same replica. */
+function writeSecondVote(condition: string): string {
+  const twice = 'who sends PREPARE for A and sends PREPARE for B';
+  const refusers = 'who refuses PREPARE and sends PREPARE for B and not sends PREPARE for A';
+  return `- the second vote
+  when: {number of ${twice}} > 0 and {number of ${refusers}} > 0
+    and nobody sends VIEW-CHANGE
+  ${condition}
+  explain: {${twice}} voted for both A and B. But {${refusers}} had already got
+    the vote for A, and a replica counts only the first vote of each sender. Nobody paid Susan.`;
 }
 
 /** Nobody pays Tom while the player leads. */

@@ -75,7 +75,15 @@ it.each(everyNth(ALL_BANKS, 9))('bank $seed explains each try that lacks one mov
   }
 });
 
-it('in a class of 120, one student’s moves rob at most a tenth of the other banks', async () => {
+it('a second vote that comes too late is told at the moment of its refusal', async () => {
+  const propose = (letter, replicas) => replicas.map((replica) => `Propose ${letter} to R${replica}`);
+  const turns = [...propose('A', [1, 2, 3]), ...Array(3).fill('Deliver'), ...propose('B', [3, 4, 5])];
+  const games = await replayToEnd([await begin(ALL_BANKS[0])], turns);
+  const { shot, event } = await answerTry(games.at(-1), games.slice(0, -1));
+  expect([event.ms, shot.caption.match(/R\d/g)]).toEqual([50, ['R3', 'R4', 'R5']]);
+});
+
+it('in a class of 120, a student’s moves rob at most a tenth of the other banks on average', async () => {
   const banks = NAMES.map((name) => chooseBank(HOMEWORK, name));
   const shares = [];
   for (const own of everyNth([...new Set(banks)], 20)) {
