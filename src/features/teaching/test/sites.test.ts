@@ -57,6 +57,11 @@ describe('the commands', () => {
     return { zip, err, course: textInLink(link).value };
   };
 
+  it('scorm packs personal homework with its title and rules', async () => {
+    const text = '# Week 3\nbanks: reports\n';
+    expect((await scormOf('week.homework.txt', text)).course).toBe(text);
+  });
+
   it('zip holds every file of the page', async () => {
     const zip = unzipSync((await sim(['zip'], page)).files.get('quorumscope.zip'));
     expect(Object.keys(zip)).toEqual(

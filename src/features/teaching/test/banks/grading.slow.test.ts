@@ -90,6 +90,16 @@ it('Gradescope scores the student’s own bank, and leaves another one without a
   ).toBeUndefined();
 });
 
+it('in the report of a course site, the login has chosen the bank', async () => {
+  const moves = (file) => `moves:${linkOf(file).split('?')[1]},.`;
+  const report = [
+    'Name\tEmail address\tAttempt\tScore\tResponse 0',
+    `Ada Lovelace\tada@example.org\t1\t100\t${moves(await robBank('s17'))}`,
+    `Ben Ito\tben@example.org\t1\t100\t${moves(changed(ada, { name: 's18' }))}`,
+  ].join('\n');
+  expect(await pointsOf({ 'report.txt': report }, '--challenge', LINK)).toEqual(['1', '', '0']);
+});
+
 it('students who happen to share a bank are not suspected of copying', async () => {
   const twin = NAMES.find((name) => chooseBank(HOMEWORK, name).seed === ada.handIn.seed);
   const { rows } = await gradeFiles(
