@@ -34,7 +34,8 @@ it('each new fault selects the tab, and leaves the ring in a small window', asyn
 it.each([
   ['inside', 'faults', 'inside'],
   ['events', 'faults', 'inside'],
-  ['network', 'network', 'network'],
+  ['network', 'faults', 'inside'],
+  ['metrics', 'metrics', 'metrics'],
 ])('with %s open, a fault shows %s, and then a replica shows %s', async (open, afterFault, afterReplica) => {
   const { actions, crash, view } = await openRun();
   actions.showSide(open);

@@ -375,8 +375,8 @@ describe('acting', () => {
   it('puts a refusal beside the control that asked', async () => {
     const { store, actions } = pageOnFake();
     await actions.open(FIRST_LIGHT);
-    expect(await actions.intervene({ do: 'corrupt', replica: 1 }, 'network')).toBe(false);
-    expect(store.getState().notices.network).toEqual({
+    expect(await actions.intervene({ do: 'corrupt', replica: 1 }, 'message')).toBe(false);
+    expect(store.getState().notices.message).toEqual({
       tone: 'problem',
       text: 'the fake engine does not know this',
     });

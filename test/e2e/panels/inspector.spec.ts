@@ -3,7 +3,16 @@ import { expect } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, changeFault, expectCursor, runUntil, side, useTool, waitForMove } from '../support/page.ts';
+import {
+  button,
+  changeFault,
+  expectCursor,
+  replica,
+  runUntil,
+  side,
+  useTool,
+  waitForMove,
+} from '../support/page.ts';
 
 test(
   'one replica and its links',
@@ -148,6 +157,7 @@ test(
 
       await page.keyboard.press('2');
       await useTool(page, 'Corrupt', 2);
+      await expect(replica(page, 2)).toHaveAccessibleName(/corrupted/);
       await side(page, 'Log and ledger');
       await page.getByRole('combobox', { name: /^Mark what/ }).selectOption('1');
       await expect(page.getByText(/^They differ at slot \d+, first in account \d+, USD: /)).toBeVisible();

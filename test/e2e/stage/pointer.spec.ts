@@ -118,6 +118,7 @@ test(
       await useTool(page, 'Delay');
       await replica(page, 0).press('ArrowUp');
       await page.keyboard.press('Enter');
+      await side(page, 'Faults');
       await changeFault(page, 'Delay', 50);
       await expect.poll(() => twin(page)).toMatch(/in flight, held back/);
     },

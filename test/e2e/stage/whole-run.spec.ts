@@ -17,6 +17,12 @@ const expectReady = (page: Page) =>
 const handle = (page: Page) => page.getByRole('slider', { name: 'Crash of R0' });
 const diagram = (page: Page) => page.locator('.whole-run [role=application]');
 
+async function openOnDiagram(page: Page): Promise<void> {
+  await openPage(page, `${CRASH_AND_PARTITION}?at=6`);
+  await button(page, 'Edit them on the diagram').click();
+  await expectReady(page);
+}
+
 async function middleOfHandle(page: Page) {
   const { x, y, width, height } = await stillBox(handle(page));
   return { x: x + width / 2, y: y + height / 2 };
@@ -94,16 +100,14 @@ test(
         await expect(part).toBeInViewport({ ratio: 1 });
     },
     'no arrow key is lost while the last one is replayed': async (page) => {
-      await openPage(page, `${CRASH_AND_PARTITION}?at=6&open=diagram,end`);
-      await expectReady(page);
+      await openOnDiagram(page);
       const end = page.getByRole('slider', { name: /^End of the partition/ });
       await end.focus();
       for (let presses = 0; presses < 2; presses++) await page.keyboard.press('ArrowLeft');
       await expect(page.locator('.fault-sentence').last()).toContainText('until 730 ms');
     },
     'the end of a partition stays under the pointer, in a wait too': async (page) => {
-      await openPage(page, `${CRASH_AND_PARTITION}?at=6&open=diagram,end`);
-      await expectReady(page);
+      await openOnDiagram(page);
       const end = page.getByRole('slider', { name: /^End of the partition/ });
       const { x, y, width, height } = await stillBox(end);
       await page.mouse.move(x + width / 2, y + height / 2);

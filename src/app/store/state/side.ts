@@ -41,7 +41,7 @@ export interface PanelState {
 }
 
 /** A new fault replaces these views. The others hold a form or a message that the visitor is working on. */
-const GIVE_WAY_TO_FAULTS: readonly (SideView | null)[] = ['inside', 'events', 'verdicts'];
+const GIVE_WAY_TO_FAULTS: readonly (SideView | null)[] = ['inside', 'events', 'network', 'verdicts'];
 
 /** A closed panel stays closed, because in a small window it would hide the ring. */
 export function withFaultsShown({ side }: PanelState): PanelState {
