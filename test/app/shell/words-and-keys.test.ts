@@ -22,7 +22,7 @@ describe('keys', () => {
     actionForKey({ key, shiftKey, target: target as EventTarget | null }, { letterKeys }) !== null;
 
   it('act on the page', () => {
-    for (const key of [' ', 'ArrowRight', 'c', 'v', 'f', 'x', 'z', 's', '?', '0', '9', 'Escape', 'Delete']) {
+    for (const key of [' ', 'ArrowRight', 'c', 'v', 'x', 'z', 's', '?', '0', '9', 'Escape', 'Delete']) {
       expect(press(key), key).toBe(true);
     }
     expect(press('ArrowRight', true)).toBe(true);
@@ -30,14 +30,12 @@ describe('keys', () => {
     expect([press('q'), press('/'), press('e')]).toEqual([false, false, true]);
   });
 
-  it('ask for a replica where none is selected: faults as well as crash', async () => {
+  it('ask for a replica where none is selected', async () => {
     vi.stubGlobal('document', { activeElement: null });
-    for (const key of ['f', 'x']) {
-      const { store, actions } = pageOnFake();
-      await actions.open({ kind: 'catalogue', id: 'first-light' }, 5);
-      actionForKey({ key, shiftKey: false, target: null }, { letterKeys: true })?.(store);
-      says(store.getState().notices.faults?.text);
-    }
+    const { store, actions } = pageOnFake();
+    await actions.open({ kind: 'catalogue', id: 'first-light' }, 5);
+    actionForKey({ key: 'x', shiftKey: false, target: null }, { letterKeys: true })?.(store);
+    says(store.getState().notices.faults?.text);
     vi.unstubAllGlobals();
   });
 

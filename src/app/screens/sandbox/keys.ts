@@ -90,8 +90,7 @@ const FIELDS = [TEXT_INPUT, 'textarea', 'select', '[contenteditable=true]'].join
 /** The act for a key at the focused element, or null. */
 export function actionForKey(
   event: Pick<KeyboardEvent, 'key' | 'shiftKey' | 'target'>,
-  state: Pick<UiState, 'letterKeys'> &
-    Partial<Pick<UiState, 'isPresenting' | 'progress' | 'panels'>>,
+  state: Pick<UiState, 'letterKeys'> & Partial<Pick<UiState, 'isPresenting' | 'progress' | 'panels'>>,
 ): Act | null {
   const place = classifyTarget(event.target);
   if (place === 'field') return null;

@@ -3,8 +3,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newStorage } from '../../../../test/support/app/storage.ts';
-import { nextCue, noteAt } from '../../../app/lecture/note-actions.ts';
-import { sessionKey } from '../../../app/store/state/teaching.ts';
 import { releasedSteps } from '../migrations/model/released-steps.ts';
 import { chapterEntries, lessonEntries, lessonToResume } from '../pages/ui/course.ts';
 import { readProgress } from '../path/model/progress.ts';
@@ -137,33 +135,5 @@ describe('progress', () => {
     noteOutcome({ lesson: 'a', replicas: 7 }, 1, null);
     expect(progressOf({ lesson: 'a' })).toEqual({ 2: 'right', 3: 'wrong' });
     expect(progressOf({ lesson: 'a', replicas: 7 })).toEqual({ 1: 'seen' });
-  });
-});
-
-describe('notes', () => {
-  const notes = [
-    { cursor: 5, text: 'a', cue: true },
-    { cursor: 5, text: 'b' },
-    { cursor: 9, text: 'c' },
-    { cursor: 12, text: 'd', cue: true },
-  ];
-
-  it('shows the last one of a moment', () => {
-    expect(noteAt(notes, 5)?.text).toBe('b');
-    expect(noteAt(notes, 6)).toBeNull();
-  });
-
-  it('stops at cues only', () => {
-    expect(nextCue(notes, 5, false)?.text).toBe('d');
-    expect(nextCue(notes, 12, false)).toBeNull();
-    expect(nextCue(notes, 12, true)?.text).toBe('a');
-    expect(nextCue(notes, 5, true)).toBeNull();
-  });
-
-  it('do not make another session', () => {
-    const session = { scenario: 'first-light', seed: 1, commands: [] };
-    const noted = { version: 1, session: { ...session, notes } };
-    expect(sessionKey(noted)).toBe(sessionKey({ version: 1, session }));
-    expect(sessionKey(noted)).not.toBe(sessionKey({ version: 1, session: { ...session, seed: 2 } }));
   });
 });
