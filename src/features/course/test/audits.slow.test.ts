@@ -57,10 +57,10 @@ describe.each(banks)('$id', (bank) => {
 
   it('withstands the same robbery once its rule is restored, and shows why', async () => {
     const { turns } = await solutionOf(bank);
-    const { isSolved, shot, checklist } = good(
+    const { isSolved, shot, checklist, goesOn } = good(
       await challengeCalls(engine).repairChallenge(bank.text, undefined, turns),
     );
-    expect([isSolved, shot.point?.length]).toEqual([false, 1]);
+    expect([isSolved, shot.point?.length, goesOn]).toEqual([false, 1, true]);
     expect(checklist.map(({ state }) => state).sort()).toEqual(['done', 'lost']);
   });
 

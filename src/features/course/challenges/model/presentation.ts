@@ -39,6 +39,8 @@ export interface Repair {
   readonly checklist: readonly ChecklistItem[];
   /** Says who has the money in the end. */
   readonly balances: string;
+  /** Whether the run goes on after the shot, whose balances may then be different. */
+  readonly goesOn: boolean;
   readonly isSolved: boolean;
 }
 

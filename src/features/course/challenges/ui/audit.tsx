@@ -128,6 +128,12 @@ interface ResultProps {
   readonly repair: Repair | null;
 }
 
+function describeEnd({ balances, goesOn }: Repair): string {
+  return goesOn
+    ? `The picture stops there. Later, when the run ends, ${balances}`
+    : `In the end, ${balances}`;
+}
+
 function RepairResult({ game, repair }: ResultProps): ReactNode {
   const named = useNamed();
   const restored = game.audit?.rules.find((rule) => rule.restored !== null)?.restored;
@@ -143,7 +149,7 @@ function RepairResult({ game, repair }: ResultProps): ReactNode {
           <p lang={game.challenge.language}>
             <Prose text={repair.shot.caption} />
           </p>
-          {repair.balances && <p data-balances>{named(`In the end, ${repair.balances}`)}</p>}
+          {repair.balances && <p data-balances>{named(describeEnd(repair))}</p>}
         </Feedback>
       )}
       {restored && (

@@ -19,6 +19,7 @@ export async function replayRepaired({ challenge, scene, turns }: GameState): Pr
     shot: { ...shot, from: begun.scene.cursor },
     checklist: await buildChecklist(game),
     balances: challenge.language === undefined ? describeBalances(game.scene) : '',
+    goesOn: shot.to < game.scene.cursor,
     isSolved: game.outcome === 'solved',
   };
 }
