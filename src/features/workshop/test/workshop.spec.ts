@@ -249,7 +249,7 @@ test(
 
     'the hints of a built-in stage end with its solution': async (page) => {
       await visit(page, '#/workshop/1');
-      await expect(page.locator('h1')).toHaveText(first.headline);
+      await expect(editor(page)).toContainText('// mine');
       await write(page, '// stuck');
       await page.getByRole('tab', { name: 'Hints' }).click();
       for (const _ of first.hints.slice(1)) await button(page, 'Next hint').click();
