@@ -15,3 +15,13 @@ test('another rule moves the broken promise to another world, and that world pla
   await expect(page.getByRole('button', { name: /^R0, commander.*liar/ })).toBeVisible();
   await expect(page.getByRole('img', { name: 'Clock: round 1 of 2' })).toBeVisible();
 });
+
+test('a phone draws four generals with room for their arrows, or not at all', async ({ page }) => {
+  const drawings = page.locator('.world-army svg');
+  await page.setViewportSize({ width: 390, height: 740 });
+  await page.goto('./#/lesson/three-generals/6?beat=3');
+  await expect(drawings).toHaveCount(3);
+  expect((await drawings.first().boundingBox()).height).toBeGreaterThan(115);
+  await page.setViewportSize({ width: 390, height: 700 });
+  await expect(drawings).toHaveCount(0);
+});

@@ -14,8 +14,10 @@ const WORDS_FROM = 170;
 /** Four generals have two rows of arrows, so their words also need this height. */
 const TWO_ROWS_FROM = 180;
 
-/** A lower box stays empty. The seats below it say the same. */
-const MIN_HEIGHT = 72;
+/** In a lower box the arrowheads would overlap, so it stays empty. The seats below it say the same. */
+function minHeight(replicas: number): number {
+  return replicas > 3 ? 116 : 72;
+}
 
 export function orderColour(order: string): string {
   return order === 'attack' ? 'valueA' : 'valueB';
@@ -26,7 +28,7 @@ export function Army({ world }: { readonly world: GeneralsWorld }) {
   const size = useSize(box);
   return (
     <div className="world-army" ref={box}>
-      {size !== null && size.height >= MIN_HEIGHT && <Drawing world={world} size={size} />}
+      {size !== null && size.height >= minHeight(world.replicas) && <Drawing world={world} size={size} />}
     </div>
   );
 }
