@@ -2,6 +2,7 @@
 import { hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import type { SingleCommand } from '../../core/scenario/operators.ts';
 import { type ActionKind, actionKind } from '../frames/action-kind.ts';
 import type { FaultCommand, Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -25,12 +26,25 @@ export function listRepairs(
     // The protocol has healed all earlier damage.
     if (!log.standingAt(index)?.faults.damaged.includes(replica)) break;
   }
-  if (damage.length === 0) return null;
+  return damage.length === 0 ? null : listInverses(damage);
+}
+
+/** One command for each balance that the damage leaves changed. */
+function listInverses(damage: readonly FaultCommand[]): readonly FaultCommand[] {
   return [...groupBy(damage, ({ account, asset }) => `${account} ${asset}`).values()].flatMap((same) => {
     const { at: _at, after: _after, ...command } = same[0];
     const delta = same.reduce((sum, part) => sum - Number(part.delta ?? DEFAULT_DELTA), 0);
     return delta === 0 ? [] : { ...command, delta };
   });
+}
+
+/**
+ * Among the commands that corrupt one replica, the last action, if it takes back all the damage before it.
+ */
+export function findRepair(commands: readonly SingleCommand[]): readonly SingleCommand[] {
+  const damage = commands.filter((command) => command.do === 'corrupt');
+  const isUndone = listInverses(damage).length === 0;
+  return isUndone ? damage.slice(damage.findLastIndex(({ joins }) => !joins)) : [];
 }
 
 /** The kind of a command at the cursor. A corruption that takes back an earlier one is a repair. */

@@ -157,11 +157,7 @@ function describeProtocol(run: PageRun): RunInfo['protocol'] {
 export function listBehaviours({ behaviours, spec }: Manifest): RunInfo['protocol']['behaviours'] {
   return Object.entries(behaviours)
     .filter(([name]) => !(spec?.values && ABOUT_REQUESTS.includes(name)))
-    .map(([name, behaviour]) => ({
-      id: name,
-      title: behaviour.title,
-      ...(behaviour.parameters && { parameters: behaviour.parameters }),
-    }));
+    .map(([id, { title }]) => ({ id, title }));
 }
 
 export function getTask({ assembly: { manifest, plan } }: PageRun): Pick<RunInfo, 'task'> {

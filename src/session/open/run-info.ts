@@ -2,7 +2,6 @@
 
 import type { ClusterRules, Shortfall } from '../../core/kernel/cluster.ts';
 import type { Digest, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
-import type { LieParameter } from '../../core/kernel/lie.ts';
 import type { Declaration } from '../../core/kernel/operation.ts';
 import type { TimeOption, TimeRange } from '../../core/kernel/options.ts';
 import type { ChartGraph, MessageStyle } from '../../core/kernel/present.ts';
@@ -40,13 +39,8 @@ export interface RunInfo {
     /** The protocol's word for a view; absent: "view". Empty: it has none. */
     readonly viewWord?: string;
     readonly messages: readonly MessageStyle[];
-    /** The available lies, for the fault menu. */
-    readonly behaviours: readonly {
-      readonly id: string;
-      readonly title: string;
-      /** The parameters of the `behave` command, for a form; absent: none are declared. */
-      readonly parameters?: Readonly<Record<string, LieParameter>>;
-    }[];
+    /** The available lies. */
+    readonly behaviours: readonly { readonly id: string; readonly title: string }[];
     readonly idleTypes: readonly string[];
     /** The refusal codes, for searches. */
     readonly refusals?: readonly string[];

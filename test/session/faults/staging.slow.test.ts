@@ -1,6 +1,6 @@
 /** Every kind of fault can be staged with a tool, and then its sentence. */
 import { describe, expect, it } from 'vitest';
-import { takeLiar } from '../../support/app/liar.ts';
+import { answer, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { choose, enter, listOptions, listSentences, readSentences } from '../../support/app/sentences.ts';
 
@@ -117,6 +117,44 @@ it('repairs the damage that the sentence names in the end', async () => {
   await page.act(page.now().frame.replicas[1].repairs);
   await enter(page, 0, 'Amount', 3);
   expect(commandsOf(page).map(({ delta }) => delta)).toEqual([3_000_000, -3_000_000]);
+});
+
+it('knows a repair by its effect, and not by its sign', async () => {
+  const page = await stage(['corrupt', 1]);
+  await page.play(1);
+  await page.use('corrupt', 1);
+  await enter(page, 0, 'Amount 2', -5);
+  await choose(page, 0, 'Account 2', 'account 2');
+  await page.act(page.now().frame.replicas[1].repairs);
+  await enter(page, 0, 'Amount 2', -3);
+  expect(await listSentences(page)).toHaveLength(1);
+  expect(commandsOf(page).map(({ delta }) => delta / 1e6)).toEqual([1000, -3, 3, -1000]);
+});
+
+it('changes only the picked one of two like messages on a link', async () => {
+  const page = await sandbox('first-light');
+  await page.act([{ do: 'pay' }]);
+  await page.play(2);
+  const { inFlight } = page.now().frame;
+  const [, toR2] = inFlight.filter(({ from, to }) => from === 1 && to === 2);
+  const [, toR3] = inFlight.filter(({ from, to }) => from === 1 && to === 3);
+  const listFaults = () => commandsOf(page).filter((command) => command.do !== 'submit');
+  await page.use('drop', toR2.id);
+  await choose(page, 0, 'What happens', 'Duplicate');
+  expect(listFaults()).toMatchObject([{ do: 'duplicate', message: toR2.id }]);
+  await choose(page, 0, 'Receivers', 'R3');
+  expect(listFaults()).toMatchObject([{ message: toR2.id }, { message: toR3.id }]);
+});
+
+it('keeps a liar’s answers when a lie is added or changed in a detail', async () => {
+  const page = await stage(['lie', 1, ['Lie', /waits before/], ['How long it waits', 5]]);
+  await page.act([{ do: 'control', replica: 1 }]);
+  await answer(page, await playToChoice(page), { 2: 'silence' });
+  const before = commandsOf(page).map((command) => command.do);
+  await choose(page, 0, 'Further lie', /nothing to some/);
+  await choose(page, 0, 'Who hears nothing 2', 'R3');
+  expect(before).toContain('choose');
+  expect(commandsOf(page).map((command) => command.do)).toEqual([...before, 'behave']);
 });
 
 it('refuses a number outside its range, and changes nothing', async () => {

@@ -198,7 +198,7 @@ function infoOf(
       messages: MESSAGES.map(([type, shape, hue, says]) => ({ type, shape, hue, says })),
       behaviours: [
         { id: 'silent', title: 'Says nothing' },
-        { id: 'tell', title: 'Tells lies', parameters: { lies: { kind: 'lies', says: 'What it tells.' } } },
+        { id: 'tell', title: 'Tells lies' },
       ],
       idleTypes: [],
       tellsChanges: true,

@@ -3,6 +3,7 @@ import { affects } from '../../../core/kernel/commands/traits.ts';
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import type { ScenarioCommand } from '../../../core/scenario/types.ts';
+import { findRepair } from '../../faults/repairs.ts';
 import { PageRun } from '../../run/page-run.ts';
 import { type PageSession, withInterventions } from '../../run/page-session.ts';
 import type { Problem } from '../../run/problem.ts';
@@ -54,13 +55,11 @@ function withoutRepeated(later: readonly SingleCommand[], changed: PageSession):
 
 /** If the new act ends a fault sooner, its planned end and a liar's further lies have nothing to act on. */
 function listSuperfluous(before: readonly ScriptFault[], after: readonly ScriptFault[]): Set<SingleCommand> {
-  const isRepair = (command: SingleCommand): boolean => command.do === 'corrupt' && Number(command.delta) < 0;
+  const repairs = before.flatMap(({ causes, dependents }) => findRepair([...causes, ...dependents]));
   const stillUsed = new Set(
-    after.flatMap(({ causes, dependents, cures }) => [
-      ...causes.filter((cause) => !isRepair(cause)),
-      ...dependents,
-      ...cures,
-    ]),
+    after
+      .filter(({ causes: [first] }) => !repairs.includes(first))
+      .flatMap(({ causes, dependents, cures }) => [...causes, ...dependents, ...cures]),
   );
   const used = before.flatMap(({ dependents, cures }) => [...dependents, ...cures]);
   return new Set(used.filter((command) => !stillUsed.has(command)));

@@ -29,8 +29,6 @@ export interface NewAction {
   readonly place: Place;
   /** The playhead goes on to this action, if it is still to come. */
   readonly isShown?: boolean;
-  /** It belongs to a lie that changes only in a detail, so the liar's fellows stay as they are. */
-  readonly keepsLiar?: boolean;
   /** Its commands, for the changed run as it is at that moment. */
   plan(run: PageRun, cursor: number): readonly Intervention[] | Promise<readonly Intervention[]>;
 }

@@ -8,6 +8,7 @@ import { affects, hasTrait } from '../../../core/kernel/commands/traits.ts';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { parseEnvelopeId } from '../../../core/kernel/trace.ts';
 import { type SingleCommand, singleCommands } from '../../../core/scenario/operators.ts';
+import { findRepair } from '../../faults/repairs.ts';
 import type { PageSession } from '../../run/page-session.ts';
 
 export interface ScriptFault {
@@ -118,7 +119,8 @@ class FaultFinder {
       return;
     }
     fault.dependents.push(command);
-    if (Number(command.delta) < 0) this.conditions = this.conditions.filter((other) => other.key !== key);
+    const isRepaired = findRepair([...fault.causes, ...fault.dependents]).length > 0;
+    if (isRepaired) this.conditions = this.conditions.filter((other) => other.key !== key);
   }
 }
 

@@ -4,7 +4,7 @@ import { affects } from '../../../core/kernel/commands/traits.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import type { NewAction } from '../../branches/without/replay.ts';
 import { listAccounts } from '../../open/run-info-of.ts';
-import { DEFAULT_DELTA, listRepairs } from '../repairs.ts';
+import { DEFAULT_DELTA, findRepair, listRepairs } from '../repairs.ts';
 import { repeatCommand, replicaChoice, swapReplicas } from './replica.ts';
 import {
   type Choice,
@@ -35,8 +35,9 @@ export function readCorruption(context: FaultContext): Sentence | null {
   const commands = [...causes, ...dependents].filter(
     (command): command is Damage => command.do === 'corrupt',
   );
-  const repair = commands.find((command) => command !== first && Number(command.delta) < 0);
-  const damages = commands.slice(0, repair && commands.indexOf(repair));
+  const repairCommands = findRepair(commands);
+  const [repair] = repairCommands;
+  const damages = commands.filter((command) => !repairCommands.includes(command));
 
   const replaceWith = (changed: readonly Damage[]): Replacement => {
     // A repair takes back whatever the damage has become.

@@ -39,6 +39,8 @@ export interface Change {
   readonly fault: RunFault | null;
   /** What takes the fault's place, beginning with its start. Empty if it is removed. */
   readonly actions: readonly NewAction[];
+  /** The commands that go, if the rest of the fault stays. */
+  readonly replaces?: readonly SingleCommand[] | undefined;
   /** What undo calls this change. */
   readonly words: string;
 }
@@ -134,24 +136,23 @@ async function openOriginal(session: OpenSession, from: PageSession): Promise<Op
 }
 
 /** The changed script in order of time. The fault keeps its position among the commands of its moment. */
-function listSteps(open: PageRun, { script, fault, actions }: Change): readonly OwnedStep[] {
+function listSteps(open: PageRun, { script, fault, actions, replaces }: Change): readonly OwnedStep[] {
   const isOwn = createOwnTest(open);
   const source = typeof fault?.source === 'object' ? fault.source : null;
-  const first = source?.causes[0];
-  const removed = new Set(source === null ? [] : listRemoved(script, source, actions));
+  const [first] = replaces ?? source?.causes ?? [];
+  const removed = new Set(replaces ?? (source === null ? [] : listRemoved(script, source, actions)));
   const steps: OwnedStep[] = [];
   for (const original of script) {
     if (original === first) steps.push(...actions.map((step) => ({ step, isOwn: isOwn(original) })));
     if (removed.has(original)) continue;
-    const command =
-      first?.do === 'behave' && !actions[0]?.keepsLiar ? withoutFellow(original, first.replica) : original;
+    const command = first?.do === 'behave' && !replaces ? withoutFellow(original, first.replica) : original;
     const last = steps.at(-1);
     const action = last?.isOwn === isOwn(original) && !('place' in last.step) ? last.step : null;
     if (action === null || !continuesAction(action, command))
       steps.push({ step: [command], isOwn: isOwn(original) });
     else steps.splice(-1, 1, { step: [...action, command], isOwn: isOwn(original) });
   }
-  if (fault === null) steps.push(...actions.map((step) => ({ step, isOwn: true })));
+  if (first === undefined) steps.push(...actions.map((step) => ({ step, isOwn: true })));
   return steps.sort((a, b) => comparePlaces(placeOf(a.step), placeOf(b.step)));
 }
 

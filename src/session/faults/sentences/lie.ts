@@ -8,7 +8,7 @@ import type { NewAction } from '../../branches/without/replay.ts';
 import { whyNotTarget } from '../../frames/fault-tools.ts';
 import { isScripted } from '../../run/command-words.ts';
 import { isBeforeStart } from '../../run/run-start.ts';
-import { findFellows, listNamedLies } from '../named-lies.ts';
+import { findFellows, isOffered, listNamedLies } from '../named-lies.ts';
 import { describeParameters, describeSaying, offerSaying } from './lie-details.ts';
 import { repeatCommand, replicaChoice, swapReplicas } from './replica.ts';
 import {
@@ -17,6 +17,7 @@ import {
   endOfInstant,
   type FaultContext,
   NOTHING_AFFECTED,
+  nameMoment,
   nameStart,
   nameTime,
   numberedParts,
@@ -30,10 +31,11 @@ type Behave = SingleCommand & { readonly do: 'behave' };
 
 interface Lie {
   readonly first: Behave;
-  /** The commands that stay when a detail changes. Answers and single messages belong to the old lie. */
+  /** Its commands, without answers and single messages. */
   readonly commands: readonly SingleCommand[];
   /** The lies that the liar tells in the end. */
   readonly told: readonly Behave[];
+  /** False for a named lie that the user has taken over. */
   readonly isPlayed: boolean;
 }
 
@@ -54,7 +56,8 @@ export function readLie(context: FaultContext): Sentence | null {
       lies.findLastIndex(({ also }) => !also),
     ),
   );
-  const lie: Lie = { first, commands, told, isPlayed: own.some((command) => command.do === 'control') };
+  const isPlayed = own.some((command) => command.do === 'control' && (command.joins || !isOffered(first.as)));
+  const lie: Lie = { first, commands, told, isPlayed };
   const [cure] = cures;
   const span = cure === undefined ? nameStart(first) : `from ${nameTime(first)} to ${nameTime(cure)}`;
   return { tool: 'lie', parts: [liarChoice(lie, context), ` lies ${span}: `, ...describeLie(lie, context)] };
@@ -65,11 +68,7 @@ function describeLie(lie: Lie, context: FaultContext): Sentence['parts'] {
   if (isPlayed) return [kindChoice(lie, PLAYED, context)];
   const isScript = isScripted(context.run.assembly, first.replica);
   if (isScript && context.isPrepared) return ['it sends only the messages that suit its plan'];
-  const replace = (old: SingleCommand) => (changed: SingleCommand | null) =>
-    withCommands(
-      lie,
-      commands.flatMap((command) => (command === old ? (changed ?? []) : command)),
-    );
+  const replace = (old: SingleCommand) => (changed: SingleCommand | null) => changeDetail(lie, old, changed);
   const kinds = told.flatMap((command, index) => {
     const title = context.run.assembly.manifest.behaviours[command.as]?.title;
     const text = title === undefined ? command.as : titleClause(title);
@@ -81,13 +80,19 @@ function describeLie(lie: Lie, context: FaultContext): Sentence['parts'] {
     .filter((command) => command.do === 'say')
     .slice(-MAX_SAYINGS)
     .flatMap((say, index) => numberedParts(describeSaying(say, replace(say), context), index));
-  return [...kinds, ...sayings, ...(context.isPrepared ? [] : ['. ', additionChoice(lie, context)])];
+  const control = commands.find((command) => command.do === 'control' && command.replica === first.replica);
+  const takeover = control === undefined ? [] : [`. You take control ${nameMoment(control)}`];
+  const addition = context.isPrepared ? [] : ['. ', additionChoice(lie, context)];
+  return [...kinds, ...sayings, ...takeover, ...addition];
 }
 
-function withCommands({ first }: Lie, commands: readonly SingleCommand[]): Replacement {
-  const inOrder = commands.toSorted((a, b) => a.atMs - b.atMs || (a.after ?? 0) - (b.after ?? 0));
-  const actions = inOrder.map((command) => ({ ...repeatCommand(command), keepsLiar: true }));
-  return { actions, affected: { ...NOTHING_AFFECTED, replicas: [first.replica] } };
+/** Replaces, adds or removes one command. The liar's answers, edited messages and fellows stay. */
+function changeDetail({ first }: Lie, old: SingleCommand | null, changed: SingleCommand | null): Replacement {
+  return {
+    actions: changed === null ? [] : [repeatCommand(changed)],
+    replaces: old === null ? [] : [old],
+    affected: { ...NOTHING_AFFECTED, replicas: [first.replica] },
+  };
 }
 
 /** The Lie tool is used again at the lie's moment. */
@@ -134,13 +139,12 @@ function kindChoice(lie: Lie, text: string, context: FaultContext): Choice {
 }
 
 function furtherChoice(lie: Lie, further: Behave, text: string): Choice {
-  const without = lie.commands.filter((command) => command !== further);
   return {
     name: 'Lie',
     text,
     listOptions: () => [
-      createOption(text, true, withCommands(lie, lie.commands)),
-      createOption('Remove this lie', false, withCommands(lie, without)),
+      createOption(text, true, changeDetail(lie, further, further)),
+      createOption('Remove this lie', false, changeDetail(lie, further, null)),
     ],
   };
 }
@@ -151,7 +155,7 @@ function additionChoice(lie: Lie, context: FaultContext): Choice {
   const last = commands.findLast((command) => !context.fault.cures.includes(command)) ?? first;
   const isRunning = context.fault.cures.length === 0 && context.now.atMs > last.atMs;
   const place = toPlace(isRunning ? context.now : last);
-  const add = (command: SingleCommand): Replacement => withCommands(lie, [...commands, command]);
+  const add = (command: SingleCommand): Replacement => changeDetail(lie, null, command);
   return {
     name: 'Further lie',
     text: 'Add a lie',

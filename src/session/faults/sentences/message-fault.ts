@@ -17,6 +17,8 @@ export interface Messages {
   readonly from: readonly Endpoint[] | null;
   readonly to: readonly Endpoint[] | null;
   readonly view: number | null;
+  /** The ids of messages in flight that fit, but are left alone. A standing rule ignores this. */
+  readonly spared?: readonly string[];
 }
 
 export interface MessageFault extends Messages {
@@ -63,7 +65,20 @@ export function readSingleMessages(commands: readonly SingleCommand[], frame: Fr
     const wider: Messages = { ...messages, [field]: null };
     if (messages[field]?.length !== 1 && isExact(wider)) messages = wider;
   }
-  return messages;
+  return { ...messages, spared: listSpared(flights, frame) };
+}
+
+/**
+ * With several payments, a link can carry two messages of one type, of which the user has picked one. The
+ * other one is spared, and so are its copies to other receivers, in case the user adds those.
+ */
+function listSpared(taken: readonly Flight[], { inFlight }: Frame): readonly string[] {
+  const kinds = new Set(taken.map(describeKind));
+  const others = inFlight.filter((flight) => !taken.includes(flight) && kinds.has(describeKind(flight)));
+  const texts = new Set(others.map(({ summary }) => summary.text));
+  for (const { summary } of taken) texts.delete(summary.text);
+  const spared = inFlight.filter((flight) => others.includes(flight) || texts.has(flight.summary.text));
+  return spared.map(({ id }) => id);
 }
 
 function describeKind({ from, to, summary }: Flight): string {
@@ -93,6 +108,7 @@ export function matchFlights(
 ): readonly Flight[] {
   const patterns = listPatterns(messages, frame);
   return frame.inFlight.filter((flight) => {
+    if (messages.isOnce && messages.spared?.includes(flight.id)) return false;
     const { type, view } = flight.summary;
     const subject = messages.isOnce === false ? flight.summary : { type, view };
     return patterns.some((pattern) => fitsPattern(pattern, flight, subject));

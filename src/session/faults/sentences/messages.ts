@@ -59,8 +59,14 @@ export function readMessages(context: FaultContext): Sentence | null {
       ' ',
       spanChoice(fault, opened),
       ...delay,
+      ...describeSpared(fault, opened),
     ],
   };
+}
+
+function describeSpared(fault: MessageFault, { frame }: FaultContext): readonly string[] {
+  const count = matchFlights({ ...fault, spared: [] }, frame).length - matchFlights(fault, frame).length;
+  return count === 0 ? [] : [`, but not ${count === 1 ? 'the other one' : `the other ${count}`} in flight`];
 }
 
 /** Empty if the fault is not possible. */

@@ -4,6 +4,7 @@
  */
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
+import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { endpointName, endpointNames, formatCount } from '../../../core/text/names.ts';
 import { type Intervention, isBefore, type Place } from '../../branches/intervention.ts';
@@ -57,6 +58,8 @@ export interface Option extends SentenceOption, Replacement {}
 
 export interface Replacement {
   readonly actions: readonly NewAction[];
+  /** The commands that go, if the rest of the fault stays. Absent: the whole fault goes. */
+  readonly replaces?: readonly SingleCommand[];
   readonly affected: Affected;
 }
 

@@ -32,7 +32,7 @@ export const sentenceService = (session: OpenSession) => ({
       const options = (await found?.listOptions()) ?? [];
       return {
         affected: sentence?.affected ?? NOTHING_AFFECTED,
-        options: options.map(({ actions: _actions, ...option }) => option),
+        options: options.map(({ actions: _actions, replaces: _replaces, ...option }) => option),
         ...(found?.entry && { entry: found.entry }),
       };
     },
@@ -77,6 +77,7 @@ async function editFault(session: OpenSession, cursor: number, edit: FaultEdit):
     script,
     fault,
     actions: option.actions,
+    replaces: option.replaces,
     words,
   });
 }
