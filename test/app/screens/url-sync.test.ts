@@ -1,6 +1,7 @@
 /** The sandbox keeps its address and its session in step, also when both change at once. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { markUnread, useMistakes } from '../../../src/app/routes/mistake.ts';
+import { hashNow } from '../../../src/app/routes/view-state.ts';
 import { syncWithUrl } from '../../../src/app/screens/sandbox/url-sync.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
@@ -42,4 +43,22 @@ it('keeps the sentence of the next screen when a bad link is refused late', asyn
   markUnread(location.hash, 'found "99"');
   await vi.waitFor(() => expect(store.getState().notices.address).toBeDefined(), PATIENT);
   expect(useMistakes.getState()).toMatchObject({ unread: '#/learn/99', sentence: 'found "99"' });
+});
+
+it('writes an answer that replaces another without waiting for the playhead to rest', async () => {
+  const { location, shows, store } = sandboxAt('#/pbft/first-light');
+  await shows('first-light');
+  const { actions } = store.getState();
+  await actions.applyFault({ tool: 'lie', target: { kind: 'replica', replica: 0 }, byHand: true });
+  await actions.move({ kind: 'round' });
+  const [{ liar, about }] = store.getState().frame.choices;
+  // No pause ends from here on.
+  const { setTimeout: start } = globalThis;
+  vi.stubGlobal('setTimeout', (call, ms) => (ms > 100 ? undefined : start(call, ms)));
+  onTestFinished(() => void vi.stubGlobal('setTimeout', start));
+  for (const replica of [1, 2, 3]) {
+    await actions.choose({ liar, about, hears: { [replica]: 'silence' } });
+    const wanted = await hashNow(store.getState());
+    await vi.waitFor(() => expect(location.hash).toBe(wanted), PATIENT);
+  }
 });

@@ -4,7 +4,7 @@ import { labs } from '../../../src/registry/features.ts';
 import { resize, stillBox, surplusWidth } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { expectReadable } from '../support/layout-faults.ts';
-import { button, openFile } from '../support/page.ts';
+import { button, faultChoice, openFile, useTool } from '../support/page.ts';
 import { visit } from '../support/screens.ts';
 
 const WINDOWS = [
@@ -109,9 +109,11 @@ test(
       await button(page, 'Stage').click();
       const names = { replicas: { 1: 'Mannheim and Ludwigshafen' } };
       await page.evaluate((given) => quorumscope.store.getState().actions.restart(given), { names });
-      await page.getByRole('button', { name: /^Mannheim and Ludwigshafen, / }).press('Enter');
-      const faults = page.getByRole('toolbar', { name: 'Faults' }).getByRole('button');
-      await expect(faults.nth(2)).toBeInViewport({ ratio: 1 });
+      await useTool(page, 'Crash', 1);
+      await expect(button(page, 'Recover Mannheim and Ludwigshafen')).toBeInViewport({ ratio: 1 });
+      await page.locator('.indicator-faults').click();
+      await faultChoice(page, 'What happens').click();
+      await expect(page.locator('.fault-options button').last()).toBeInViewport({ ratio: 1 });
     },
     'Home and the page of a protocol': async (page) => {
       for (const hash of ['#/', '#/raft']) await expectWhole(page, hash, '.picture');

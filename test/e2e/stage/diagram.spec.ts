@@ -7,7 +7,7 @@ import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { pointAt, resize, stillBox, surplusWidth } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, crash, cursor, expectCursor, playhead, round } from '../support/page.ts';
+import { button, crash, cursor, expectCursor, playhead, replica, round, useTool } from '../support/page.ts';
 import { findTip } from '../support/tips.ts';
 
 test(
@@ -162,9 +162,10 @@ test(
       await page.keyboard.press('d');
       await expect.poll(async () => (await strip(page)).height).toBeGreaterThanOrEqual(380);
       await expect(page.locator('.board')).toHaveCount(0);
-      await page.locator('.picture [data-replica="1"]').press('Enter');
-      await expect(page.getByRole('toolbar', { name: 'Faults' })).toBeVisible();
-      await page.keyboard.press('Escape');
+      await useTool(page, 'Crash', 1);
+      await expect(replica(page, 1)).toHaveAccessibleName(/^R1, down/);
+      await page.keyboard.press('z');
+      await expect(replica(page, 1)).not.toHaveAccessibleName(/^R1, down/);
       await expectNoAxeViolations(areas(page, 'stage'));
       await page.keyboard.press('d');
       await expect(areas(page, 'timeline')).toHaveCount(0);

@@ -8,6 +8,7 @@ import { choose, listSentences, readSentences } from '../../support/app/sentence
 import { isSoak } from '../../support/suite.ts';
 
 const SEEDS = Number(process.env.RUNS ?? (isSoak ? 20 : 1));
+const LANE_TOOLS = ['crash', 'lie', 'corrupt'];
 const defaults = Object.values(registry).map(({ opensOn, scenarios }) => opensOn ?? scenarios[0].id);
 
 const cursorOf = (page: Sandbox) => page.now().frame.cursor;
@@ -132,7 +133,16 @@ describe.each(defaults)('a fault at a random moment of %s', (id) => {
     const start = cursorOf(page);
     /** The engine may refuse a fault that does not fit the moment. */
     const addFault = async (): Promise<boolean> => {
-      const moved = await page.engine.applyFault(cursorOf(page), drawFault(page.now(), rng));
+      const { at, replicas } = page.now().frame;
+      const lane = {
+        kind: 'lane',
+        at,
+        tool: rng.pick('tool', LANE_TOOLS),
+        replica: rng.pick('lane', replicas).id,
+      };
+      const moved = await (rng.chance('on the diagram', 0.3)
+        ? page.engine.applyGesture(cursorOf(page), lane)
+        : page.engine.applyFault(cursorOf(page), drawFault(page.now(), rng)));
       if (!('problem' in moved)) await page.press(Promise.resolve(moved));
       return !('problem' in moved);
     };

@@ -8,6 +8,7 @@ import { writeAddress } from '../../routes/history.ts';
 import { markUnread } from '../../routes/mistake.ts';
 import { isBareSandbox, SANDBOX, screenForHash } from '../../routes/screens.ts';
 import type { PageServices } from '../../store/hooks/use-store.ts';
+import { selectOutcomeKey } from '../../store/playback/run-end.ts';
 import { notifyOnce, SENTENCES } from '../../store/state/browser-notices.ts';
 import { OPENING } from '../../store/state/opening.ts';
 import type { UiState, UiStore } from '../../store/state/state.ts';
@@ -59,7 +60,7 @@ export function syncWithUrl(page: PageServices): () => void {
     if (before.info !== null && state.info.generation !== before.info.generation) {
       writeNow(before);
       writeNow(state, true);
-    } else if (editsKey(state) !== editsKey(before)) writeNow();
+    } else if (isEdited(state, before)) writeNow();
     else if (rests && isElsewhere(state, before)) {
       clearTimeout(timer);
       timer = setTimeout(() => writeNow(), WRITE_AFTER_MS);
@@ -117,7 +118,12 @@ async function write(store: UiStore, state: UiState, entry: Entry, isNew: boolea
   Object.assign(entry, { hash: location.hash, instead: null });
 }
 
-/** Changes with an act or another branch. They are written at once, so that a reload has them. */
+/** Edits are written at once, so that a reload has them. An answer or a changed fault may replace an act. */
+function isEdited(state: UiState, before: UiState): boolean {
+  return editsKey(state) !== editsKey(before) || selectOutcomeKey(state) !== selectOutcomeKey(before);
+}
+
+/** Changes with a further act, another branch or new names. */
 function editsKey({ info, frame }: UiState): string {
   const { id, acts } = info?.branches.find(({ current }) => current) ?? {};
   const names = JSON.stringify({ ...frame?.names, clients: undefined });
