@@ -4,8 +4,18 @@
  * neither has the first proposer of each slot, who replaces nobody.
  */
 import type { ReplicaId, Slot, TimeUs, View } from '../kernel/ids.ts';
+import type { ReplicaGlyph } from '../kernel/present.ts';
 import type { ReplicaEvent } from '../kernel/trace.ts';
-import type { EngineSetup } from './state.ts';
+
+/** What the engine may ask a replica, to learn who leads. */
+export interface LeaderSigns {
+  /** How a replica would be drawn now; null while it is down. Absent: the run waits for no election. */
+  readonly glyphOf?: ((replica: ReplicaId) => ReplicaGlyph | null) | undefined;
+  /**
+   * A replica's view, and its slot if views begin again in each. Absent: leaders take turns, or nobody leads.
+   */
+  readonly placeOf?: ((replica: ReplicaId) => { view: View; slot: Slot | undefined } | null) | undefined;
+}
 
 export interface Leader {
   readonly replica: ReplicaId;
@@ -26,10 +36,10 @@ export const noLeadership: Leadership = { leaders: [], changes: 0 };
 
 const MAX_LEADERS = 24;
 
-export function followLeadership(before: Leadership, event: ReplicaEvent, setup: EngineSetup): Leadership {
+export function followLeadership(before: Leadership, event: ReplicaEvent, signs: LeaderSigns): Leadership {
   const isStart = event.input.kind === 'start';
   if (!isStart && event.sent.length === 0) return before;
-  const place = setup.placeOf?.(event.replica);
+  const place = signs.placeOf?.(event.replica);
   if (!place) return before;
   const { view, slot = 0 } = place;
   const hasTurns = place.slot !== undefined;
@@ -37,7 +47,7 @@ export function followLeadership(before: Leadership, event: ReplicaEvent, setup:
   const isLater = last === undefined || (slot - last.slot || view - last.view) > 0;
   if (!isLater || (hasTurns && view === 0)) return before;
 
-  const glyph = setup.glyphOf?.(event.replica);
+  const glyph = signs.glyphOf?.(event.replica);
   const replica = glyph?.leaders[0];
   // The first leader is known to all, even if it crashes before it does anything.
   if (replica === undefined || glyph?.change || (replica !== event.replica && !isStart)) return before;

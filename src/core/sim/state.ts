@@ -8,8 +8,8 @@ import { invariant } from '../kernel/assert.ts';
 import type { ClusterRules } from '../kernel/cluster.ts';
 import type { StandingRule } from '../kernel/commands/standing-rules.ts';
 import type { Authenticator } from '../kernel/crypto/authenticator.ts';
-import type { Hex, ReplicaId, Slot, TimerName, TimeUs, View } from '../kernel/ids.ts';
-import type { MessageSummary, ReplicaGlyph } from '../kernel/present.ts';
+import type { Hex, TimerName, TimeUs } from '../kernel/ids.ts';
+import type { MessageSummary } from '../kernel/present.ts';
 import type { ClientRule } from '../kernel/protocol.ts';
 import type { Spec } from '../kernel/spec.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
@@ -18,7 +18,7 @@ import { type ClientState, createClient } from './clients.ts';
 import { Counts } from './counts.ts';
 import type { ReplicaStatus } from './faults.ts';
 import { type AgendaItem, type Instant, isEnvelope } from './instant.ts';
-import { type Leadership, noLeadership } from './leadership.ts';
+import { type LeaderSigns, type Leadership, noLeadership } from './leadership.ts';
 import { LoopFinder } from './loop.ts';
 import type { Monitor } from './monitor.ts';
 import type { HeardMessages } from './network/heard.ts';
@@ -28,7 +28,7 @@ import type { RunPlan } from './plan.ts';
 import { TraceHash } from './trace-hash.ts';
 
 /** What the engine needs besides the plan, such as the client rule, the keys and the monitor. */
-export interface EngineSetup {
+export interface EngineSetup extends LeaderSigns {
   /** True in a search, which also stops at an invariant that fails only because there are too many liars. */
   readonly awaitsAnyViolation?: true;
   readonly plan: RunPlan;
@@ -38,12 +38,6 @@ export interface EngineSetup {
   readonly authenticator: Authenticator;
   readonly idleTypes: ReadonlySet<string>;
   readonly idleTimers: ReadonlySet<TimerName>;
-  /** How a replica would be drawn now; null while it is down. Absent: the run waits for no election. */
-  readonly glyphOf?: ((replica: ReplicaId) => ReplicaGlyph | null) | undefined;
-  /**
-   * A replica's view, and its slot if views begin again in each. Absent: leaders take turns, or nobody leads.
-   */
-  readonly placeOf?: ((replica: ReplicaId) => { view: View; slot: Slot | undefined } | null) | undefined;
   /** For standing rules and loops. Absent: no message has a view. */
   readonly summary?: (message: Envelope['message']) => MessageSummary;
   /** Only a plan with a topology or a bandwidth needs it, so it loads on demand. */
