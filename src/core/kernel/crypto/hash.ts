@@ -4,6 +4,7 @@
  */
 
 import type { Digest, Hex } from '../ids.ts';
+import { createNotes } from '../maps/notes.ts';
 import { canonicalLength, canonicalText } from './canonical.ts';
 import { writeHex } from './hex.ts';
 import { nodeSha256 } from './node-sha256.ts';
@@ -60,7 +61,7 @@ export interface Fingerprint {
   readonly bytes: number;
 }
 
-const known = new WeakMap<object, Fingerprint>();
+const known = createNotes<object, Fingerprint>();
 
 /** The digest and size of an immutable object (a message, a certificate), computed once per object. */
 export function fingerprint(value: object): Fingerprint {
