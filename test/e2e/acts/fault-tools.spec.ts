@@ -102,8 +102,11 @@ test(
     },
     'Pay sends a payment at once, through a chosen replica, and in a stream': async (page) => {
       await openPage(page);
+      const place = await button(page, 'Pay').boundingBox();
       await button(page, 'Pay').press('Enter');
       await pollFrame(page, 'clients').toHaveLength(2);
+      await expect(page.locator('.hdr-changed')).toBeVisible();
+      expect(await button(page, 'Pay').boundingBox()).toEqual(place);
       await button(page, 'More ways to pay').press('Enter');
       await button(page, 'Pay through R2').press('Enter');
       await pollFrame(page, 'inFlight').toContainEqual(expect.objectContaining({ from: 'c2', to: 2 }));
