@@ -21,7 +21,7 @@ export const HOME_PROTOCOL = 'pbft';
 /** What the engine needs for every run. */
 export const RUN = [
   'src/engine/engine.worker.ts',
-  'src/session/board/add-board.ts',
+  'src/session/board/board-of.ts',
   'src/session/narration/narrate.ts',
   'src/core/run/stall/explain.ts',
 ];

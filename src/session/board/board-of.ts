@@ -1,30 +1,43 @@
-/** Builds a board of any kind. The sandbox loads this file only if `buildGrid` is not enough. */
+/** Adds the board to a frame that goes to the page. Searches read frames without one. */
 
+import type { Digest } from '../../core/kernel/ids.ts';
 import type { Board } from '../frames/board.ts';
 import type { Frame } from '../frames/frame.ts';
+import { valueLetters } from '../frames/letters.ts';
+import { blockNameIn } from '../history/block-names.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { addBoard } from './add-board.ts';
-import { compareChoices } from './chosen.ts';
-import { buildGraphBoard } from './graph/graph-board.ts';
 import { buildGridBoard } from './grid.ts';
-import { plainSlot, rowVariables } from './plain-table.ts';
-import type { BoardSource } from './source.ts';
-import { buildTreeBoard } from './tree/tree-board.ts';
+import { letterOf } from './key.ts';
+import { type BoardSource, createBoardSource } from './source.ts';
+import { buildStrip } from './strip.ts';
+import { withTriggers } from './triggers.ts';
 
 export function withBoard(run: PageRun, frame: Frame, beside?: Board): Frame {
-  return addBoard(run, frame, (source) => buildBoard({ ...source, beside }));
+  const source = createBoardSource(run, frame);
+  const board = buildBoard({ ...source, beside });
+  // A block that takes up an older payment has that payment's letter.
+  const blocks = board.kind === 'tree' || board.kind === 'graph' ? board.blocks : [];
+  const drawn = new Map(blocks.map(({ id, letter }) => [id, letter]));
+  const letters = valueLetters(frame, (digest) => drawn.get(digest) ?? letterOf(source, digest));
+  const strip = buildStrip(source, board);
+  const small = source.smallLetters.size > 0 && { smallLetters: Object.fromEntries(source.smallLetters) };
+  const drawnFrame = {
+    ...frame,
+    replicas: withTriggers(source),
+    board: strip ? { ...board, strip } : board,
+    letters,
+    ...small,
+  };
+  return 'blocks' in board ? { ...drawnFrame, blockNames: nameBlocksOnRing(run, drawnFrame) } : drawnFrame;
+}
+
+function nameBlocksOnRing(run: PageRun, frame: Frame): Readonly<Record<Digest, string>> {
+  const names = Object.keys(frame.letters ?? {}).map((digest) => [digest, blockNameIn(run, frame, digest)]);
+  return Object.fromEntries(names.filter(([, name]) => name !== null));
 }
 
 export function buildBoard(source: BoardSource): Board {
-  const { manifest } = source.run.assembly;
-  const { held, ctx } = source.holders.find((holder) => holder.held !== null) ?? {};
-  const kind =
-    manifest.board?.kind ?? (held && ctx && manifest.describe(held.protocol, ctx).tree ? 'tree' : 'table');
-  if (kind === 'graph') return buildGraphBoard(source);
-  if (kind === 'tree') return buildTreeBoard(source);
-  return buildGridBoard(source, kind === 'logs' ? 'logs' : 'table', {
-    plainSlot,
-    rowVariables,
-    compareChoices,
-  });
+  const { assembly, buildAnyBoard } = source.run;
+  if (buildAnyBoard !== null) return buildAnyBoard(source);
+  return buildGridBoard(source, assembly.manifest.board?.kind === 'logs' ? 'logs' : 'table');
 }

@@ -7,7 +7,6 @@ import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { type StartWorker, WorkerHost } from '../../core/run/worker-host.ts';
 import type { Commentary, Scenario } from '../../core/scenario/types.ts';
 import { hasFaults } from '../../core/sim/plan.ts';
-import type { BoardBuilder } from '../board/add-board.ts';
 import { TurningPoints } from '../captions/turning-points.ts';
 import type { Followed } from '../frames/narration.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
@@ -19,8 +18,6 @@ import type { LocalView } from './local-view.ts';
 import type { HostKind } from './run-info.ts';
 
 export class OpenSession {
-  /** Absent until a run needs more than `buildGrid`. */
-  buildBoard: BoardBuilder | undefined;
   readonly branches = new Branches();
   /** Null where no worker can be started. Every run is then inline. */
   readonly workers: WorkerHost | null;
@@ -33,6 +30,7 @@ export class OpenSession {
   choices: typeof import('../choices/choices.ts') | null = null;
   /** The code that follows a corrupted ledger. It is loaded with the first run that has one. */
   corruption: typeof import('../corruption/describe.ts') | null = null;
+  /** The code that tells what came of faults. It is loaded with the first run that has one. */
   closing: typeof import('../outcome/closing.ts') | null = null;
   /** The code that describes an act of the user. It is loaded with the first run that has one. */
   lastAct: typeof import('../run/last-act.ts') | null = null;
@@ -116,7 +114,7 @@ export class OpenSession {
     const commentary = commentaryFor(session, this.commentaryOf);
     const [run, boards, narration] = await Promise.all([
       PageRun.begin(session, isLive ? this.workers : null, after, this.keeping),
-      import('../board/add-board.ts'),
+      import('../board/board-of.ts'),
       import('../narration/narrate.ts'),
     ]);
     this.narration ??= narration;
@@ -126,10 +124,7 @@ export class OpenSession {
       this.corruption ??= await import('../corruption/describe.ts');
     if (hasFaults(run.assembly.plan)) this.closing ??= await import('../outcome/closing.ts');
     if (session.scenario.hidden !== undefined) this.localView ??= await import('../local-view/visible.ts');
-    const { kind, chosenBy } = run.assembly.manifest.board ?? {};
-    if ((kind !== 'logs' && kind !== 'table') || chosenBy !== undefined)
-      this.buildBoard ??= (await import('../board/board-of.ts')).buildBoard;
-    run.withBoard = (frame) => boards.addBoard(run, frame, this.buildBoard);
+    run.withBoard = (frame) => boards.withBoard(run, frame);
     run.narrators = await this.narratorsOf(run.assembly.plan);
     this.turningPoints.set(run, new TurningPoints(run, await commentary));
     return run;

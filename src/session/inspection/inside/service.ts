@@ -2,7 +2,7 @@
 
 import { invariant } from '../../../core/kernel/assert.ts';
 import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
-import { buildGrid } from '../../board/add-board.ts';
+import { buildBoard } from '../../board/board-of.ts';
 import { letterOf } from '../../board/key.ts';
 import { createBoardSource } from '../../board/source.ts';
 import { focusSlot, slotGlyph } from '../../frames/focus.ts';
@@ -31,7 +31,7 @@ export const insideService = (session: OpenSession): { inside: Call<Question, In
 
 /** `nameOf` names further values as the answer does. */
 export function lookInside(
-  { run, view, buildBoard = buildGrid }: OpenSession,
+  { run, view }: OpenSession,
   cursor: number,
   replica: ReplicaId,
   pinned: Slot | null,
