@@ -88,7 +88,7 @@ async function intervene(
   };
   if (isPart) branches.join(next, visit);
   else branches.act(next, visit, losesFuture);
-  const moved = movedTo(session, await (early ? openingCursor(next) : cursorAfterAct(next, cursor)));
+  const moved = await movedTo(session, await (early ? openingCursor(next) : cursorAfterAct(next, cursor)));
   return withSideEffects(moved, `${remark ?? ''} ${whole.sideEffects}`.trim());
 }
 

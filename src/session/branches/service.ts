@@ -18,7 +18,7 @@ import { underProtocol } from './under-protocol.ts';
 export const branchService = (session: OpenSession) => ({
   /** Switches to another branch, at the same simulated time if that branch reaches it. */
   switchBranch: defineCall({
-    full(id: number, cursor: number): Moved | Problem {
+    async full(id: number, cursor: number): Promise<Moved | Problem> {
       const at = session.run.recording.log.index.timeOf(session.within(cursor) - 1);
       const wanted = session.branches.find(id);
       if (wanted === null) return { problem: `expected a branch that is kept, found ${id}` };

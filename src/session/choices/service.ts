@@ -88,5 +88,5 @@ async function actBefore(
   branches.act(next.run, { session: run.session, cursor, act }, cursor < branches.current.seen);
   // The instant may have fewer commands than before.
   branches.current.seen = next.cursor;
-  return withSideEffects(movedTo(session, await preselect(session, next.cursor)), next.sideEffects);
+  return withSideEffects(await movedTo(session, await preselect(session, next.cursor)), next.sideEffects);
 }

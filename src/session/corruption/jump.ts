@@ -63,7 +63,10 @@ export async function jumpToNextMoment(session: OpenSession, cursor: number): Pr
     const act = { first: jump.label, parts: 1, kind: 'jump' } as const;
     branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
   } else await run.extend(() => run.length >= end);
-  const moved = withSideEffects(movedTo(session, end, alarmAt(session.run, end - 1)), trial.sideEffects);
+  const moved = withSideEffects(
+    await movedTo(session, end, alarmAt(session.run, end - 1)),
+    trial.sideEffects,
+  );
   if (trial.target !== null) return moved;
   const sentences = limitSentences(jump.kind, end - cursor, trial.payments);
   const corruption = {

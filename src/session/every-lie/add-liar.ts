@@ -59,7 +59,7 @@ export async function addLiar(
   };
   branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
   branches.current.seen = proposal;
-  return withSideEffects(movedTo(session, await preselect(session, proposal)), sideEffects);
+  return withSideEffects(await movedTo(session, await preselect(session, proposal)), sideEffects);
 }
 
 interface ActsAroundLie {

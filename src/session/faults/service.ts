@@ -64,7 +64,7 @@ export async function applyFault(
   branches.act(next, { session: run.session, cursor, act }, cursor < branches.current.seen);
   const isEarly = changed.interventions.every(isBeforeStart);
   const playhead = await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor));
-  const moved = withSideEffects(movedTo(session, playhead), whole.sideEffects);
+  const moved = withSideEffects(await movedTo(session, playhead), whole.sideEffects);
   if (showsLie || parts.some(hasOneSide) || moved.frame.act === undefined) return moved;
   const [headline] = lieSentences(parts, moved.frame);
   return { ...moved, frame: { ...moved.frame, act: `${headline} ${noSecondValueSentence(moved.frame)}` } };

@@ -9,7 +9,11 @@ import type { Moved, Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { type PageSession, withNames } from '../run/page-session.ts';
 
-export function rename(open: OpenSession, names: DisplayNames, cursor: number): Moved | Problem {
+export async function rename(
+  open: OpenSession,
+  names: DisplayNames,
+  cursor: number,
+): Promise<Moved | Problem> {
   // Scenarios and sessions are compared by identity, so each of them gets exactly one copy.
   const renameScenario = remembered((scenario: Scenario) => withNames(scenario, names));
   const renameSession = remembered((session: PageSession): PageSession => {
@@ -29,5 +33,5 @@ export function rename(open: OpenSession, names: DisplayNames, cursor: number): 
     kept.run.session = renameSession(kept.run.session);
     if (kept.plays !== undefined) kept.plays = renameSession(kept.plays);
   }
-  return { ...shownAt(open, open.within(cursor)), nameWarnings: listNameWarnings(checked) };
+  return { ...(await shownAt(open, open.within(cursor))), nameWarnings: listNameWarnings(checked) };
 }

@@ -5,6 +5,7 @@
 
 import { broken } from '../../core/kernel/assert.ts';
 import { hasFaults } from '../../core/sim/plan.ts';
+import { isAllDone } from '../frames/all-done.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { StopReason } from '../frames/stop.ts';
 import { loopFrameAt } from '../loop/loop-at.ts';
@@ -40,26 +41,41 @@ export function frameAt(
 }
 
 /** Shows a cursor, and notes that the user has seen the open branch so far. */
-export function movedTo(session: OpenSession, cursor: number, stopped: StopReason | null = null): Moved {
+export function movedTo(
+  session: OpenSession,
+  cursor: number,
+  stopped: StopReason | null = null,
+): Promise<Moved> {
   session.branches.see(cursor);
   return shownAt(session, cursor, stopped);
 }
 
-export function shownAt(
+export async function shownAt(
   session: OpenSession,
   cursor: number,
   stopped: StopReason | null = null,
   isNarrated = true,
-): Moved {
+): Promise<Moved> {
   const { run, view, branches, localView } = session;
   const frame = frameAt(session, cursor, isNarrated);
   const info = runInfo(run, branches);
   const moved = { frame, info, stopped };
-  const closing = isNarrated && hasFaults(run.assembly.plan) ? session.closing : null;
-  if (view === null) return { ...moved, frame: closing?.withClosing(run, moved) ?? frame };
+  if (view === null) {
+    if (!isNarrated || !hasFaults(run.assembly.plan) || !mayRest(moved)) return moved;
+    // If this file cannot be loaded, the caption is only shorter.
+    const closing = await import('../outcome/closing.ts').catch(() => null);
+    return { ...moved, frame: closing?.withClosing(run, frame) ?? frame };
+  }
   // A replica cannot know that a property of the whole cluster was violated.
   const known: StopReason | null = stopped?.kind === 'broken' ? { kind: 'unknown' } : stopped;
   return { frame, info: requireLocalView(localView).localInfo(info, view.replica, run), stopped: known };
+}
+
+/** True if the run may have come to rest here, with no client waiting and no verdict broken. */
+function mayRest({ frame, info, stopped }: Moved): boolean {
+  const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
+  if (isWaiting || frame.broken !== undefined) return false;
+  return stopped !== null || info.ended !== null || isAllDone(frame, info);
 }
 
 function requireLocalView(code: OpenSession['localView']): NonNullable<OpenSession['localView']> {

@@ -6,7 +6,6 @@
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { type StartWorker, WorkerHost } from '../../core/run/worker-host.ts';
 import type { Commentary, Scenario } from '../../core/scenario/types.ts';
-import { hasFaults } from '../../core/sim/plan.ts';
 import { TurningPoints } from '../captions/turning-points.ts';
 import type { Followed } from '../frames/narration.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
@@ -30,8 +29,6 @@ export class OpenSession {
   choices: typeof import('../choices/choices.ts') | null = null;
   /** The code that follows a corrupted ledger. It is loaded with the first run that has one. */
   corruption: typeof import('../corruption/describe.ts') | null = null;
-  /** The code that tells what came of faults. It is loaded with the first run that has one. */
-  closing: typeof import('../outcome/closing.ts') | null = null;
   /** The code that describes an act of the user. It is loaded with the first run that has one. */
   lastAct: typeof import('../run/last-act.ts') | null = null;
   /** The code of the local view. It is loaded with its service, or with a run that hides a liar. */
@@ -122,7 +119,6 @@ export class OpenSession {
       this.choices ??= await import('../choices/choices.ts');
     if (run.assembly.plan.commands.some((command) => command.do === 'corrupt'))
       this.corruption ??= await import('../corruption/describe.ts');
-    if (hasFaults(run.assembly.plan)) this.closing ??= await import('../outcome/closing.ts');
     if (session.scenario.hidden !== undefined) this.localView ??= await import('../local-view/visible.ts');
     run.withBoard = (frame) => boards.withBoard(run, frame);
     run.narrators = await this.narratorsOf(run.assembly.plan);

@@ -1,10 +1,8 @@
 /** What the closing caption tells of the record, as it stands at the playhead. */
 import { type Assembly, assembleAgain } from '../../assembly/assemble.ts';
 import { wholeSentence } from '../../core/text/names.ts';
-import { isAllDone } from '../frames/all-done.ts';
 import type { Frame } from '../frames/frame.ts';
 import { takeTurn } from '../history/simulate-again.ts';
-import type { Moved } from '../open/call.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type Aspect, listConsequences } from './model/aspects.ts';
 import { nameRecord } from './read-outcome.ts';
@@ -14,11 +12,7 @@ import { describeAspect } from './text/outcome.ts';
 /** The caption has its own words for the answers, the decisions and the verdicts. */
 const TOLD_OTHERWISE: readonly Aspect[] = ['harm', 'unanswered', 'invariant'];
 
-/** The frame, with its closing if the run may be resting there. */
-export function withClosing(run: PageRun, { frame, info, stopped }: Moved): Frame {
-  const mayRest = stopped !== null || info.ended !== null || isAllDone(frame, info);
-  const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
-  if (!mayRest || isWaiting || frame.broken !== undefined) return frame;
+export function withClosing(run: PageRun, frame: Frame): Frame {
   const outcome = nameRecord(run, readRecord(replayTo(run, frame.cursor), 'finished'));
   const aspects = listConsequences(outcome).filter(
     (aspect) => !TOLD_OTHERWISE.includes(aspect) && (aspect !== 'behind' || outcome.did === null),

@@ -68,9 +68,9 @@ async function movePlayhead(session: OpenSession, from: number, move: PlayheadMo
   session.run.takeWorkers();
   const { cursor, stopped, unfinished, routineUntil } = await moveToChoice(session, from, move);
   // Nobody reads the caption of an unfinished move, and narrating it would make a long run keep its events.
-  if (unfinished === true) return { ...shownAt(session, cursor, null, false), unfinished };
+  if (unfinished === true) return { ...(await shownAt(session, cursor, null, false)), unfinished };
   await session.told?.settle(cursor);
-  const moved = movedTo(session, cursor, stopped);
+  const moved = await movedTo(session, cursor, stopped);
   return cursor > from && routineUntil ? { ...moved, routineUntil } : moved;
 }
 

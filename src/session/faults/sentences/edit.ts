@@ -73,7 +73,7 @@ export async function changeFault(
   const act = { first: change.words, parts: 1, kind: 'edit' } as const;
   branches.act(next, { session: open.session, cursor, act }, false);
   branches.current.seen = 0;
-  const moved = movedTo(session, (await moveFrom(next, 0, { kind: 'event', target })).cursor);
+  const moved = await movedTo(session, (await moveFrom(next, 0, { kind: 'event', target })).cursor);
   return withSideEffects(moved, sideEffects);
 }
 

@@ -1,6 +1,6 @@
 /** The claims and values about the graph of blocks that one replica holds. */
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
-import { buildGraphBoard } from '../../../../session/board/graph/graph-board.ts';
+import { buildBoard } from '../../../../session/board/board-of.ts';
 import { createBoardSource } from '../../../../session/board/source.ts';
 import type { GraphBoard } from '../../../../session/frames/board.ts';
 import type { LeaderMarks } from '../../../../session/frames/graph-board.ts';
@@ -54,10 +54,11 @@ export const graphValues: readonly ValuePhrase[] = [
 ];
 
 export function graphAt(at: EventRange, replica: ReplicaId): GraphBoard {
-  const { board, title } = at.run.assembly.manifest;
-  if (board?.kind !== 'graph') throw expectedError('a protocol whose board is a graph', title);
   const source = createBoardSource(at.run, frameAt(at));
-  return buildGraphBoard({ ...source, holders: source.holders.filter(({ id }) => id === replica) });
+  const board = buildBoard({ ...source, holders: source.holders.filter(({ id }) => id === replica) });
+  if (board.kind !== 'graph')
+    throw expectedError('a protocol whose board is a graph', at.run.assembly.manifest.title);
+  return board;
 }
 
 function findLeader({ leaders }: GraphBoard, round: number): LeaderMarks | undefined {
