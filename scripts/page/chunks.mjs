@@ -7,10 +7,11 @@ import { basename, dirname, parse, resolve } from 'node:path';
 import { normalizePath } from 'vite';
 import { fromRoot } from '../run.mjs';
 import { featureBuilds } from './features.mjs';
-import { CHECKS, EMBED, HOME_PROTOCOL, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
+import { CHECKS, EMBED, HOME_PROTOCOL, REPLICA, RUN, SANDBOX, SANDBOX_LATER } from './first-visits.mjs';
 
 const JOINED_SCREENS = featureBuilds.flatMap(({ joinedScreen }) => joinedScreen ?? []);
-const OTHER_STARTS = [EMBED, ...featureBuilds.flatMap(({ otherStarts = [] }) => otherStarts)];
+const HOME_SCREEN = featureBuilds.flatMap(({ home = [] }) => home);
+const OTHER_STARTS = [EMBED, HOME_SCREEN, ...featureBuilds.flatMap(({ otherStarts = [] }) => otherStarts)];
 
 /** How the source starts a worker. The development server understands it by itself. */
 const WORKER = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
@@ -166,10 +167,24 @@ function createChunkGroups(graph) {
   const ledgerModules = atOnce('src/assembly/ledger-modules.ts');
   const run = atOnce(...RUN);
   const joined = atOnce(...JOINED_SCREENS.flatMap(({ page, early }) => [...page, ...early]));
-  const sharedFile = createSharedFiles(graph, [onPage, inWorkers]);
+  const homeScreen = atOnce(...HOME_SCREEN);
+  const sandbox = atOnce(...SANDBOX.page, ...SANDBOX_LATER.page);
+  const partsFile = (/** @type {string} */ id) => {
+    if (joined.has(id) || id.endsWith('.css')) return 'parts';
+    if (homeScreen.has(id)) return 'home-parts';
+    return sandbox.has(id) ? 'sandbox-parts' : 'more-parts';
+  };
   const isSmall = (/** @type {string} */ id) => PARTS.test(id) || (FEATURE_PARTS.test(id) && joined.has(id));
   const isPart = (/** @type {string} */ id) =>
     [...atOnce(id)].every((used) => home.has(used) || (isSmall(used) && !inWorkers.has(used)));
+  const isLight = (/** @type {string} */ id) => {
+    const brought = [...atOnce(id)].filter((used) => !home.has(used) && !isSmall(used));
+    if (brought.some((used) => [replica, run, kit, ledgerModules].some((large) => large.has(used))))
+      return false;
+    const lengths = brought.map((used) => graph.getModuleInfo(used)?.code?.length ?? 0);
+    return lengths.reduce((sum, length) => sum + length, 0) <= LIGHT_CHARACTERS;
+  };
+  const sharedFile = createSharedFiles(graph, [onPage, inWorkers], isLight);
   return (id) => {
     if (workers.has(id)) return null;
     if (id.startsWith('\0') || TINY.test(id) || (home.has(id) && inWorkers.has(id))) return 'common';
@@ -182,8 +197,7 @@ function createChunkGroups(graph) {
     if (/\/node_modules\/(react|react-dom|scheduler)\//.test(id)) return 'react';
     if (/\/node_modules\/(jschardet|@exodus\/bytes)\//.test(id)) return 'decoders';
     if (home.has(id)) return 'page';
-    if (id.includes('/node_modules/lucide-react/') || (isSmall(id) && isPart(id)))
-      return joined.has(id) || id.endsWith('.css') ? 'parts' : 'more-parts';
+    if (id.includes('/node_modules/lucide-react/') || (isSmall(id) && isPart(id))) return partsFile(id);
     if (homeProtocol.has(id)) return HOME_PROTOCOL;
     // Whoever builds a scenario needs both.
     if (/\/core\/scenario\/(builders|expectations)\.ts$/.test(id)) return 'builders';
@@ -195,24 +209,36 @@ function createChunkGroups(graph) {
 }
 
 /**
+ * A module is light if it has at most this much code, with all that it imports. Dozens of files with one such
+ * module each would compress badly, so they are joined even if different screens use them.
+ */
+const LIGHT_CHARACTERS = 12_000;
+
+/**
  * Joins the modules of the sandbox and of the joined screens that the same screens and threads need. So no
- * screen loads a module for the sake of another screen.
+ * screen loads a module for the sake of another screen, unless the module is light.
  * @param {Graph} graph
  * @param {readonly Set<string>[]} threads the modules of the page, and those of its workers
+ * @param {(id: string) => boolean} isLight
  * @returns {(id: string) => string | null}
  */
-function createSharedFiles(graph, threads) {
+function createSharedFiles(graph, threads, isLight) {
   const atOnce = (/** @type {readonly string[]} */ starts) => importedBy(graph, starts, () => false);
-  const joined = [{ ...SANDBOX, name: 'sandbox' }, ...JOINED_SCREENS];
+  const joined = [{ ...SANDBOX, name: 'sandbox' }, { ...SANDBOX_LATER, name: 'scrubber' }, ...JOINED_SCREENS];
   const ofJoined = joined.map(({ page, workers }) => atOnce([...page, ...workers]));
   const screens = [
     ...(graph.getModuleInfo(moduleId('src/app/shell/app.tsx'))?.dynamicallyImportedIds ?? []),
     ...listFeatureParts(graph).filter((id) => id.endsWith('-screen.tsx')),
   ];
   const isOther = (/** @type {string} */ id) => !ofJoined.some((modules) => modules.has(id));
-  const others = [...screens.filter(isOther).map((id) => [id]), ...OTHER_STARTS].map(atOnce);
-  const usersOf = (/** @type {string} */ id) =>
-    [...ofJoined, ...threads, ...others].map((users) => Number(users.has(id))).join('');
+  const otherScreens = screens.filter(isOther).map((id) => atOnce([id]));
+  const otherStarts = OTHER_STARTS.map(atOnce);
+  const usersOf = (/** @type {string} */ id) => {
+    const toldApart = [...ofJoined, ...threads, ...otherStarts];
+    const users = toldApart.map((modules) => Number(modules.has(id))).join('');
+    const screenUsers = otherScreens.map((modules) => Number(modules.has(id))).join('');
+    return `${users} ${screenUsers.includes('1') && isLight(id) ? 'light' : screenUsers}`;
+  };
   const named = [['checks', CHECKS], ...joined.map(({ name, page }) => [name, page[0]])];
   const names = new Map(named.map(([name = '', path = '']) => [usersOf(moduleId(path)), name]));
   return (id) => {

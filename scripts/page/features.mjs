@@ -15,7 +15,9 @@ import { fromRoot } from '../run.mjs';
  *   [listVisits] gets the ids of all built modules, and returns what its addresses preload
  * @property {Starts & { name: string, early: readonly string[] }} [joinedScreen] a screen whose modules are
  *   joined into a few files, as the sandbox's are; `early` are parts that most of its visits need at once
- * @property {readonly (readonly string[])[]} [otherStarts] visits that must not get these joined files
+ * @property {readonly string[]} [home] the modules of the screen at `#/`
+ * @property {readonly (readonly string[])[]} [otherStarts] further visits that must not get these joined
+ * files
  * @property {readonly string[]} [commonScreens] the names of the screens' files whose imports are worth
  *   listing in every first visit
  * @property {{ hashes: readonly string[], script: string, styles: string }} [firstScreens] the addresses of

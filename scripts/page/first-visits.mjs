@@ -9,7 +9,8 @@
 
 /**
  * The modules of an address, or of a part that several addresses need. `needs` names earlier lists.
- * @typedef {Starts & { name: string, needs: readonly string[] }} List
+ * The files of a list that `isLater` are requested when all others have arrived.
+ * @typedef {Starts & { name: string, needs: readonly string[], isLater?: boolean }} List
  */
 
 /** @type {(name: string, needs: readonly string[], starts?: Partial<Starts>) => List} */
@@ -26,6 +27,9 @@ export const RUN = [
   'src/core/run/stall/explain.ts',
 ];
 
+/** What a run needs besides, if its board is more than a plain log or table. */
+export const ANY_BOARD = 'src/session/board/any-board.ts';
+
 export const REPLICA = 'src/assembly/replica.worker.ts';
 export const CHECKS = 'src/session/loading/load-session.ts';
 
@@ -38,15 +42,17 @@ export const SANDBOX = {
     'src/app/routes/view-state.ts',
     'src/app/controls/transport/more-moves.tsx',
     'src/app/stage/fault-overlay/fault-overlay.tsx',
-    'src/app/timeline/scrubber/scrubber.tsx',
-    'src/app/storage/start.ts',
   ],
-  workers: [
-    CHECKS,
-    'src/engine/captions.ts',
-    'src/session/inspection/inside/service.ts',
-    'src/session/timeline/service.ts',
-  ],
+  workers: [CHECKS, 'src/engine/captions.ts'],
+};
+
+/**
+ * What the sandbox asks for once its picture is there. Each of these parts has its place kept free.
+ * @type {Starts}
+ */
+export const SANDBOX_LATER = {
+  page: ['src/app/timeline/scrubber/scrubber.tsx', 'src/app/storage/start.ts'],
+  workers: ['src/session/inspection/inside/service.ts', 'src/session/timeline/service.ts'],
 };
 
 /** An embed begins with more than a screen's own module. */

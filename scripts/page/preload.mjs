@@ -2,11 +2,12 @@
  * Writes `preload.js`: the code of src/app/shell/preload.ts with the files of each first visit. The lists
  * follow from the modules in first-visits.mjs and from the imports of the built files.
  */
+import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { moduleId } from './chunks.mjs';
 import { classic } from './classic.mjs';
 import { featureBuilds } from './features.mjs';
-import { HOME_PROTOCOL, list, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
+import { ANY_BOARD, HOME_PROTOCOL, list, REPLICA, RUN, SANDBOX, SANDBOX_LATER } from './first-visits.mjs';
 
 const TAG = '<script async fetchpriority="high" src="./preload.js"></script>';
 
@@ -51,22 +52,36 @@ export function preloadScript() {
  */
 function listModules(ids) {
   const protocols = ids.flatMap((id) => /\/src\/protocols\/([^/]+)\/pack\.ts$/.exec(id)?.[1] ?? []).sort();
-  const packs = protocols.map((id) =>
-    list(id, ['run'], { workers: [`src/protocols/${id}/index.ts`, `src/protocols/${id}/pack.ts`] }),
-  );
+  const packs = protocols.map((id) => {
+    const board = hasPlainBoard(id, ids) ? [] : [ANY_BOARD];
+    const workers = [`src/protocols/${id}/index.ts`, `src/protocols/${id}/pack.ts`, ...board];
+    return list(id, ['run'], { workers });
+  });
   const links = protocols.map((id) => {
     const captions = moduleId(`src/protocols/${id}/scenarios/captions.ts`);
     return list(`#/${id}/`, ['sandbox screen', id], { workers: ids.includes(captions) ? [captions] : [] });
   });
   return [
     list('run', [], { workers: [...RUN, REPLICA] }),
-    list('sandbox screen', ['run'], SANDBOX),
+    list('sandbox picture', ['run'], SANDBOX),
+    { ...list('sandbox screen', ['sandbox picture'], SANDBOX_LATER), isLater: true },
     ...packs,
     ...links,
     list('#/sandbox', [`#/${HOME_PROTOCOL}/`]),
     list('#/', ['#/sandbox']),
     ...featureBuilds.flatMap(({ listVisits }) => listVisits?.(ids, protocols) ?? []),
   ];
+}
+
+/**
+ * Guesses from the source what `PageRun.begin()` decides. A wrong guess only costs time.
+ * @param {string} protocol
+ * @param {readonly string[]} ids of all built modules
+ */
+function hasPlainBoard(protocol, ids) {
+  const files = ids.filter((id) => id.includes(`/src/protocols/${protocol}/`) && id.endsWith('.ts'));
+  const source = files.map((file) => readFileSync(file, 'utf8')).join('');
+  return /kind: '(logs|table)'/.test(source) && !source.includes('chosenBy:');
 }
 
 /**
@@ -92,7 +107,8 @@ function listFiles(chunks) {
     const files = filesOf([...list.page, ...list.workers]).filter((file) => !had.includes(file));
     const modules = filesOf(list.page).filter((file) => files.includes(file) && file.endsWith('.js'));
     covered.set(name, [...had, ...files]);
-    return [name, { needs: list.needs, modules, others: files.filter((file) => !modules.includes(file)) }];
+    const others = files.filter((file) => !modules.includes(file));
+    return [name, { needs: list.needs, modules, others, isLater: list.isLater }];
   });
   return Object.fromEntries(lists);
 }

@@ -9,6 +9,8 @@ export interface Files {
   readonly modules: readonly string[];
   /** Style sheets, and the modules that only workers import. They wait in the browser's cache. */
   readonly others: readonly string[];
+  /** True if the first picture can do without these files, so they leave the network to the others. */
+  readonly isLater?: boolean;
 }
 
 /** By the name of a screen, by the id of a protocol, and by an address. */
@@ -50,10 +52,7 @@ export function startPreloading(lists: FileLists, folder: string): void {
     if (!requests.has(file)) requests.set(file, request(folder + file));
     return requests.get(file);
   };
-  const preload = async (hash: string) => {
-    // The offline copy has every file.
-    if (navigator.serviceWorker?.controller) return;
-    const needed = listsFor(hash, lists);
+  const requestAll = (needed: readonly Files[]): Promise<unknown> => {
     const others = needed.flatMap((list) => list.others);
     return Promise.all([
       // With its styles, a screen can start while the engine's files are still on their way.
@@ -61,6 +60,13 @@ export function startPreloading(lists: FileLists, folder: string): void {
       ...needed.flatMap(({ modules }) => modules).map(once(preloadModule)),
       ...others.map(once(fetchIntoCache)),
     ]);
+  };
+  const preload = async (hash: string): Promise<void> => {
+    // The offline copy has every file.
+    if (navigator.serviceWorker?.controller) return;
+    const needed = listsFor(hash, lists);
+    await requestAll(needed.filter(({ isLater }) => !isLater));
+    await requestAll(needed.filter(({ isLater }) => isLater));
   };
   self.quorumscopePreload = preload;
   addEventListener('hashchange', () => void preload(location.hash));

@@ -70,7 +70,8 @@ export const build = {
       .map((id) => listLesson(id, protocols)),
   ],
   joinedScreen: { ...LESSON, name: 'lesson-screen', early: INTRODUCTION.page },
-  otherStarts: [['src/features/course/home/ui/home.tsx'], ['src/features/course/challenges/service.ts']],
+  home: HOME.page,
+  otherStarts: [['src/features/course/challenges/service.ts']],
   // Embeds and SCORM packages show these, and preload nothing.
   commonScreens: ['lesson-screen', 'challenge-screen'],
   firstScreens: {
