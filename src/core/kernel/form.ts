@@ -14,24 +14,13 @@ export function isCount(value: unknown): value is number {
 
 /** An even number of lower-case hex digits, at most `digits` of them. */
 export function isHex(value: unknown, digits: number): value is string {
-  return typeof value === 'string' && value.length <= digits && value.length % 2 === 0 && areHexDigits(value);
+  return (
+    typeof value === 'string' && value.length <= digits && value.length % 2 === 0 && hexDigits.test(value)
+  );
 }
 
 export function isDigest(value: unknown): value is Digest {
-  return typeof value === 'string' && value.length === 64 && areHexDigits(value);
-}
-
-/** The digits of a digest are random, so the branches of a regular expression take three times as long. */
-function areHexDigits(text: string): boolean {
-  let outside = 0;
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    // Each of these is negative outside its range: 0 to 9, and a to f.
-    const asNumber = (code - 0x30) | (0x39 - code);
-    const asLetter = (code - 0x61) | (0x66 - code);
-    outside |= asNumber & asLetter;
-  }
-  return outside >= 0;
+  return typeof value === 'string' && value.length === 64 && hexDigits.test(value);
 }
 
 export function isClientId(value: unknown): value is ClientId {
@@ -46,4 +35,5 @@ export function hasOnly(value: object, count: number): boolean {
 /** A name that a scenario can give to a value. */
 export const VALUE_NAME = /^\S{1,12}$/;
 
+const hexDigits = /^[0-9a-f]*$/;
 const clientName = /^c(0|[1-9][0-9]*)$/;

@@ -4,7 +4,6 @@
  */
 
 import type { Digest, Hex } from '../ids.ts';
-import { createNotes } from '../maps/notes.ts';
 import { canonicalLength, canonicalText } from './canonical.ts';
 import { writeHex } from './hex.ts';
 import { nodeSha256 } from './node-sha256.ts';
@@ -61,7 +60,7 @@ export interface Fingerprint {
   readonly bytes: number;
 }
 
-const known = createNotes<object, Fingerprint>();
+const known = new WeakMap<object, Fingerprint>();
 
 /** The digest and size of an immutable object (a message, a certificate), computed once per object. */
 export function fingerprint(value: object): Fingerprint {

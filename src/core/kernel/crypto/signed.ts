@@ -2,14 +2,13 @@
 import { hasOnly, isClientId, isCount, isHex, isRecord } from '../form.ts';
 import type { Digest } from '../ids.ts';
 import { limits } from '../limits.ts';
-import { createNotes } from '../maps/notes.ts';
 import { hasOnlyWithMembers } from '../members.ts';
 import type { Reply, Request } from '../message.ts';
-import { digestOnce, digestText, fingerprint } from './hash.ts';
+import { digestText, fingerprint } from './hash.ts';
 
 export { hasOnly, isClientId, isCount, isDigest, isHex, isRecord } from '../form.ts';
 
-const digests = createNotes<object, Digest>();
+const digests = new WeakMap<object, Digest>();
 
 /** The digest of a request. Its client signs it, and votes name the request by it. */
 export function requestDigest(request: Omit<Request, 'signature'>): Digest {
@@ -25,7 +24,7 @@ export function requestDigest(request: Omit<Request, 'signature'>): Digest {
 export function replyDigest(reply: Omit<Reply, 'signature'>): Digest {
   const { view, timestamp, client, replica, result, tentative, members } = reply;
   const news = members === undefined ? '' : `|${members.from}|${members.weights.join()}`;
-  return digestOnce(`REPLY|${view}|${timestamp}|${client}|${replica}|${result}|${tentative}${news}`);
+  return digestText(`REPLY|${view}|${timestamp}|${client}|${replica}|${result}|${tentative}${news}`);
 }
 
 /** The digest of a whole message, signature included. The trace records it. */

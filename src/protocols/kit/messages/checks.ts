@@ -7,7 +7,6 @@
 import { isRecord, requestDigest } from '../../../core/kernel/crypto/signed.ts';
 import type { Because } from '../../../core/kernel/effect.ts';
 import type { RefusalCode } from '../../../core/kernel/ids.ts';
-import { createNotes } from '../../../core/kernel/maps/notes.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import type { StepContext } from '../../../core/kernel/protocol.ts';
 import type { Explain } from '../../../core/kernel/shown/reason.ts';
@@ -31,7 +30,7 @@ interface Entry {
 
 /** Adds a cache to a judge. */
 export function withCache(judge: Judge): Judge {
-  const memory = createNotes<object, Entry>();
+  const memory = new WeakMap<object, Entry>();
   return (message, ctx) => {
     const { verify, replicas } = ctx;
     const window = ctx.options.windowSlots;

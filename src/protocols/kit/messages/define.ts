@@ -8,8 +8,7 @@ import { innerMessages } from '../../../core/kernel/commands/relayed.ts';
 import type { StepContext } from '../../../core/kernel/context.ts';
 import { isReply } from '../../../core/kernel/crypto/signed.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
-import { createNotes } from '../../../core/kernel/maps/notes.ts';
-import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Message, Request, Vote } from '../../../core/kernel/message.ts';
 import type { MessageStyle, MessageSummary } from '../../../core/kernel/present.ts';
 import type { SignedStatement } from '../../../core/kernel/verdicts/evidence.ts';
@@ -112,7 +111,7 @@ function createTable(
     return definition ? collectParts(definition, message) : { messages: [], requests: [] };
   };
   /** What a message binds its signers to. */
-  const readStatements = (message: Message) => {
+  const read = remembered((message: Message) => {
     const statements: SignedStatement[] = [];
     const votes: Vote[] = [];
     for (const [definition, part] of readParts(message).messages) {
@@ -123,9 +122,7 @@ function createTable(
     }
     // They stay as long as the message does. A copy has no spare room, which would be most of their size.
     return { statements: statements.slice(), votes: votes.slice() };
-  };
-  const readings = createNotes<Message, ReturnType<typeof readStatements>>();
-  const read = (message: Message) => getOrInsert(readings, message, readStatements);
+  });
   const summary = (message: Message): MessageSummary => {
     if (isReply(message)) return replySummary(message);
     const definition = definitionOf(message);

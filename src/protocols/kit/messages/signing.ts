@@ -6,13 +6,12 @@
 import type { StepContext } from '../../../core/kernel/context.ts';
 import { digestOnce, fingerprint } from '../../../core/kernel/crypto/hash.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
-import { createNotes } from '../../../core/kernel/maps/notes.ts';
 import type { Fields, MessageOf, MessageType, SignedBy, ValuesOf } from './definition.ts';
 
 type Signer = Pick<StepContext, 'self' | 'sign'>;
 type Signed = MessageType<string, Fields, true>;
 
-const digests = createNotes<object, Digest>();
+const digests = new WeakMap<object, Digest>();
 
 /** The digest that the signature of a message covers, computed once per object. */
 export function signedDigest(definition: MessageType, message: object & Omit<SignedBy, 'signature'>): Digest {
