@@ -165,6 +165,8 @@ test(
       await page.getByRole('link', { name: 'R0: Crash · R1: Crash' }).click();
       await expect(judgement(page)).toHaveAttribute('data-outcome', 'solved');
       await waitUntilIdle(page);
+      const overflow = (main: Element) => main.scrollWidth - main.clientWidth;
+      expect(await button(page, 'From the start').evaluate(overflow)).toBe(0);
       await pressTurns(page, ['From the start', 'Next turn']);
       await expect(page.locator('[data-replica="0"]')).toHaveAccessibleName(/down/);
       await button(page, 'All submissions').click();
