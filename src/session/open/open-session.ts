@@ -146,7 +146,8 @@ type CommentaryOf = (id: string) => Promise<Commentary>;
 async function commentaryFor(session: PageSession, ofCatalogue: CommentaryOf): Promise<Commentary> {
   const { scenario, seed, interventions, fromCatalogue } = session;
   if (interventions.length > 0 || seed !== scenario.seed) return {};
-  if (!fromCatalogue) return scenario;
-  const { inCurrentEdition } = await import('../run/page-session.ts');
-  return inCurrentEdition(session).fromCatalogue ? ofCatalogue(scenario.id) : scenario;
+  if (!fromCatalogue && scenario.names === undefined) return scenario;
+  const { inCurrentEdition, isOnlyRenamed } = await import('../run/page-session.ts');
+  const isPrepared = inCurrentEdition(session).fromCatalogue || isOnlyRenamed(scenario);
+  return isPrepared ? ofCatalogue(scenario.id) : scenario;
 }

@@ -167,6 +167,13 @@ export function withNames(scenario: Scenario, names: Scenario['names']): Scenari
   return checked.ok ? checked.value : { problem: checked.problem };
 }
 
+/** True if the scenario differs from the catalogue's in its display names, and in nothing else. */
+export function isOnlyRenamed(scenario: Scenario): boolean {
+  const original = findScenario(scenario.id, known);
+  if (original === null || isEqual(original.names, scenario.names)) return false;
+  return isEqual({ ...original, names: scenario.names }, scenario);
+}
+
 /** A changed scenario keeps only its expected violations, unless `hasOtherSettings()` knows its original. */
 function withoutStaleExpectations(scenario: Scenario): Scenario {
   if (isEqual(findScenario(scenario.id, known)?.expect, scenario.expect)) return scenario;
