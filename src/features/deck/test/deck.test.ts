@@ -1,6 +1,7 @@
 /** A deck as a file, a link and a draft, also when it is broken. */
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { sandboxPage } from '../../../../test/support/app/deck.ts';
+import { openCourseFile, progressText } from '../../course/pages/ui/open-file.ts';
 import { DECK_LIMITS, readDeck, toDeckFile, withoutNotes } from '../model/deck.ts';
 import { createQrCode, MAX_QR_CHARACTERS } from '../model/qr-code.ts';
 import { addMoment, removeSlide, replaceSlide, showSlide, walk } from '../ui/actions.ts';
@@ -117,6 +118,18 @@ it('Undo leaves the work of another tab alone', () => {
   decks.save(useTab.getState().id, fromOtherTab);
   undoEdit();
   expect(getOpenDeck()).toEqual(fromOtherTab);
+});
+
+it('Export under Learn takes the decks along with the other drafts', async () => {
+  vi.stubGlobal('location', { hash: '#/learn' });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  decks.useEntries.setState({}, true);
+  importDeck({ deck, mistakes: [] });
+  const { decks: exported, ...progress } = JSON.parse(progressText());
+  decks.useEntries.setState({}, true);
+  const file = new File([JSON.stringify({ ...progress, decks: [...exported, ...exported, 7] })], 'a.json');
+  await openCourseFile(sandboxPage(), file, 'progress');
+  expect(Object.values(decks.useEntries.getState())).toEqual([deck]);
 });
 
 it('a QR code needs an address that a phone can reach, and a short run', () => {

@@ -55,14 +55,19 @@ export function openDeck(id = createId(), place: Partial<ReturnType<typeof useTa
   useMistakes.setState([], true);
 }
 
-/** Opens a deck from elsewhere. It becomes a draft, unless an equal one exists. */
+/** Opens a deck from elsewhere. */
 export function importDeck({ deck, mistakes }: ReadDeck, place?: Parameters<typeof openDeck>[1]): void {
+  openDeck(keepDeck(deck), place);
+  useMistakes.setState(mistakes, true);
+}
+
+/** The deck becomes a draft, unless an equal one exists. Returns the draft's id. */
+export function keepDeck(deck: Deck): string {
   const text = printDeck(deck);
   const [id = createId()] =
     Object.entries(decks.useEntries.getState()).find(([, kept]) => printDeck(kept) === text) ?? [];
   decks.save(id, deck);
-  openDeck(id, place);
-  useMistakes.setState(mistakes, true);
+  return id;
 }
 
 /** Ids rise with time. Chance keeps two tabs apart. */

@@ -15,7 +15,7 @@ const editionSchema = v.pipe(
   v.maxValue(EDITION, `edition ${EDITION} or less, which this version knows`),
 );
 
-/** Each message says what was expected. The challenges check each game themselves. */
+/** Each message says what was expected. The challenges check their games, and the decks their slides. */
 const fileSchema = v.object(
   {
     progress: v.literal(1, 'version 1'),
@@ -30,6 +30,7 @@ const fileSchema = v.object(
     ),
     practice: v.optional(v.array(ruleRecordSchema, 'a list of rules')),
     workshop: v.optional(v.record(v.string(), stageDraftSchema, 'drafts by stage')),
+    decks: v.optional(v.pipe(v.array(v.unknown(), 'a list of decks'), v.maxLength(500, 'at most 500 decks'))),
     drafts: v.optional(
       v.pipe(v.array(v.string('a text'), 'a list of drafts'), v.maxLength(5_000, 'at most 5,000 drafts')),
     ),
