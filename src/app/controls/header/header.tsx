@@ -61,7 +61,7 @@ export function HeaderBar({ rules, listsFaults, children }: HeaderBarProps) {
       {task ? <InputsButton task={task} /> : <PayButtons />}
       <Settings />
       <CoverButtons />
-      {children}
+      <div className="hdr-features">{children}</div>
       <div className="hdr-status">
         <Guarantees FaultList={listsFaults ? FaultList : null} />
       </div>

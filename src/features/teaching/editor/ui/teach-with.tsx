@@ -14,7 +14,7 @@ export function CreateDraftMenu() {
   const [isMaking, setMaking] = useState(false);
   const face = (
     <>
-      <GraduationCap className="hdr-alone" size={16}>
+      <GraduationCap size={16}>
         <title>Teach with it</title>
       </GraduationCap>
       <span className="hdr-wide">Teach with it</span>
