@@ -22,6 +22,7 @@ const address = /(#\/[a-z]+)/;
 
 export function FeedPanel() {
   const info = useUi((state) => state.info);
+  const hidesFuture = useUi((state) => state.hidesFuture);
   const cursor = useCursor();
   const { move } = useActions();
   const [quiet, setQuiet] = useState(false);
@@ -31,7 +32,7 @@ export function FeedPanel() {
   const later = info.length - cursor;
   return (
     <section className="feed flex-column" aria-label="Story and events">
-      <StoryCard scenario={info.scenario} />
+      {!hidesFuture && <StoryCard scenario={info.scenario} />}
       <h3 className="visually-hidden">Events</h3>
       <FeedList lines={lines} current={cursor - 1} earlier={feed.held.from > 0 ? feed.earlier : null} />
       <p className="feed-foot hint flex-row">

@@ -38,7 +38,8 @@ export function useJudgedMoment(): JudgedMoment | null {
   const frame = useUi((state) => state.landed);
   const info = useUi((state) => state.info);
   const verdicts = useUi((state) => state.verdicts);
-  return frame && info && { frame, info, verdicts };
+  const hidesFuture = useUi((state) => state.hidesFuture);
+  return frame && info && { frame, info, verdicts, hidesFuture };
 }
 
 export function IndicatorFace({

@@ -25,6 +25,8 @@ export interface JudgedMoment {
   readonly frame: Frame;
   readonly info: RunInfo;
   readonly verdicts: readonly PageVerdict[];
+  /** True while a class predicts. */
+  readonly hidesFuture?: boolean;
 }
 
 const TOO_MANY: readonly Beyond['kind'][] = [
@@ -75,7 +77,7 @@ export function faultStatus(moment: JudgedMoment): GuaranteeStatus {
 }
 
 /** Single messages leave no trace in the frame, and neither does a fault that has ended. */
-function describePastFaults({ frame, info }: JudgedMoment): string {
+function describePastFaults({ frame, info, hidesFuture }: JudgedMoment): string {
   const kinds = info.interventions.flatMap(({ cursor, kind }) => (cursor <= frame.cursor && kind) || []);
   const count = (wanted: ActionKind): number => kinds.filter((kind) => kind === wanted).length;
   if (kinds.some((kind) => ENDS.includes(kind))) return 'No faults now';
@@ -83,7 +85,8 @@ function describePastFaults({ frame, info }: JudgedMoment): string {
   if (count('delay') > 0) return `${formatCount(count('delay'), 'message')} delayed`;
   if (kinds.some((kind) => kind !== 'request' && kind !== 'change')) return 'No faults now';
   // The user's faults may lie ahead of the playhead.
-  return info.hasFaults.own && (info.planned ?? 0) > frame.at ? 'No faults yet' : 'No faults';
+  const hasLaterFaults = info.hasFaults.own && (info.planned ?? 0) > frame.at;
+  return hasLaterFaults && !hidesFuture ? 'No faults yet' : 'No faults';
 }
 
 const ENDS: readonly ActionKind[] = ['recovery', 'healing', 'mending', 'lifting'];

@@ -51,7 +51,8 @@ export function useSceneInput(
   const subjectSlot = useUi(selectSubjectSlot);
   const selection = useUi((state) => state.selection);
   const found = useUi((state) => state.search?.found ?? NONE);
-  const seen = useUi(({ hidesFuture }) => (figure || hidesFuture ? frame.cursor : info.length));
+  const hidesFuture = useUi((state) => state.hidesFuture);
+  const seen = figure || hidesFuture ? frame.cursor : info.length;
   const palette = useDiagramPalette();
   const [data, version] = useDiagramData(info);
   const lanes = nameLanes(createLanes(info.clients, info.replicas, isScrubber), frame);
@@ -82,7 +83,7 @@ export function useSceneInput(
           arrows: data.arrows,
           live,
           marks: data.marks,
-          story: info.marks,
+          story: hidesFuture ? info.marks.filter(({ cursor }) => cursor <= seen) : info.marks,
           axis,
           lanes,
           figure,

@@ -15,24 +15,23 @@ export const service = (session: OpenSession) => ({
 });
 
 function sessionUpTo(run: PageRun, cursor: number): SessionFile {
-  const { scenario, interventions, notes, fromCatalogue } = run.session;
+  const { scenario, interventions, notes } = run.session;
   const now = run.recording.log.index.timeOf(cursor - 1);
   const isPast = (command: ScenarioCommand): boolean =>
     toMicroseconds(command.atMs) <= now && commandCursor(run, command) < cursor;
-  const commands = scenario.commands.filter(isPast);
-  const isWhole = commands.length === scenario.commands.length;
-  // The title, the story and the expectations of a prepared run tell of its later faults.
+  // The title, the texts and the expectations of a prepared run tell how it ends.
+  const { captions: _captions, conclusion: _conclusion, ...settings } = scenario;
   const shortened = {
-    ...scenario,
-    commands,
+    ...settings,
+    commands: scenario.commands.filter(isPast),
     title: 'What happens next?',
     story: [],
     expect: { verdicts: {} },
   };
   return sessionFile({
     ...run.session,
-    scenario: isWhole ? scenario : shortened,
-    fromCatalogue: fromCatalogue && isWhole,
+    scenario: shortened,
+    fromCatalogue: false,
     interventions: interventions.filter(isPast),
     notes: notes.filter((note) => note.cursor <= cursor),
   });

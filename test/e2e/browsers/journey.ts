@@ -304,6 +304,17 @@ const JOURNEY: Readonly<Record<string, Step>> = {
     await visitor.key('Escape');
   },
 
+  async deck(visitor) {
+    await go(visitor, '#/deck', '.deck-strip');
+    await visitor.press('.deck-strip button', 'Add this moment');
+    await visitor.see('.deck-slides [aria-current=true]');
+    await visitor.hear();
+    await visitor.press('.deck-strip button', 'Present');
+    await visitor.see('.is-lecture [data-replica]');
+    await visitor.press('.deck-bar button', 'Stop');
+    await visitor.press('.deck-strip button', 'Close the deck');
+  },
+
   async handout(visitor) {
     await go(visitor, '#/lesson/only-once?handout=1', '.handout-step');
     await visitor.press('.handout a', 'Open the lesson');

@@ -19,6 +19,7 @@ export async function describeScreen({ store, engine }: Page) {
   return {
     traceHash: await engine.traceHash(cursor),
     caption: readCaption(state),
+    names: state.frame.names,
     // The caption shows whether the run rests.
     place: { ...placeNow(state), at: cursor, rests: undefined },
   };

@@ -30,6 +30,8 @@ const Scrubber = lazyPart(() => import('../../timeline/scrubber/scrubber.tsx'), 
 export function Transport() {
   const hasRun = useUi(({ info }) => info !== null);
   const hasActed = useUi(({ info }) => info !== null && (info.canUndo || info.canRedo));
+  // Undo names the last fault, which a class may have to predict.
+  const hidesFuture = useUi((state) => state.hidesFuture);
   const hasTwoStages = useUi(({ beside }) => beside !== null);
   const isSmall = useMedia(`(max-height: ${hasTwoStages ? 899 : 719}px), (max-width: 760px)`);
   // In a narrow window, the listing stands above the stage, and needs the diagram's height.
@@ -52,7 +54,7 @@ export function Transport() {
         <MoreMoves />
         <div className="transport-status flex-row small-text">
           <TimeReadout />
-          {hasActed && <UndoButton of="undo" />}
+          {hasActed && !hidesFuture && <UndoButton of="undo" />}
         </div>
       </div>
       <div className="transport-main" ref={main}>

@@ -2,13 +2,18 @@
 import { expect, it } from 'vitest';
 import { describeScreen, type Page, sandboxPage } from '../../../../test/support/app/deck.ts';
 import { firstScenarios } from '../../../../test/support/app/sandbox.ts';
+import { isSoak } from '../../../../test/support/suite.ts';
+import { faultStatus } from '../../../app/guarantees/status.ts';
 import { hashNow } from '../../../app/routes/view-state.ts';
 import { openAddress } from '../../../app/screens/sandbox/open-address.ts';
+import { nextOption, selectOpenChoice } from '../../../app/store/state/choosing.ts';
+import { findCatalogueEntry } from '../../../session/loading/load-session.ts';
 import { addMoment, showSlide, walk } from '../ui/actions.ts';
 import { getOpenDeck, openDeck } from '../ui/decks.ts';
 import { linkForClass } from '../ui/moment.ts';
 
-const SEED = Number(process.env.SEED ?? 1);
+const RUNS = Number(process.env.RUNS ?? (isSoak ? 5 : 1));
+const SEEDS = Array.from({ length: RUNS }, (_, index) => Number(process.env.SEED ?? 1) + index);
 const MOMENTS = 10;
 
 function createRandom(seed: number): (below: number) => number {
@@ -20,16 +25,27 @@ function createRandom(seed: number): (below: number) => number {
 }
 
 /**
- * Does what a lecturer might do between two slides. The second step crashes a replica, and the fifth lies.
+ * Does what a lecturer might do between two slides. The first run has a crash. In the second, a replica has
+ * a name, and one lies by itself or is played.
  */
 async function improvise({ store, actions }: Page, step: number, random: (below: number) => number) {
   const replica = random(store.getState().info.replicas);
-  const use = (tool) => actions.applyFault({ tool, target: { kind: 'replica', replica } });
+  const use = (tool, more = {}) =>
+    actions.applyFault({ tool, target: { kind: 'replica', replica }, ...more });
   if (step === 1) await use('crash');
-  else if (step === 4) await use('lie');
+  if (step === 4) {
+    await actions.restart({ names: { replicas: { [replica]: 'Ada' } } });
+    await use('lie', random(4) > 0 ? { byHand: true } : {});
+  }
   if (step === 6) await actions.intervene({ do: 'pay' });
   const deliveries = step === MOMENTS - 1 ? 12 : random(4);
   for (let done = 0; done < deliveries; done++) await actions.move({ kind: 'round' });
+  const choice = selectOpenChoice(store.getState());
+  if (choice !== null && choice.receivers.length > 0) {
+    const receiver = choice.receivers[random(choice.receivers.length)].replica;
+    const hears = { [receiver]: nextOption(choice, receiver) };
+    await actions.choose({ liar: choice.liar, about: choice.about, hears });
+  }
   const views = [
     () => actions.move({ kind: 'round', back: true }),
     () => actions.move({ kind: 'step' }),
@@ -48,8 +64,10 @@ it('covers every protocol', () => {
   expect(firstScenarios.length).toBeGreaterThanOrEqual(15);
 });
 
-it.each(firstScenarios)('the slides of %s show what was recorded', async (id) => {
-  const random = createRandom(SEED * 100 + firstScenarios.indexOf(id));
+const DECKS = SEEDS.flatMap((seed) => firstScenarios.map((id) => [id, seed] as const));
+
+it.each(DECKS)('the slides of %s show what was recorded, with seed %i', async (id, seed) => {
+  const random = createRandom(seed * 100 + firstScenarios.indexOf(id));
   const page = sandboxPage();
   const recorded = [];
   openDeck();
@@ -73,6 +91,18 @@ it.each(firstScenarios)('the slides of %s show what was recorded', async (id) =>
     expect(await describeScreen(page), `backwards to ${index + 1}`).toEqual(screen);
     await walk(page, true);
   }
+});
+
+it('a prepared run keeps its captions on a slide with other names', async () => {
+  const page = sandboxPage();
+  openDeck();
+  await page.actions.open({ kind: 'catalogue', id: 'generals-first' }, 12);
+  await page.actions.restart({ names: { replicas: { 3: 'Ada' } } });
+  await addMoment(page);
+  const recorded = await describeScreen(page);
+  await showSlide(page, 0);
+  expect(page.store.getState().frame.caption).toBeDefined();
+  expect(await describeScreen(page)).toEqual(recorded);
 });
 
 it('Page Down plays on in the same run, cuts to another, and never shows its goal first', async () => {
@@ -115,4 +145,37 @@ it.each(['first-light', 'primary-crash'])('the class gets %s without what a slid
   const hidden = await openForClass();
   expect(hidden.session.session.commands).toMatchObject([{ do: 'pause' }]);
   expect(hidden.hasFaults.prepared).toBe(false);
+});
+
+it('the indicator of faults does not announce those that a slide hides', async () => {
+  const { store, actions } = sandboxPage();
+  await actions.open({ kind: 'catalogue', id: 'first-light' }, 9);
+  const describeFaults = (hidesFuture: boolean) => faultStatus({ ...store.getState(), hidesFuture }).text;
+  const withoutFault = describeFaults(false);
+  await actions.move({ kind: 'round' });
+  await actions.intervene({ do: 'crash', replica: 3 });
+  await actions.jumpTo(9);
+  expect(describeFaults(false)).not.toBe(withoutFault);
+  expect(describeFaults(true)).toBe(withoutFault);
+});
+
+it('the class gets no text that tells how a run ends', async () => {
+  const page = sandboxPage();
+  await page.actions.open({ kind: 'catalogue', id: 'fork-two-colluders' }, 9);
+  const { title, story } = page.store.getState().info.scenario;
+  const captions = [{ on: 'decided', say: 'They fork.' }];
+  const scenario = { ...findCatalogueEntry('fork-two-colluders').scenario, captions, conclusion: 'A fork.' };
+  for (const source of [
+    { kind: 'catalogue', id: scenario.id },
+    { kind: 'json', value: { ...scenario, id: 'my-own' } },
+  ]) {
+    expect(await page.actions.open(source, 9)).toBe(true);
+    page.actions.setHidesFuture(true);
+    const phone = sandboxPage();
+    await openAddress(phone, await linkForClass(page));
+    const { session, scenario: shown } = phone.store.getState().info;
+    for (const text of [title, ...story, captions[0].say, scenario.conclusion])
+      expect(JSON.stringify([session, shown])).not.toContain(text);
+    expect((await describeScreen(phone)).traceHash).toBe(await page.engine.traceHash(9));
+  }
 });

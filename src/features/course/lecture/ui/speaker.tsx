@@ -144,7 +144,7 @@ function Speaker(props: SpeakerProps) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long notes scroll, also by keyboard. */}
       <section className="speaker-notes surface box" aria-label="Notes" tabIndex={0}>
         <h2>Notes</h2>
-        {notes.length === 0 && <p className="muted">This step has no notes.</p>}
+        {notes.length === 0 && <p className="muted">There are no notes here.</p>}
         {[...new Set(notes)].map((text) => (
           <p key={text} lang={language}>
             {text}

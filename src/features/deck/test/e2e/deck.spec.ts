@@ -87,7 +87,9 @@ test(
       await page.getByRole('tab', { name: 'Faults' }).click();
       await expect(button(page, 'Reveal them')).toBeVisible();
       await expect(page.getByRole('region', { name: 'Faults of this run' })).toBeHidden();
+      await expect(page.getByRole('button', { name: /^Undo the crash/ })).toBeHidden();
       await page.keyboard.press('r');
+      await expect(page.getByRole('button', { name: /^Undo the crash/ })).toBeVisible();
       await expect(page.getByRole('region', { name: 'Faults of this run' })).toBeVisible();
     },
     'a QR code of this machine’s address is refused': async (page) => {
