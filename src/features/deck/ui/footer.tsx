@@ -28,7 +28,7 @@ export function DeckFooter(): ReactNode {
   useWhileShown(setSlideTitle, (isAtSlide && slide?.title) || null, null);
 
   const generation = info?.generation;
-  const isWaiting = generation !== undefined && id !== null && shown === null;
+  const isWaiting = generation !== undefined && slide !== undefined && shown === null;
   useEffect(() => {
     if (isWaiting) void showSlide(page, selectedIndex());
   }, [page, isWaiting]);
@@ -50,9 +50,9 @@ function useWhileShown<T>(set: (value: T) => void, value: T, afterwards: T): voi
 /** A session with pinned notes opens as a deck, unless the open deck has led to it. */
 async function openPins({ store }: Sandbox): Promise<void> {
   const state = store.getState();
-  const { id, isPresenting, shown } = useTab.getState();
-  if (state.info === null || isPresenting || useIsOpening.getState() || (id !== null && shown === null))
-    return;
+  const { isPresenting, shown } = useTab.getState();
+  const isWaiting = shown === null && getOpenDeck().slides.length > 0;
+  if (state.info === null || isPresenting || useIsOpening.getState() || isWaiting) return;
   const deck = await deckFromPins(state.info, state.catalogue);
   const runOf = (link: string) => link.split('?')[0];
   const openRuns = new Set(getOpenDeck().slides.map(({ link }) => runOf(link)));

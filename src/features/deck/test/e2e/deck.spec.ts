@@ -127,6 +127,9 @@ test(
       const saved = await savedBy(button(page, 'Save the students’ file'));
       await page.keyboard.press('Escape');
       await button(page, 'Close the deck').click();
+      // A new deck has no slide to show, and must not keep the file's first one from being shown.
+      await page.evaluate(() => location.assign('#/deck'));
+      await expect(button(page, 'Close the deck')).toBeVisible();
       await openFile(page, saved.suggestedFilename(), await textOf(saved));
       await expect(slides(page)).toHaveCount(3);
       await expectCursor(page, 9);
