@@ -19,6 +19,7 @@ interface MissingMessage {
   readonly type: string;
   readonly from: Endpoint;
   readonly slot: Slot | null;
+  readonly view: number | null;
   /** Equal in all copies of the message. Null if it names no author, so that nobody can pass it on. */
   readonly identity: string | null;
 }
@@ -33,6 +34,8 @@ export class Substitutes {
   private readonly missing = new Map<Endpoint, readonly MissingMessage[]>();
   /** By receiver and type: the highest slot for which such a message has arrived. */
   private readonly highestSlot = new Map<string, Slot>();
+  /** By type and slot: the highest view in which such a message has been sent. */
+  private readonly highestView = new Map<string, number>();
   /** By id. On the page, a new rule comes with a `drop` for each message that is on its way. */
   private readonly inFlight = new Map<string, Envelope>();
 
@@ -53,6 +56,7 @@ export class Substitutes {
       // The receiver of a repeat may have the message already.
       if (envelope.resend || typeof envelope.to !== 'number' || !this.types.has(envelope.message.type))
         continue;
+      this.noteView(envelope.message);
       if (envelope.lost === 'rule' || envelope.ruleDelay !== undefined) this.noteMissing(envelope);
       else if (envelope.lost === null) this.inFlight.set(envelopeId(envelope), envelope);
     }
@@ -78,10 +82,22 @@ export class Substitutes {
     return envelope;
   }
 
+  private noteView(message: Message): void {
+    const { type, slot, view } = this.manifest.summary(message);
+    const key = `${type} ${slot}`;
+    this.highestView.set(key, Math.max(view ?? 0, this.highestView.get(key) ?? 0));
+  }
+
+  /** Once a later view has taken up the slot, nobody needs what was lost in an earlier one. */
+  private isOutdated({ type, slot, view }: MissingMessage): boolean {
+    return view !== null && view < (this.highestView.get(`${type} ${slot}`) ?? 0);
+  }
+
   private noteMissing({ from, to, message }: Pick<Envelope, 'from' | 'to' | 'message'>): void {
-    const { type, slot, relayed } = this.manifest.summary(message);
+    const { type, slot, view, relayed } = this.manifest.summary(message);
     if (relayed !== undefined) return;
-    const added = { type, from, slot: this.isHelper(type) ? null : slot, identity: this.identify(message) };
+    const identity = this.identify(message);
+    const added = { type, from, slot: this.isHelper(type) ? null : slot, view, identity };
     this.missing.set(to, [...(this.missing.get(to) ?? []), added].slice(-limits.missingMessages));
   }
 
@@ -112,8 +128,9 @@ export class Substitutes {
     if (input.kind !== 'message' && input.kind !== 'timer') return;
     const last = input.kind === 'message' ? input.envelope : null;
     const when = last ? `${nameOf(last.from, last.message.type)} arrived` : 'its timer ran out';
-    const ofSameSender = passed.filter(({ from }) => from === last?.from);
-    for (const { type, from, slot } of [...ofSameSender, ...passed]) {
+    const needed = passed.filter((message) => !this.isOutdated(message));
+    const ofSameSender = needed.filter(({ from }) => from === last?.from);
+    for (const { type, from, slot } of [...ofSameSender, ...needed]) {
       const hasNone = (this.highestSlot.get(`${replica} ${type}`) ?? 0) < Number(slot);
       if (hasNone || (last?.from === from && this.isHelper(last.message.type)))
         this.add(event, type, `R${replica} decided without ${nameOf(from, type)}, when ${when}.`);
