@@ -10,23 +10,23 @@ export const PAYMENTS = [
 
 export type Payment = (typeof PAYMENTS)[number];
 
-const [TO_TOM, TO_SUSAN] = PAYMENTS;
+export const [TO_TOM, TO_SUSAN] = PAYMENTS;
 
 export function whoPrepared({ letter }: Payment): string {
   return `who sends COMMIT for ${letter} and not lies`;
 }
 
 /** The items of `## Explanations`. The first that fits a try is shown. */
-export function writeAccounts(honest: number, heir: string): string {
-  const isLost = `if: number of who has paid account 2 = ${honest}\n  hopeless: yes`;
-  const lacksSusan = 'if: nobody has paid account 3';
+export function writeAccounts(honest: number, me: string, heir: string): string {
+  const isLost = `number of who has paid account 2 = ${honest}\n  hopeless: yes`;
+  const lacksSusan = 'nobody has paid account 3';
   return [
     writeSecondVote(isLost),
     writeSecondVote(lacksSusan),
     writeUnpaid(),
-    writeNewView(heir, isLost),
+    writeNewView(honest, me, heir, isLost),
     ...PAYMENTS.map((payment) => writeAllPaid(payment, honest)),
-    writeNewView(heir, lacksSusan),
+    writeNewView(honest, me, heir, lacksSusan),
     writeEnd(heir),
   ].join('\n');
 }
@@ -38,7 +38,7 @@ function writeSecondVote(condition: string): string {
   return `- the second vote
   when: {number of ${twice}} > 0 and {number of ${refusers}} > 0
     and nobody sends VIEW-CHANGE
-  ${condition}
+  if: ${condition}
   explain: {${twice}} voted for both A and B. But {${refusers}} had already got
     the vote for A, and a replica counts only the first vote of each sender. Nobody paid Susan.`;
 }
@@ -60,18 +60,13 @@ ${viewChange} and nobody sends PREPARE for A
   explain: No replica had voted for A when your time as the leader ran out, so nobody paid Tom.`;
 }
 
-/** The next leader knows of A. */
-function writeNewView(heir: string, condition: string): string {
+/** The player's own replica votes only in the next view, so its PREPARE shows what the NEW-VIEW proposed. */
+function writeNewView(honest: number, me: string, heir: string, condition: string): string {
   return `- the new view
-  when: ${heir} sends NEW-VIEW and ${heir} holds A in slot 1 and not ${heir} has paid account 2
-  ${condition}
-  explain: {${whoPrepared(TO_TOM)}} had prepared A. One of the reports with which ${heir} took over
-    said so, and ${heir} therefore proposed A again instead of B.
-- the new view
-  when: ${heir} sends NEW-VIEW and ${heir} has paid account 2 and ${heir} sends COMMIT for A
-  ${condition}
-  explain: The next leader, ${heir}, had prepared A and paid Tom itself before it took over.
-    Nobody paid Susan.`;
+  when: ${heir} sends NEW-VIEW and {number of who has paid account 2} < ${honest}
+  if: ${me} sends PREPARE for A and {number of who sends NEW-VIEW} = 1 and ${condition}
+  explain: {${whoPrepared(TO_TOM)}} had prepared A, and one of the reports told ${heir} so. Its NEW-VIEW
+    therefore kept A in slot 1, and B could only get slot 2.`;
 }
 
 function whoCaughtUp({ letter, account }: Payment): string {

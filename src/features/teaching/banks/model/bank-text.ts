@@ -2,11 +2,14 @@
  * Writes a bank as an ordinary challenge file. It has no hint and no solution, and its explanations only say
  * what happened, so nothing but the listing tells which rule is broken.
  */
-import { PAYMENTS, type Payment, whoPrepared, writeAccounts } from './accounts.ts';
+import { PAYMENTS, type Payment, TO_SUSAN, TO_TOM, whoPrepared, writeAccounts } from './accounts.ts';
 import type { Bank } from './banks.ts';
 
 /** The request timeout of the scenario, in ms. It doubles with each view that has made no progress. */
 const TIMEOUT_MS = 200;
+
+/** With five replicas and with six. The blank `{quorum}` would follow the bank's flaw, and give it away. */
+const PROPER_QUORUM = 4;
 
 /** By the number of replicas: the largest quorum that may share only the liar with a proper one. */
 const WEAK_QUORUMS: Readonly<Record<number, number>> = { 5: 2, 6: 3 };
@@ -17,7 +20,7 @@ export function writeBank(bank: Bank): string {
   const heir = `R${(leader + 1) % replicas}`;
   const others = listReplicas(replicas, leader);
   const timeout = TIMEOUT_MS * 2 ** Math.max(0, leader - 1);
-  const accounts = writeAccounts(replicas - 1, heir);
+  const accounts = writeAccounts(replicas - 1, me, heir);
   return `# Rob your own bank
 protocol: pbft
 scenario: bank
@@ -38,9 +41,10 @@ do: lift the rule for every PRE-PREPARE
 show: ring and accounts
 details: timers, views, types
 task: Find the rule that this bank has changed, and use it to spend Alice’s money twice.
-how: You are the leader ${me}, and you control the network. With {n} replicas, a quorum of PBFT is {quorum}. A
-  pays Tom, and B pays Susan. The others know only of B, so the next leader, ${heir}, would propose it. Send
-  your proposals, click a replica to disturb its messages, and press Deliver.
+how: You are the leader ${me}, and you control the network. With {n} replicas, a quorum of PBFT is
+  ${PROPER_QUORUM}. A pays Tom, and B pays Susan. The others know only of B, so the next leader, ${heir},
+  would propose it. In the next view, your replica votes by itself. A replica that falls behind can catch up
+  from the others. Send your proposals, click a replica to disturb its messages, and press Deliver.
 end: ${timeout + 2 * TIMEOUT_MS} ms
 wait: ${timeout} ms
 par: 0 moves
@@ -77,7 +81,7 @@ ${PAYMENTS.map((payment) => writeProposal(payment, bank)).join('\n')}
 ## Commentary
 - Your proposal has been accepted by {who sends PREPARE}.
   if: somebody sends PREPARE
-${PAYMENTS.map(writeProgress).join('\n')}
+${[[TO_TOM], [TO_SUSAN], PAYMENTS].map(writeProgress).join('\n')}
 ${PAYMENTS.map(writePayment).join('\n')}
 - Your time as the leader is over for {who sends VIEW-CHANGE and not lies}.
   if: somebody sends VIEW-CHANGE
@@ -124,9 +128,13 @@ function writeProposal({ letter, payee, request }: Payment, { replicas, leader }
     Your COMMIT for ${letter} travels with it.`;
 }
 
-function writeProgress(payment: Payment): string {
-  return `- ${payment.letter} has been prepared by {${whoPrepared(payment)}}.
-  if: {number of ${whoPrepared(payment)}} > 0`;
+function writeProgress(payments: readonly Payment[]): string {
+  const sentences = payments.map(
+    (payment) => `${payment.letter} has been prepared by {${whoPrepared(payment)}}.`,
+  );
+  const claims = payments.map((payment) => `{number of ${whoPrepared(payment)}} > 0`);
+  return `- ${sentences.join(' ')}
+  if: ${claims.join(' and ')}`;
 }
 
 function writePayment({ payee, other, account }: Payment): string {
