@@ -43,7 +43,7 @@ export function buildRuleReports(rows: readonly GradeRow[], exercises: readonly 
       id,
       title: own[0].title,
       rules,
-      failure: round ? 'answered wrongly' : 'found no attack',
+      failure: round ? 'answered wrongly' : 'failed',
       review: round ? reviewHash(round, names) : null,
     };
   });

@@ -16,11 +16,13 @@ export function formatSummary(all: readonly GradeRow[]): string {
   const count = (wanted: GradeRow['status']): number => rows.filter(({ status }) => status === wanted).length;
   const atPar = rows.filter((row) => row.atPar).length;
   const partly = rows.filter(({ solved, points }) => !solved && points > 0).length;
+  const waiting = rows.filter(({ status, lacksLink }) => status === 'unreadable' && lacksLink).length;
   const others = {
     'partly right': partly,
     'not solved': count('not solved') - partly,
     'not judged': count('not judged'),
-    unreadable: count('unreadable'),
+    'waiting for the homework’s link': waiting,
+    unreadable: count('unreadable') - waiting,
   };
   const parts = [
     `${groupDigits(count('solved'))} solved${atPar > 0 ? ` (${groupDigits(atPar)} at par)` : ''}`,
