@@ -19,6 +19,8 @@ export interface AuditControls {
   readonly showsRules: boolean;
   /** The rules that the player has suspected in vain. */
   readonly cleared: readonly string[];
+  /** The player has chosen the changed rule, and the page is working out the new run. */
+  readonly isRestoring: boolean;
   readonly showRules: (shows: boolean) => void;
   readonly choose: (rule: AuditedRule) => void;
   /** Null leaves the main button to the game. */
@@ -29,14 +31,19 @@ export interface AuditControls {
 export function useAudit(played: GameView, change: PlayState<GameView>['change']): AuditControls {
   const [showsRules, showRules] = useState(played.audit !== null && played.turns.length === 0);
   const [cleared, setCleared] = useState<readonly string[]>([]);
+  const [restoring, setRestoring] = useState<GameView | null>(null);
   const choose = ({ id, restored }: AuditedRule): void => {
     if (restored === null) {
       setCleared([...cleared, id]);
       return;
     }
-    setCleared([]);
-    showRules(false);
-    change(restoreRule);
+    change(async (page, now) => {
+      setRestoring(now);
+      const next = await restoreRule(page, now);
+      setCleared([]);
+      showRules(false);
+      return next;
+    });
   };
   const mainButton = (game: GameView): Press | null => {
     if (isToRestore(game))
@@ -45,7 +52,7 @@ export function useAudit(played: GameView, change: PlayState<GameView>['change']
     const label = game.turns.length === 0 ? 'Start your attack' : 'Back to the run';
     return { label, act: () => showRules(false) };
   };
-  return { showsRules, cleared, showRules, choose, mainButton };
+  return { showsRules, cleared, isRestoring: restoring === played, showRules, choose, mainButton };
 }
 
 function isToRestore({ audit, standing, repair }: GameView): boolean {
@@ -112,6 +119,7 @@ function Rule({ words }: { readonly words: LineWords }): ReactNode {
  */
 export function describeRepair(game: GameView, audit: AuditControls, isSeen: boolean): ReactNode {
   const protocol = abouts.get(game.challenge.protocol)?.title ?? 'The paper';
+  if (audit.isRestoring) return <RepairResult game={game} repair={null} />;
   if (game.repair !== undefined) return <RepairResult game={game} repair={isSeen ? game.repair : null} />;
   if (!isToRestore(game) || !audit.showsRules) return undefined;
   if (audit.cleared.length === 0) return <p>Which rule let you in? Choose it in the list to restore it.</p>;
@@ -124,7 +132,7 @@ export function describeRepair(game: GameView, audit: AuditControls, isSeen: boo
 
 interface ResultProps {
   readonly game: GameView;
-  /** Null while the picture still plays. */
+  /** Null until the picture has played the new run. */
   readonly repair: Repair | null;
 }
 
@@ -140,7 +148,7 @@ function RepairResult({ game, repair }: ResultProps): ReactNode {
   return (
     <>
       {repair === null ? (
-        <p>The rule is restored, and your own moves are played again.</p>
+        <p>That is the changed rule. It is now restored, and your own moves are being played again…</p>
       ) : (
         <Feedback
           isRight={!repair.isSolved}

@@ -186,7 +186,7 @@ function Played({ game: played, course, isHomework, busy, change }: PlayedProps)
       announces={ownAnnouncement(game)}
       announcedLanguage={standing.language}
       task={
-        !audit.showsRules &&
+        (isDue || !audit.showsRules) &&
         !hidesForm && (
           <Task
             game={game}

@@ -47,7 +47,7 @@ export function Head({ game, scores, news: ownNews, children }: HeadProps): Reac
     task.current.toggleAttribute('data-pinned', isPinned);
     const top = news.current.offsetTop - (isPinned ? task.current.offsetHeight : 0);
     box.current.scrollTo({ top: played > 0 || aside ? top : 0 });
-  }, [played, aside, verdict, ms]);
+  }, [played, aside, verdict, ms, checklist]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
     <section className="challenge-head flex-column scroll-shade" aria-label="Goal" tabIndex={0} ref={box}>

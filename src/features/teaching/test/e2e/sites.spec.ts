@@ -22,9 +22,12 @@ import { ASSIGNED, answersWith, roundOf } from '../../../../../test/support/assi
 import { HOMEWORK, robBank } from '../../../../../test/support/banks.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
 import { handInsInLinks, joinPieces } from '../../../course/challenges/model/hand-in-link.ts';
+import { beginGame } from '../../../course/challenges/service/begin.ts';
+import { listAuditedRules } from '../../../course/challenges/service/flaw.ts';
 import { judge } from '../../../course/challenges/service/judge.ts';
 import { READY_CLASSES } from '../../../course/path/model/ready-class.ts';
 import { judgeRound } from '../../../practice/service/judge.ts';
+import { openBank } from '../../banks/model/bank-challenge.ts';
 import { chooseBank } from '../../banks/model/homework.ts';
 
 const TITLE = '</title> & "Week" <b>1</b>';
@@ -161,15 +164,23 @@ test(
       const link = page.url();
       await page.getByRole('textbox').fill('Ada Abara');
       await button(page, 'Open my bank').click();
+      await page.setViewportSize({ width: 1366, height: 650 });
       await button(page, 'Start your attack').click();
       await pressTurns(page, (await robBank('Ada Abara')).handIn.turns);
+      await button(page, 'Restore the rule').click();
       await button(page, 'Hand in').click();
       const buffer = Buffer.from(await textOf(await savedBy(button(page, 'Save submission'))));
+      const rules = listAuditedRules(await beginGame(openBank(HOMEWORK, 'Ada Abara')));
+      const changed = rules.findIndex(({ restored }) => restored !== null);
+      await page.locator('.audit-rules button').nth(changed).click();
+      await expect(page.locator('.challenge-goal [data-state="lost"]')).not.toHaveCount(0);
+      await expect(page.locator('.audit-restored')).toBeInViewport({ ratio: 0.95 });
       await page.goto('./#/teach/grade');
       await page
         .getByLabel('Submissions, assignment or class list')
         .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
       await expect(page.locator('[data-result=open]')).toBeVisible();
+      await expect(page.getByRole('heading', { name: /^1 submission/ })).not.toContainText('unreadable');
       await page.getByRole('textbox', { name: 'The link' }).fill(link);
       await button(page, 'Grade with this link').click();
       await expect(page.locator('[data-result=solved]')).toBeVisible();
