@@ -171,6 +171,14 @@ test(
       expectFigureWithout(page, '#/lesson/one-decision', /\/one-decision[^/]*\.js$/),
     'a challenge draws it until its engine answers': (page) =>
       expectFigureWithout(page, '#/challenge/fork-with-two', /\/checks-[^/]*\.js$/),
+    'a protocol draws it below the heading of the card that waits': async (page) => {
+      await page.goto('about:blank');
+      await page.route(/\/overview-[^/]*\.js$/, () => undefined);
+      await page.goto('./#/hotstuff');
+      const figure = await page.locator('.protocol-idea .loading svg').boundingBox();
+      const heading = await page.locator('.protocol-card > header').boundingBox();
+      expect(figure?.y).toBeGreaterThanOrEqual((heading?.y ?? Number.NaN) + (heading?.height ?? 0));
+    },
   }),
 );
 
