@@ -27,6 +27,15 @@ it.each([
       until: { violated: 'pbft/prepared-unique' },
     },
   ],
+  [
+    'an invariant at which a long run stops',
+    {
+      workload: { count: 600, everyMs: 0 },
+      commands: [1, 3].map((id) => lie(id, 'equivocate', { atMs: 45_000, a: [0], b: [2] })),
+      network: { delayMs: 20 },
+      until: { ms: 100_000, violated: 'certificates' },
+    },
+  ],
   ['an election after the end', { like: 'raft-first', commands: [{ atMs: 600, do: 'drop-all', from: [2] }] }],
   ['a replica that hears nothing', { protocol: raft, commands: [{ atMs: 900, do: 'drop-all', to: [0] }] }],
   [

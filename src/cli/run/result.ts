@@ -28,7 +28,7 @@ export async function readRecords(run: Assembly, commands: readonly ScenarioComm
   const stopped = readRecord(run);
   // A run that has stopped inside an instant cannot be resumed, so its copy has to repeat it.
   const isTooLong = engine.ended === 'limit' || (!engine.atRest && events > outcomeLimits.eventsInAll.least);
-  if (isTooLong) return { stopped, final: engine.ended === 'limit' ? readRecord(run, 'limit') : stopped };
+  if (isTooLong) return { stopped, final: readRecord(run, 'limit') };
   const copy = assembleAgain({ ...run, planner: (all) => planner(all, true) }, commands, () => undefined);
   if (engine.atRest) {
     copy.engine.restore(engine.mark());

@@ -43,10 +43,11 @@ export function watchEnding(run: HoldingRun, start: number): () => Ending | null
   const findEnding = (): Ending | null => {
     if (engine.ended === 'quiet' || (holds && hasOnlyHeldMessages(run))) return judgeRest(assembly);
     if (engine.ended !== null) return 'limit';
-    if (isTooLong()) return findStall() ?? 'limit';
     const { events, nextCommand } = engine.state;
+    const isCommandLeft = nextCommand < plan.commands.length;
+    if (isTooLong()) return isCommandLeft ? 'limit' : (findStall() ?? 'limit');
     // Before its first event, a run without clients looks as idle as one that is over.
-    if (!engine.atRest || events < Math.max(1, start) || nextCommand < plan.commands.length) return null;
+    if (!engine.atRest || events < Math.max(1, start) || isCommandLeft) return null;
     if (mayElectAgain(assembly)) return null;
     if (isDone()) return judgeRest(assembly);
     const stall = findStall();

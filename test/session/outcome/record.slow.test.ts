@@ -129,6 +129,11 @@ it('waits for the verdict if the protocol has promised an answer', async () => {
   expect([outcome.ending, outcome.violations[0].property]).toEqual(['violated', 'progress']);
 });
 
+it('claims no end if the limit comes before a planned fault', async () => {
+  const { outcome, differences } = await ask('raft-first', [act(500_000, 'crash', 2)]);
+  expect([outcome.ending, differences]).toEqual(['limit', ['unknown-end']]);
+});
+
 it('tells three consequences at most, and offers the rest', async () => {
   const report = await ask('first-light', [equivocate(1), equivocate(3), corrupt(900, 2)]);
   const { told, rest } = summariseReport(report);
