@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
 import { runScenario } from '../../src/assembly/run.ts';
 import { publicReport, reportAsText } from '../../src/cli/run/format.ts';
+import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { metricsUpTo } from '../../src/session/timeline/metrics.ts';
 import { pageSession, runTo, scenarioFrom } from '../support/pages.ts';
 
@@ -36,6 +37,11 @@ it.each(mining)('counts the blocks that a silent miner of %s never sends', async
   const { blocks, replicas } = await runScenario(scenario, rows);
   expect(blocks.mined).toBeGreaterThan(blocks.sent / 3);
   expect(blocks.mined - blocks.abandoned).toBe(Math.max(...replicas.map(({ view }) => view)));
+});
+
+it.each(mining)('refuses weights for %s in terms of mining', (id) => {
+  const protocol = { id, replicas: 4, weights: [3, 1, 1, 1] };
+  expect(validateScenario({ version: 1, id: 'unequal', protocol }, known).problem).toContain('mining power');
 });
 
 it('counts no blocks where replicas vote', async () => {

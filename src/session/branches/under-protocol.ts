@@ -41,7 +41,7 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
   const script = [...commands, ...interventions];
   const { replicas, options, delayMs, carried, kept, ignored } = settingsUnder(scenario, id, script);
   const sized = { ...scenario.protocol, id, replicas };
-  const weights = findWeightsError(sized, getManifest(id).cluster.members) === null && sized.weights;
+  const weights = findWeightsError(sized, getManifest(id).cluster) === null && sized.weights;
   const protocol = {
     id,
     replicas,

@@ -102,7 +102,7 @@ function findProtocolError({ protocol }: Scenario, known: Known): InputError | n
   return (
     findOptionsError(protocol, found) ??
     findBugError(protocol, found) ??
-    findWeightsError(protocol, found.cluster.members) ??
+    findWeightsError(protocol, found.cluster) ??
     findOperatorsError(protocol)
   );
 }

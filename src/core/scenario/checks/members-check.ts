@@ -1,5 +1,5 @@
 /** Checks the weights and operators of a scenario, and the commands that change members. */
-import type { MemberRules } from '../../kernel/cluster.ts';
+import type { ClusterRules, MemberRules } from '../../kernel/cluster.ts';
 import {
   applyMemberChange,
   canVote,
@@ -17,10 +17,12 @@ type Protocol = Scenario['protocol'];
 
 export function findWeightsError(
   { id, replicas, faults, weights }: Protocol,
-  rules?: MemberRules,
+  { members: rules, work }: Pick<ClusterRules, 'members' | 'work'>,
 ): InputError | null {
   if (weights === undefined) return null;
   const path = ['protocol', 'weights'];
+  if (work !== undefined)
+    return valueError(path, `no weights, as all honest miners of ${id} have the same mining power`, weights);
   if (rules === undefined)
     return valueError(path, `no weights, as each replica of ${id} has one vote`, weights);
   if (weights.length !== replicas)
