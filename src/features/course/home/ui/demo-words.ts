@@ -2,7 +2,6 @@
 
 import { actsAsLeader, isLiar } from '../../../../app/stage/glyphs/roles.ts';
 import { endpointNames } from '../../../../core/text/names.ts';
-import { isAllDone } from '../../../../session/frames/all-done.ts';
 import type { Frame, ReplicaFrame } from '../../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../../session/open/run-info.ts';
 import { countRunning, hasForked } from './demo.ts';
@@ -32,7 +31,7 @@ export function describeStatus(frame: Frame, info: RunInfo): DemoStatus {
   }
   const down = frame.replicas.filter(({ status }) => status === 'crashed').map(({ id }) => id);
   const isDown = down.length > 0 ? `${endpointNames(down)} is down. ` : '';
-  if (liars.length > 0 && isAllDone(frame, info)) {
+  if (liars.length > 0 && hasEndedInStep(frame)) {
     const who = down.length > 0 ? 'others' : 'honest replicas';
     return { outcome: 'lie-failed', text: `${isDown}The lie has failed. The ${who} have the same ledger.` };
   }
@@ -44,6 +43,11 @@ export function describeStatus(frame: Frame, info: RunInfo): DemoStatus {
     return { outcome: 'working', text: `All ${all} replicas are running. A payment needs ${quorum} votes.` };
   const others = frame.replicas.some(actsAsLeader) ? 'still have enough votes' : 'need a new leader';
   return { outcome: 'working', text: `${isDown}The others ${others}.` };
+}
+
+/** True if the run rests, and its record shows no honest replica with another ledger. */
+function hasEndedInStep({ closing }: Frame): boolean {
+  return closing?.consequences.every(({ aspect }) => aspect !== 'behind' && aspect !== 'corrupted') ?? false;
 }
 
 /** For screen readers and the tooltip: "R0, the leader, is running. Press to crash it." */
