@@ -7,6 +7,7 @@ import { known } from '../../../src/assembly/known.ts';
 import { askSituation, parseSituation } from '../../../src/features/situations/service/ask.ts';
 import examTexts from '../../../src/features/situations/test/model/exam-texts.json';
 import { narrated } from '../../support/app/narrated.ts';
+import { requireFilled } from '../../support/blanks.ts';
 import { Audit } from '../../support/narration/audit.ts';
 import { checkRun } from '../../support/narration/check.ts';
 import { readFrozen } from '../../support/released.ts';
@@ -38,7 +39,7 @@ it.each(protocols)('tells the runs of situations in %s truly', { timeout: 600_00
     const told = await narrated(run.session, MAX_PRESSES, true, undefined, run.to);
     // A written caption tells a whole view at once, so the narrator's words behind it are checked.
     for (const caption of told.captions)
-      if (caption.frame.caption) caption.text = caption.frame.narration.sentences.join(' ');
+      if (caption.frame.caption) caption.text = requireFilled(caption.frame.narration.sentences.join(' '));
     if (told.captions.length > 0) await checkRun(told, audit);
   }
   if (process.env.COUNTS)

@@ -8,6 +8,7 @@ import { compareOutcomes } from '../../../src/session/outcome/text/comparison.ts
 import { narrated } from '../../support/app/narrated.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { listSentences } from '../../support/app/sentences.ts';
+import { requireFilled } from '../../support/blanks.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { good } from '../../support/pages.ts';
 
@@ -91,7 +92,8 @@ it.each(firstScenarios)(
     expect(page.now().frame.subject.replica).toBe(1);
     await page.play(5);
     const sides = { here: 'Here', there: 'There' };
-    expect(JSON.stringify(compareOutcomes(await compare(page), sides))).not.toMatch(/undefined|null|NaN/);
+    const sentences = Object.values(compareOutcomes(await compare(page), sides)).flat();
+    expect(requireFilled(sentences.join(' '))).not.toContain('null');
   },
 );
 

@@ -7,6 +7,7 @@ import { listUndecided } from '../../../src/session/frames/undecided.ts';
 import { describeEffect, summariseReport } from '../../../src/session/outcome/text/report.ts';
 import { drawFault } from '../../support/app/mixed-faults.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { requireFilled } from '../../support/blanks.ts';
 import { isSoak } from '../../support/suite.ts';
 
 const openingScenarios = Object.values(registry).map(({ opensOn, scenarios }) => opensOn ?? scenarios[0].id);
@@ -52,7 +53,7 @@ describe.each(openingScenarios)('%s', (id) => {
       ...Object.values(summariseReport(report)),
       ...report.effects.map((one) => describeEffect(one, report)),
     ];
-    expect(words.join()).not.toMatch(/undefined|null|NaN/);
+    expect(requireFilled(words.flat().join(' '))).not.toContain('null');
     // These two claim no end.
     if (outcome.ending === 'limit' || outcome.ending === 'unanswered') return;
 
