@@ -139,7 +139,8 @@ export class Engine implements Core {
     state.monitor.observe(event);
     state.counts.observe(event, state.monitor.world);
     state.loops.observe(event, state.monitor.world);
-    if (event.kind === 'replica') state.leadership = followLeadership(state.leadership, event, setup);
+    if (event.kind === 'replica')
+      state.leadership = followLeadership(state.leadership, event, setup, state.monitor.world.hasLied);
     setup.onEvent(event);
     const { until } = setup.plan;
     if (until.goesOn || endingViolation(state.monitor, until) === null) return;

@@ -36,9 +36,16 @@ export const noLeadership: Leadership = { leaders: [], changes: 0 };
 
 const MAX_LEADERS = 24;
 
-export function followLeadership(before: Leadership, event: ReplicaEvent, signs: LeaderSigns): Leadership {
+export function followLeadership(
+  before: Leadership,
+  event: ReplicaEvent,
+  signs: LeaderSigns,
+  hasLied: (replica: ReplicaId) => boolean,
+): Leadership {
   const isStart = event.input.kind === 'start';
-  if (!isStart && event.sent.length === 0) return before;
+  const sender = event.input.kind === 'message' ? event.input.envelope.from : null;
+  const liar = typeof sender === 'number' && hasLied(sender) ? sender : null;
+  if (!isStart && event.sent.length === 0 && liar === null) return before;
   const place = signs.placeOf?.(event.replica);
   if (!place) return before;
   const { view, slot = 0 } = place;
@@ -49,8 +56,11 @@ export function followLeadership(before: Leadership, event: ReplicaEvent, signs:
 
   const glyph = signs.glyphOf?.(event.replica);
   const replica = glyph?.leaders[0];
+  if (replica === undefined || glyph?.change) return before;
+  // A liar may lead with a second copy of its state, which only its followers show.
+  const followsLiar = !hasTurns && replica === liar;
   // The first leader is known to all, even if it crashes before it does anything.
-  if (replica === undefined || glyph?.change || (replica !== event.replica && !isStart)) return before;
+  if (replica !== event.replica && !isStart && !followsLiar) return before;
   const isChange = hasTurns || (last !== undefined && last.replica !== replica);
   return {
     leaders: [...before.leaders, { replica, view, slot, at: event.at }].slice(-MAX_LEADERS),

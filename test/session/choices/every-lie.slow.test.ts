@@ -1,7 +1,6 @@
 /** "Try every lie": the groups of the table, and that each tile opens a run with its outcome. */
 import { expect, it } from 'vitest';
 import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
-import { commitsIn } from '../../../src/core/kernel/verdicts/facts.ts';
 import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
 import {
   countFewestHearers,
@@ -9,10 +8,9 @@ import {
   isLateForFewHearers,
 } from '../../../src/session/every-lie/model/groups.ts';
 import { listLies, nameWinners } from '../../../src/session/every-lie/model/lies.ts';
-import { isSide } from '../../../src/session/frames/liar-choice.ts';
 import { findHarm, hasKnownEnd } from '../../../src/session/frames/outcome.ts';
 import { listDifferences } from '../../../src/session/outcome/model/aspects.ts';
-import { listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
+import { listChoices, playToChoice, readWinners, takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
 import { isSoak } from '../../support/suite.ts';
@@ -34,21 +32,6 @@ async function tryAll(page: Sandbox) {
   const groups = groupLies(tried, page.now().info.delayMs.max * 1000);
   const sizes = Object.fromEntries(groups.map(({ kind, value, lies }) => [value ?? kind, lies.length]));
   return { tried, groups, sizes };
-}
-
-/** From the trace of the open run: which of the two offered values each honest replica executes first. */
-function readWinners(page: Sandbox, { choices: [choice], letters }): string[] {
-  const offered = choice.options.filter(isSide).map(({ value }) => letters[value]);
-  const { run } = page.session;
-  const firsts = choice.receivers.flatMap(({ replica }) => {
-    const steps = run.recording
-      .slice(0, cursorOf(page))
-      .filter((event) => event.kind === 'replica' && event.replica === replica);
-    const executed = steps.flatMap(commitsIn).flatMap(({ execute }) => execute);
-    const names = executed.map(({ client, timestamp }) => run.letterOfRequest(client, timestamp, run.length));
-    return names.find((name) => offered.includes(name)) ?? [];
-  });
-  return [...new Set(firsts)];
 }
 
 /** Opens each tile, delivers until Play stops, and takes the tile back with one undo. */
@@ -186,7 +169,8 @@ it('is offered only for a proposal, in the sandbox, and where the protocol says 
   const shown = { offersChoices: true, beside: null, choosing: { index: 0 } };
   const isOffered = (more = {}) => selectVariedChoice({ ...shown, ...page.now(), ...more }) !== null;
   expect(isOffered()).toBe(true);
-  for (const more of [{ offersChoices: false }, { info: { protocol: {} } }])
+  const afterHarm = { frame: { ...page.now().frame, broken: { property: 'agreement' } } };
+  for (const more of [{ offersChoices: false }, { info: { protocol: {} } }, afterHarm])
     expect(isOffered(more)).toBe(false);
   await playToChoice(page, 'COMMIT');
   expect(isOffered()).toBe(false);

@@ -1,6 +1,6 @@
 /**
  * Compares every summary of random runs with their raw traces. The soak takes 1,000 runs. `RUNS=200` takes
- * the first 200, `SEED=17` repeats one, and `COUNTS=1` prints what was checked.
+ * the first 200, `SEED=17,42` repeats two, and `COUNTS=1` prints what was checked.
  */
 import { expect, it } from 'vitest';
 import { packs } from '../../../src/assembly/protocols.ts';
@@ -11,7 +11,10 @@ import { drawRun } from '../../support/summaries/draw.ts';
 
 const { RUNS, SEED, COUNTS } = process.env;
 const count = Number(RUNS ?? (isSoak ? 1000 : 2 * packs.length));
-const seeds = SEED ? SEED.split(',').map(Number) : [...Array(count).keys()];
+/** A tile with other letters than its table, a corruption behind a wrong reply, and a twin that leads. */
+const REGRESSIONS = [90, 811, 930];
+const usual = new Set([...Array(count).keys(), ...REGRESSIONS]);
+const seeds = SEED ? SEED.split(',').map(Number) : [...usual];
 
 it(
   'no summary is false, or leaves out a harm or a change of leader',

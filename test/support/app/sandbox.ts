@@ -28,10 +28,12 @@ export function conspiracyOf(replica: number, frame: Moved['frame']) {
 /** No Play of these tests takes more deliveries. */
 const MAX_DELIVERIES = 400;
 
-export async function sandbox(id: string, cursor?: number, keeping?: RetentionLimits) {
+/** @param run the id of a scenario, or the content of a file */
+export async function sandbox(run: string | object, cursor?: number, keeping?: RetentionLimits) {
   const session = createSession(null, keeping ?? limits);
   const engine = engineForSession(session);
-  let now: Moved = good(await engine.open({ kind: 'catalogue', id }, 'inline', cursor));
+  const source = typeof run === 'string' ? { kind: 'catalogue', id: run } : { kind: 'json', value: run };
+  let now: Moved = good(await engine.open(source, 'inline', cursor));
   const deliver = async (): Promise<boolean> => {
     const before = now.frame.cursor;
     now = await engine.move(before, { kind: 'round', toCaption: true, skipsRoutine: true });

@@ -7,14 +7,28 @@ import { workloadRows } from '../../../src/assembly/workload.ts';
 import { describeResult, readRecords } from '../../../src/cli/run/result.ts';
 import type { Scenario } from '../../../src/core/scenario/types.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { nameWinners } from '../../../src/session/every-lie/model/lies.ts';
+import { describeLie } from '../../../src/session/every-lie/text/table.ts';
+import { hasKnownEnd } from '../../../src/session/frames/outcome.ts';
 import { withoutMarks } from '../../../src/session/narration/text/values.ts';
+import { compareOutcomes } from '../../../src/session/outcome/text/comparison.ts';
 import { describeEffect, summariseReport } from '../../../src/session/outcome/text/report.ts';
 import { DELIVER } from '../app/narrated.ts';
 import { requireFilled } from '../blanks.ts';
 import type { Audit } from '../narration/audit.ts';
+import { splitSentences } from '../narration/reading.ts';
 import { good } from '../pages.ts';
-import { type Claim, judgeClaims, listBehind, listCorrupted, listOpen, type Subject } from './claims.ts';
+import {
+  type Claim,
+  fingerprint,
+  judgeClaims,
+  listBehind,
+  listCorrupted,
+  listOpen,
+  type Subject,
+} from './claims.ts';
 import type { DrawnRun } from './draw.ts';
+import { openTiles } from './tiles.ts';
 import { readTruth, type Truth } from './truth.ts';
 
 /** What a run can do to its users, or change, in the order of importance. */
@@ -31,6 +45,7 @@ const CONSEQUENCES = [
   'next',
 ];
 
+const SIDES = { here: 'Here', there: 'There' };
 const MAX_PRESSES = 120;
 const ROOM_IN_CAPTION = 2;
 
@@ -82,8 +97,35 @@ export async function checkSummaries(drawn: DrawnRun, audit: Audit): Promise<voi
     audit.claim('page and report agree', isSame, `“${withoutMarks(answer)}” against “${printed}”`);
   }
 
+  const headline = compareOutcomes({ here: report.outcome, there: report.usual }, SIDES);
+  const calm = createSubject(drawn.with([]), usual, truth);
+  for (const sentence of splitSentences([headline.result, ...headline.told, ...headline.rest])) {
+    const [opening = ''] = /^(?:No difference: in both runs|In both runs|Here|There), /.exec(sentence) ?? [];
+    const clauses = sentence.slice(opening.length);
+    if (!opening.startsWith(SIDES.there)) await judge('comparison', clauses);
+    if (!opening.startsWith(SIDES.here)) await judge('comparison', clauses, calm);
+    if (opening.startsWith('No difference'))
+      audit.claim('comparison: same', fingerprint(truth) === fingerprint(usual), sentence);
+  }
+
+  for await (const tile of openTiles(drawn)) {
+    const opened = await readTruth(tile.scenario);
+    const text = describeLie(tile.lie);
+    const claims = await judge('tile', text, createSubject(tile.scenario, opened, opened));
+    audit.count(tile.isUnderWay ? 'tiles while a payment is under way' : 'tiles at rest');
+    if (!hasKnownEnd(tile.lie.outcome)) continue;
+    const [main] = listHappened(opened);
+    const isNamed = claims.some(({ topic }) => topic === main);
+    if (main !== undefined) audit.claim(`tile mentions ${main}`, isNamed, text);
+    const winners = `${nameWinners(tile.lie)}`;
+    if (opened.takesRequests)
+      audit.claim('tile: winners', winners === `${tile.winners}`, `${winners} against ${tile.winners}`);
+  }
+
   await checkClosing(drawn, audit);
   audit.count('runs');
+  audit.count(`runs of ${scenario.protocol.id}`);
+  audit.count(`runs with ${truth.requests.length} payments`);
   for (const { phase } of faults) audit.count(`faults ${phase}`);
 }
 

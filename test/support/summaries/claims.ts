@@ -202,10 +202,13 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
   [
     'leader',
     String.raw`R(\d+) is the new leader in \w+ (\d+)(?: of slot (\d+))?(?:, after (\d+) changes of leader)?`,
-    ({ own: { leaders } }, replica, view, slot = '0', count = '1') => {
+    ({ own: { leaders, replicas } }, replica, view, slot = '0', count = '1') => {
       const last = leaders.at(-1);
-      const isLast = `${[last?.replica, last?.slot, leaders.length]}` === `${[replica, slot, count]}`;
-      return isLast && last.views.includes(Number(view));
+      const isLast = `${[last?.replica, last?.slot]}` === `${[replica, slot]}`;
+      // Messages do not show whether anybody has believed an earlier liar's claim to lead.
+      const doubtful = leaders.slice(0, -1).filter((leader) => replicas[leader.replica].lied).length;
+      const uncounted = leaders.length - Number(count);
+      return isLast && uncounted >= 0 && uncounted <= doubtful && last.views.includes(Number(view));
     },
   ],
   [

@@ -12,6 +12,8 @@ import { readTruth, type Truth } from './truth.ts';
 export type Phase = 'before' | 'between' | 'after';
 
 export interface DrawnRun {
+  /** For whatever the user does later in this run. */
+  readonly rng: Rng;
   readonly scenario: Scenario;
   /** Each with its commands, and when it begins, measured by the answers of the run without faults. */
   readonly faults: readonly { readonly phase: Phase; readonly commands: readonly object[] }[];
@@ -87,7 +89,7 @@ export async function drawRun(seed: number): Promise<DrawnRun> {
   faults.sort((a, b) => a.commands[0].atMs - b.commands[0].atMs);
   const withFaults = (some): Scenario =>
     check({ ...calm, commands: some.flatMap(({ commands }) => commands).sort((a, b) => a.atMs - b.atMs) });
-  return { scenario: withFaults(faults), faults, usual, with: withFaults };
+  return { rng, scenario: withFaults(faults), faults, usual, with: withFaults };
 }
 
 function drawCalmRun(rng: Rng, { definition, scenarios }): Scenario {

@@ -175,6 +175,8 @@ function readLeaders({ manifest }: Assembly, events) {
       views: [summary.view],
       slot: hasRounds ? summary.slot : 0,
     };
+    // A liar's second copy may be a slot ahead, and a first round replaces nobody.
+    if (hasRounds && leader.view === 0) continue;
     if ((leader.slot - last.slot || leader.view - last.view) <= 0) continue;
     const isChange = hasRounds ? leader.view > 0 : last.replica !== undefined && last.replica !== from;
     if (isChange) changes.push(leader);

@@ -62,7 +62,7 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
   const keyEvent = frame.narration?.facts.some(isKept) ? narrated : [];
   const isEnd = said.kind === 'done' || (said.kind === 'rests' && said.act === null);
   if (isEnd && frame.narration?.facts[0]?.kind === 'replies')
-    return [...narrated, ...consequenceWords(frame, ['corrupted'])];
+    return [...narrated, ...consequenceWords(frame)];
   switch (said.kind) {
     case 'broken': {
       // Miners do not decide slots, so the scenario's own caption says best what they took back.

@@ -6,6 +6,8 @@ import type { UiState } from '../../store/state/state.ts';
 /** The shown choice, if it is a proposal with two values. Only the sandbox's full view has one. */
 export function selectVariedChoice(state: UiState): LiarChoice | null {
   if (!selectCanChoose(state) || !state.info?.protocol.offersEveryLie) return null;
+  // After a violation, every lie would be blamed for it.
+  if (state.frame?.broken !== undefined) return null;
   const choices = state.frame?.choices ?? [];
   const choice = choices[Math.min(state.choosing.index, choices.length - 1)];
   if (choice?.kind !== 'proposal') return null;

@@ -1,0 +1,77 @@
+/** Lets the leader of a drawn run begin to lie at a random moment, and opens a few tiles of its table. */
+import { actsAsLeader } from '../../../src/app/stage/glyphs/roles.ts';
+import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
+import type { Scenario } from '../../../src/core/scenario/types.ts';
+import { type LieResult, listLies } from '../../../src/session/every-lie/model/lies.ts';
+import { findHarm } from '../../../src/session/frames/outcome.ts';
+import { readWinners, takeLiar } from '../app/liar.ts';
+import { type Sandbox, sandbox } from '../app/sandbox.ts';
+import { good } from '../pages.ts';
+import type { DrawnRun } from './draw.ts';
+
+export interface OpenedTile {
+  readonly lie: LieResult;
+  /** The run that the tile has opened, with all its commands. */
+  readonly scenario: Scenario;
+  /** The letters of the proposals that honest replicas execute first in that run. */
+  readonly winners: readonly string[];
+  /** True if a client was waiting for its answer when the lie began. */
+  readonly isUnderWay: boolean;
+}
+
+const TILES = 3;
+const DELIVERIES = { beforeLie: 12, toChoice: 20, toEnd: 150 };
+
+/** Yields nothing if the protocol has no such table, or if the liar never gets to propose. */
+export async function* openTiles({ rng, scenario, with: withFaults }: DrawnRun): AsyncGenerator<OpenedTile> {
+  const page = await sandbox({
+    version: 1,
+    session: { scenario: withFaults([]), commands: scenario.commands },
+  });
+  if (!page.now().info.protocol.offersEveryLie) return;
+  const { task } = page.now().frame;
+  // A sender proposes only once, at the start.
+  if (task === undefined) await page.play(rng.whole('deliveries', 0, DELIVERIES.beforeLie));
+  const { replicas, clients } = page.now().frame;
+  const liar = replicas[task?.sender] ?? replicas.find(actsAsLeader);
+  const honest = replicas.filter(({ behaviour }) => behaviour === 'honest');
+  // The Lie tool leaves two replicas honest.
+  if (liar?.status !== 'up' || !honest.includes(liar) || honest.length < 3) return;
+  const isUnderWay = clients.some(({ request }) => request?.state === 'waiting');
+  await takeLiar(page, liar.id);
+  const choice = await playToTable(page);
+  if (choice === null) return;
+
+  const { frame } = page.now();
+  const runOfTable = page.session.run;
+  const { answers } = listLies(choice, 1);
+  for (const index of rng.shuffled('tiles', answers.length).slice(0, TILES)) {
+    const lie = good(await page.engine.tryLie(frame.cursor, answers[index]));
+    await page.press(page.engine.choose(frame.cursor, answers[index]));
+    await playOut(page, lie);
+    const { scenario: calm, interventions } = page.session.run.session;
+    // A planned fault may turn a receiver into a liar.
+    const receivers = choice.receivers.filter(({ replica }) => lie.outcome.replicas[replica].isHonest);
+    const winners = readWinners(page, { ...frame, choices: [{ ...choice, receivers }] }, runOfTable);
+    yield { lie, scenario: { ...calm, commands: interventions }, winners, isUnderWay };
+    await page.press(page.engine.undo());
+  }
+}
+
+async function playToTable(page: Sandbox) {
+  const shown = { offersChoices: true, beside: null, choosing: { index: 0 } };
+  for (let left = DELIVERIES.toChoice; left > 0; left--) {
+    const choice = selectVariedChoice({ ...shown, ...page.now() });
+    if (choice !== null) return choice;
+    await page.play(1);
+  }
+  return null;
+}
+
+/** A tile tells its run up to the main harm, which need not be the alarm at which Play stops. */
+async function playOut(page: Sandbox, { outcome }: LieResult): Promise<void> {
+  await page.play(DELIVERIES.toEnd);
+  const harm = findHarm(outcome);
+  if (harm === null) return;
+  await page.press(page.engine.move(page.now().frame.cursor, { kind: 'event', target: harm.event + 1 }));
+}
