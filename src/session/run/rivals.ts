@@ -18,7 +18,10 @@ export function rivalsAt(run: PageRun, frame: Frame): Pick<Frame, 'rivals'> {
     const text =
       `The payment of ${shortText(paid)} is made, and that of ${shortText(refused)} is refused. ` +
       'Both spend the same money, so the ledger accepts only the one that comes first in the log.';
-    return { rivals: { text, isNews: pair.some((client) => isJustAnswered(run, frame, client)) } };
+    // What the user does next takes no time, but is the later news.
+    const hasUserActed = frame.line?.where === 'session';
+    const isNews = !hasUserActed && pair.some((client) => isJustAnswered(run, frame, client));
+    return { rivals: { text, isNews } };
   }
   if (act !== acts.at(-1) || toMicroseconds(act.atMs) !== frame.at) return {};
   const text =

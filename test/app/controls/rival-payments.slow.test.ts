@@ -37,3 +37,12 @@ it.each([true, false])('with an idle client, tells only of the button’s rival:
   expect(page.now().frame.clients).toHaveLength(3);
   expect(page.now().frame.rivals !== undefined).toBe(isByButton);
 });
+
+it('tells a crash that follows the last answer at once', async () => {
+  const page = await sandbox('pbft-log');
+  await page.act(await page.engine.rivalPayments(page.now().frame.cursor));
+  await page.play();
+  expect(page.now().frame.rivals.isNews).toBe(true);
+  await page.use('crash', 2);
+  expect(page.caption().words).toMatch(/^R2 /);
+});
