@@ -103,7 +103,10 @@ function openVotes(
   const entry = glyph.slots.findLast(
     ({ slot, rings }) => slot >= telling.slot && showsSlot(slot, glyph, telling) && rings.some(hasBegun),
   );
-  const [ring] = currentRing(entry?.rings.filter(hasBegun) ?? []);
+  const begun = entry?.rings.filter(hasBegun) ?? [];
+  // A replica that has caught up may never complete an earlier round.
+  const isExecuted = entry !== undefined && entry.slot <= glyph.executedSlot;
+  const [ring] = currentRing(isExecuted ? begun.slice(-1) : begun);
   return {
     slot: entry?.slot ?? null,
     ring: ring && { ...(entry?.digest && { value: entry.digest }), ...ring },
