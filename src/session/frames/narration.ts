@@ -87,12 +87,15 @@ export interface Repair {
   readonly id: string;
   /** Undefined if repairs of several types are told as one. */
   readonly type: string | undefined;
-  /** `replaced`: it does not hold the lost message, but lets its receiver decide without that. */
-  readonly way: 'resent' | 'relayed' | 'replaced';
+  /**
+   * `renewed`: it is a message of a later view with the same value. `replaced`: it does not hold the lost
+   * message, but lets its receiver decide without that.
+   */
+  readonly way: 'resent' | 'relayed' | 'renewed' | 'replaced';
   readonly fault: 'dropped' | 'delayed';
   /** The messages that it makes up for. */
   readonly lostIds: readonly string[];
-  /** The type of the receiver's message that it answers, if any. */
+  /** The type of the receiver's message that it answers, if any, or "refusal". */
   readonly answers: string | undefined;
   /** A standing rule with this pattern loses it, and its later copies. */
   readonly pattern: MessagePattern;

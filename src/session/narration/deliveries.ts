@@ -16,7 +16,7 @@ import { alarmAt } from '../playback/moves.ts';
 import { type RoundWatch, watchRound } from '../playback/round.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { FactReader } from './fact-reader.ts';
-import { hasUserLostMessages, Losses } from './repairs/losses.ts';
+import { hasUserLostMessages, isUsersRule, Losses } from './repairs/losses.ts';
 import { RepairReader } from './repairs/repair-reader.ts';
 import { replyFacts } from './reply-facts.ts';
 
@@ -149,7 +149,7 @@ class Section {
       this.open = { rounds: 0, hasNews: false, hasEssential: false };
     }
     if (ends || isRoundOver || this.round === undefined) {
-      this.round = watchRound(this.run, event.index, this.picture);
+      this.round = watchRound(this.run, event.index, this.withoutSlowFlights());
       this.round.isOverBefore(event);
     }
     const repairs = this.repairs?.read(event, this.picture) ?? [];
@@ -167,6 +167,16 @@ class Section {
     const mayRunOn = isIdle || this.run.assembly.manifest.asynchronous === true;
     this.open.hasEssential ||= mayRunOn && facts.some(({ isKey }) => isKey);
     this.last = event;
+  }
+
+  /** A round that waited for the messages of a slow replica would span several steps of the others. */
+  private withoutSlowFlights(): Picture {
+    const { run, picture } = this;
+    if (picture.rules === undefined) return picture;
+    const prompt = [...picture.flights].filter(
+      ([, { rules }]) => !rules?.some((rule) => isUsersRule(rule, run)),
+    );
+    return prompt.length === 0 ? picture : { ...picture, flights: new Map(prompt) };
   }
 
   /** The leaders of a chain go on taking turns when every client has its answer. That is no news. */

@@ -100,6 +100,8 @@ export class MissedMessages {
       return { ...about, kind: 'late', event: event.index, others: [envelope.from], code: 'resent' };
     if (envelope !== null && missed.who.includes(envelope.to) && this.carries(envelope, missed))
       return { ...about, kind: 'late', event: event.index, code: 'carried' };
+    if (envelope !== null && this.includesEntry(envelope, missed))
+      return { ...about, kind: 'late', event: event.index, others: [envelope.from], code: 'included' };
     // A replica that only notes the votes of others still waits for their proposal.
     const isProposal = styleOf(this.run.assembly.manifest, missed.message)?.hue === 'proposal';
     const acts = isProposal && event.sent.length === 0 ? facts.filter(({ kind }) => kind !== 'step') : facts;
@@ -129,6 +131,13 @@ export class MissedMessages {
   private carries({ message }: Envelope, { messageId }: Missed): boolean {
     const signature = this.signatures.get(messageId);
     return signature !== undefined && holdsSignature(message, signature);
+  }
+
+  /** A leader may send the missing entry of a log together with later ones. */
+  private includesEntry({ to, message }: Envelope, { who, message: { type, digest } }: Missed): boolean {
+    const { manifest } = this.run.assembly;
+    if (manifest.board?.kind !== 'logs' || !who.includes(to) || message.type !== type) return false;
+    return digest !== null && (cachedSummary(message, manifest).carried?.includes(digest) ?? false);
   }
 
   /** Anybody can pass on a proposal, but a vote is replaced only by the same voter's. */

@@ -33,6 +33,7 @@ import {
   minorityWords,
   quorumTrouble,
   refusedPaymentWords,
+  retryWords,
   unstableWords,
   waitingWords,
 } from './sentences/causes.ts';
@@ -279,6 +280,7 @@ function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
     ...furtherReportWords(top, telling),
     forced && telling.ranked.find((fact) => fact.kind === 'timeout' && fact !== top),
     forced || longerTimeoutWords(top, telling),
+    retryWords(top, telling),
     cutOffCandidateWords(top, telling),
     alreadyDecidedWords(top, telling),
     keptValueWords(top, telling),

@@ -24,7 +24,8 @@ it('a slow leader is not among those that time out under it', async () => {
   const page = await sandbox('tendermint-payment');
   await page.use('delay', 0);
   await choose(page, 0, 'Delay', /timeout/);
-  await page.play(4);
+  const isLeaderTold = () => page.now().frame.narration.facts[0]?.kind === 'leader';
+  for (let presses = 0; presses < 10 && !isLeaderTold(); presses++) await page.play(1);
   says(page.caption().words);
 });
 

@@ -1,5 +1,6 @@
 /** With several payments, a caption names all that the board shows, and says nothing twice. */
 import { expect, it } from 'vitest';
+import { shownVotes } from '../../../src/app/stage/glyphs/votes.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { concurrent, cutOff } from '../../support/narration/log-runs.ts';
 
@@ -12,6 +13,11 @@ async function deliver(page: Sandbox, presses: number) {
   while (captions.length < presses && (await page.play(1)) === 1)
     captions.push({ ...page.now().frame.narration, ...page.caption() });
   return captions;
+}
+
+async function dropAll(page: Sandbox, type: string, to: number | string) {
+  const flights = page.now().frame.inFlight.filter((one) => one.summary.type === type && one.to === to);
+  for (const { id } of flights) await page.use('drop', id);
 }
 
 const headedBy = (captions, kind: string) => captions.filter(({ facts }) => facts[0]?.kind === kind);
@@ -146,5 +152,59 @@ it('explains a quorum without the losses of a partition, and names who helps a r
   expect(quorums.flatMap(({ facts }) => facts).filter(({ code }) => code === 'cut')).toEqual([]);
   await act(page, { do: 'heal' });
   const [caughtUp] = headedBy(await deliver(page, 6), 'decision');
-  expect(caughtUp.words).toMatch(/R3 has now caught up .*R[012]\./);
+  expect(caughtUp.words).toMatch(/R3 has now caught up: R[012] /);
+});
+
+it('names the slot of a lie, and shows the votes on which its victim executes', async () => {
+  const page = await sandbox('pbft-log');
+  await act(page, ...concurrent(1));
+  await page.use('lie', 0);
+  const [lie, , quorum, decision] = await deliver(page, 8);
+  for (const sentence of [lie.sentences[0], quorum.sentences[0], decision.sentences[1]])
+    expect(sentence).toContain('slot 1');
+  const { frame } = page.now();
+  expect(frame.narration.facts[0]).toMatchObject({ code: 'pbft/certified', who: [3] });
+  const { ring } = shownVotes(frame.replicas[3], { frame, slot: 1, letters: new Map(), keepsVotes: true });
+  expect(ring).toMatchObject({ label: 'COMMIT', count: 3 });
+});
+
+it('tells that a client asks again, and gets the stored reply', async () => {
+  const page = await sandbox('pbft-log');
+  await page.play(4);
+  await dropAll(page, 'REPLY', 'c0');
+  const [shortage, repair] = await deliver(page, 2);
+  expect(shortage.sentences.at(-1)).toContain('request again');
+  expect(repair.sentences[1]).toContain('stored reply');
+});
+
+it('says who sends a recovered follower what it lacks', async () => {
+  const page = await sandbox('raft-log');
+  await page.play();
+  await page.use('crash', 0);
+  await act(page, ...concurrent(3));
+  await page.play(6);
+  await act(page, { do: 'recover', replica: 0 });
+  expect(headedBy(await deliver(page, 3), 'decision').at(-1).words).toMatch(/R0 has now caught up: R2 /);
+});
+
+it('lets the entries of a new leader make up for those that were dropped', async () => {
+  const page = await sandbox('raft-log');
+  await page.play();
+  await act(page, ...concurrent(2));
+  await page.play(1);
+  await dropAll(page, 'APPEND-ENTRIES', 0);
+  await page.play(1);
+  await page.use('crash', 2);
+  const facts = (await deliver(page, 14)).flatMap((caption) => caption.facts);
+  expect(facts.flatMap(({ repair }) => repair ?? [])).toMatchObject([{ way: 'renewed', answers: 'refusal' }]);
+  expect(facts.filter(({ kind }) => kind === 'spared')).toEqual([]);
+});
+
+it('tells each step of the quorum that forms without a slow replica', async () => {
+  const page = await sandbox('pbft-log');
+  await page.use('delay', 3);
+  await act(page, ...concurrent(2));
+  const captions = await deliver(page, 4);
+  expect(captions.map(({ facts }) => facts[0].kind)).toEqual(['proposal', 'step', 'quorum', 'decision']);
+  expect(captions[2].words).toContain('without R3');
 });

@@ -14,7 +14,7 @@ const VALUE = `(?<value>${VALUES})`;
 const VIEW = '\\w+ (?<view>\\d+)';
 
 const CLAIMS: Readonly<Record<string, readonly [pattern: string, isTrue: Judge]>> = {
-  'quorum of the others': [`^The others are a quorum without ${WHO}`, isQuorumWithout],
+  'quorum of the others': [`^(?:The others are a quorum|A quorum forms) without ${WHO}`, isQuorumWithout],
   'quorum without the leader': [`^The leader ${WHO} .* the others are a quorum`, isQuorumWithout],
   'vote before a crash': [
     `^${WHO} had voted before`,
@@ -90,7 +90,7 @@ export function readHeadlineGroup({ sentences, run }: Delivery): readonly Replic
   return readGroup(new RegExp(GROUP).exec(sentences.join(' '))?.[0] ?? '', run);
 }
 
-/** Each replica of the headline has counted a quorum of votes that had reached it, and none of the group. */
+/** Each other replica of the headline has counted a quorum of votes that reached it, none from the group. */
 function isQuorumWithout({ group }: Words, delivery: Delivery): boolean {
   const absent = readGroup(group, delivery.run);
   const members = membersOf(delivery);
@@ -98,7 +98,8 @@ function isQuorumWithout({ group }: Words, delivery: Delivery): boolean {
     listCounted(step, delivery).some(
       (voters) => weigh(members, voters) >= members.quorum && !voters.some((id) => absent.includes(id)),
     );
-  return readHeadlineGroup(delivery).every((id) => delivery.stepsOf(id).some(hasCounted));
+  const others = readHeadlineGroup(delivery).filter((id) => !absent.includes(id));
+  return others.length > 0 && others.every((id) => delivery.stepsOf(id).some(hasCounted));
 }
 
 /** For each count in a step: the voters whose vote had really reached the replica. */

@@ -20,20 +20,21 @@ const REMARKS: readonly Remark[] = [
     name: 'versions of a lie',
     pattern: new RegExp(
       `R(?<liar>\\d+)(?: lies: it)? (?:propose[sd]|sen[dt]s?(?: ${TYPE} for)?) ` +
-        `(?<versions>${VALUES} (?:only )?to ${GROUP}, (?:but|which).*)`,
+        `(?<versions>${VALUES}(?: (?:for|in) slot (?<slot>\\d+))? (?:only )?to ${GROUP}, (?:but|which).*)`,
     ),
-    isTrue({ liar, type, versions }, { past, frame, run }) {
+    isTrue({ liar, type, versions, slot }, { past, frame, run }) {
       const sent = past.filter(({ replica }) => replica === Number(liar)).flatMap((step) => step.sent);
       const hasSent = (value: string, to: number) =>
         sent.some(
           (copy) =>
             copy.peer === to &&
+            (slot === undefined || copy.slot === Number(slot)) &&
             copy.type === (type ?? copy.type) &&
             areValues(value, [copy.digest], frame, run),
         );
-      return [...versions.matchAll(new RegExp(`(${VALUES}) (?:only )?to (${GROUP})`, 'g'))].every(
-        ([, value, group]) => readGroup(group, run).every((to) => hasSent(value, to)),
-      );
+      return [
+        ...versions.matchAll(new RegExp(`(${VALUES})(?: \\w+ slot \\d+)? (?:only )?to (${GROUP})`, 'g')),
+      ].every(([, value, group]) => readGroup(group, run).every((to) => hasSent(value, to)));
     },
   },
   {

@@ -68,7 +68,9 @@ export class RepairReader {
     const effects = tryArrival(run, envelope, picture);
     if (effects === null) return undefined;
     if (restored !== undefined) {
-      const isResent = restored.envelope.from === envelope.from && restored.message.type === message.type;
+      const isSameType = restored.message.type === message.type;
+      if (isSameType && restored.message.view !== message.view) return { loss: restored, way: 'renewed' };
+      const isResent = isSameType && restored.envelope.from === envelope.from;
       return { loss: restored, way: isResent ? 'resent' : 'relayed' };
     }
     const replaced = replaceable.find((loss) => decidesWithout(effects, loss));
@@ -81,7 +83,8 @@ export class RepairReader {
     const key = `${type} ${view} ${slot}`;
     const isFirst = event.at > (this.toldUntil.get(key) ?? -1);
     if (isFirst) this.toldUntil.set(key, envelope.dueAt + plan.network.delay.max);
-    const question = receivedMessage(event);
+    const received = receivedMessage(event);
+    const question = received?.from === envelope.to ? cachedSummary(received.message, manifest) : undefined;
     const alike = this.losses.of(envelope.to).filter(({ message }) => message.type === type);
     const undone = way === 'replaced' ? alike : alike.filter((other) => contains(this.run, envelope, other));
     const repair: Repair = {
@@ -91,7 +94,7 @@ export class RepairReader {
       fault: loss.fault,
       lostIds: [loss, ...undone].map((other) => envelopeId(other.envelope)),
       pattern: this.choosePattern(envelope, loss),
-      answers: question?.from === envelope.to ? cachedSummary(question.message, manifest).type : undefined,
+      answers: question?.answer === 'no' ? 'refusal' : question?.type,
     };
     return {
       kind: 'repair',

@@ -17,6 +17,10 @@ export function repairWords({ repair, message, who, others = [] }: Fact): string
       return `${who.some(isClient) ? '{client|clients} ' : ''}{who} {resends|resend} ${lost}.`;
     case 'relayed':
       return `{who} {passes|pass} on ${lost}.`;
+    case 'renewed': {
+      const old = `${isOne ? 'the one' : 'those'} that you ${repair.fault}`;
+      return `{who} {sends|send} ${groupName(others)} a new ${type} in place of ${old}.`;
+    }
     case 'replaced':
       return `{who} {helps|help} ${groupName(others)} to decide without ${lost}.`;
   }

@@ -69,7 +69,7 @@ export function factCause(fact: Fact, telling: Telling): string {
     case 'leader':
       return successionWords(fact, telling);
     case 'repair':
-      return repairCause(fact);
+      return storedReplyWords(fact, telling) || repairCause(fact);
     case 'retry':
       return fact.others ? loneRequestWords(fact.others, telling) : '';
     case 'received':
@@ -86,6 +86,21 @@ export function factCause(fact: Fact, telling: Telling): string {
 function ownCause(why: string, fact: Fact, telling: Telling): string {
   const isOneOfSeveral = hasSlots(telling.frame) && listConcurrent(fact, telling.ranked).length > 1;
   return isOneOfSeveral && why.includes('{value}') ? '' : fillFact(why, fact, telling);
+}
+
+/** Empty unless the client that lacks replies has just sent its request again. */
+export function retryWords({ code, who }: Fact, { ranked }: Telling): string {
+  const hasRetried = ranked.some((fact) => fact.kind === 'retry' && who.every((id) => fact.who.includes(id)));
+  return code === 'shortage' && hasRetried ? 'The client times out, and sends the same request again.' : '';
+}
+
+/** Empty unless a repair answers a repeated payment. A read may well be executed again. */
+function storedReplyWords({ repair, who, others = [] }: Fact, { run, frame }: Telling): string {
+  if (repair?.type !== 'REPLY' || repair.answers !== 'REQUEST' || hasChangedRules(run.assembly)) return '';
+  const client = frame.clients.find(({ id }) => id === others[0]);
+  if (client?.request?.operation?.row.kind !== 'transfer') return '';
+  const returns = '{returns|return} the stored reply without executing it again';
+  return about(who, `{It recognises|They recognise} the request, and ${returns}.`);
 }
 
 /** Why a client that asks only one replica may wait for ever. The replicas of a chain forward no requests. */

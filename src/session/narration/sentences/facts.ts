@@ -6,6 +6,7 @@ import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { joinWithAnd, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
 import { INVENTED } from '../../choices/invented.ts';
+import { lastSlot } from '../../frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact, Narration } from '../../frames/narration.ts';
 import { explainEvent } from '../../frames/text/explain.ts';
@@ -283,6 +284,11 @@ function missedWords(fact: Fact, telling: Telling): string {
   const message = arrivalWords(fact, telling);
   if (fact.code === 'resent') return `{who} now gets ${message}, which makes up for the missing one.`;
   if (fact.code === 'carried') return `{who} now has ${message}, because another message has passed it on.`;
+  if (fact.code === 'included') {
+    const included = telling.ranked.filter(({ code, event }) => code === fact.code && event === fact.event);
+    const digests = included.map((other) => other.message?.digest ?? null);
+    return `{who} now gets ${valueNames(digests, telling)} in a later ${fact.message?.type} from {sender}.`;
+  }
   if (fact.kind === 'late') return `${message} reaches {who} only now, because it was delayed.`;
   const hasGivenUp =
     telling.earlier.some(({ kind, event }) => kind === 'timeout' && event === fact.event) ||
@@ -349,18 +355,29 @@ function arrivalWords({ message, who, others = [] }: Fact, telling: Telling): st
   return `${others.length > 1 ? pluralOf(type) : `the ${type}`}${forValue(message, telling)}${from}`;
 }
 
+/**
+ * " in slot 2". A value that loses one slot may win another, so a lie names its slot if there are several.
+ */
+export function lieSlotWords({ message }: Fact, { frame }: Telling, preposition: 'in' | 'for'): string {
+  return hasSlots(frame) && message?.slot && lastSlot(frame) > 1
+    ? ` ${preposition} slot ${message.slot}`
+    : '';
+}
+
 /** "proposes A to R1 and R2, but B to R3" */
 export function versionWords(
-  { values = [], groups = [], message }: Fact,
+  lie: Fact,
   telling: Telling,
   [proposes, sends]: readonly [string, string],
 ): string {
+  const { values = [], groups = [], message } = lie;
   const isProposal = styleOf(telling.run.assembly.manifest, message)?.hue === 'proposal';
   const names = values.slice(0, VALUES_NAMED).map((digest) => valueNames([digest], telling));
   const [first, ...rest] = names.map((name, at) => {
     // Two values without a letter have the same name.
     const distinct = names.indexOf(name) < at ? name.replace(/^an? /, 'another ') : name;
-    return `${distinct} to ${groupName(groups[at] ?? [])}`;
+    const slot = at === 0 ? lieSlotWords(lie, telling, isProposal ? 'for' : 'in') : '';
+    return `${distinct}${slot} to ${groupName(groups[at] ?? [])}`;
   });
   const verb = isProposal ? proposes : `${sends} ${message?.type} for`;
   return `${verb} ${first}, but ${joinWithAnd(rest)}`;

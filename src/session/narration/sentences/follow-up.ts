@@ -143,10 +143,17 @@ export function absenceWords(top: Fact, telling: Telling): string {
   if (frame.viewer !== undefined || frame.faulty.work !== undefined) return '';
   if (top.kind !== 'quorum' && top.kind !== 'decision') return '';
   const absence = findDeprived(top, telling) ?? findAbsence(top, frame);
-  if (absence === undefined) return behindWords(top, telling);
+  if (absence === undefined) return behindWords(top, telling) || slowVoterWords(top, telling);
   if (goesOnWithoutLeader(top, absence.who, telling))
     return about(absence.who, 'The leader {who} is down, but the others are a quorum without it.');
   return about(absence.who, `Meanwhile, ${absence.words}.`);
+}
+
+/** A replica whose messages are delayed still hears the others, so it takes the step with them. */
+function slowVoterWords(top: Fact, telling: Telling): string {
+  const slow = top.who.map(Number).filter((id) => fateOfMessages(id, telling.frame) === 'delayed');
+  if (slow.length === 0 || slow.length === top.who.length || !isQuorumWithout(top, slow, telling)) return '';
+  return about(slow, 'A quorum forms without {who}, whose messages are delayed.');
 }
 
 function findAbsence(top: Fact, frame: Frame): Absence | undefined {
@@ -196,6 +203,7 @@ function isQuorumWithout(top: Fact, absent: readonly ReplicaId[], telling: Telli
     !part.voters.some((id) => absent.includes(id));
   return earlier
     .filter((fact) => fact.event >= start && sameKey(fact, manifest) === sameKey(top, manifest))
+    .filter(({ who }) => !absent.some((id) => who.includes(id)))
     .slice(0, limits.reasonsTried)
     .every((fact) => recordedParts(run, fact).some(isWithout));
 }

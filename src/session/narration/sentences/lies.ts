@@ -9,7 +9,15 @@ import { membersAtCursor } from '../../run/members-at.ts';
 import { styleOf } from '../replica-facts.ts';
 import { about, groupName } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
-import { type FaultCaption, factWords, letterOf, type Telling, valueNames, versionWords } from './facts.ts';
+import {
+  type FaultCaption,
+  factWords,
+  letterOf,
+  lieSlotWords,
+  type Telling,
+  valueNames,
+  versionWords,
+} from './facts.ts';
 
 /** One version of a lie, and who got it. */
 interface Version {
@@ -40,7 +48,8 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
   }
   if (!winner || !loser || top.kind !== 'quorum' || top.isKey) return undefined;
   const why = spentVotesWords(top, lie, winner, loser, telling);
-  const headline = `${failed} only ${valueNames([winner.value], telling)} has a quorum.`;
+  const slot = lieSlotWords(lie, telling, 'in');
+  const headline = `${failed} only ${valueNames([winner.value], telling)} has a quorum${slot}.`;
   return why.length === 0 ? undefined : { facts: [top], sentences: [headline, ...why] };
 }
 
@@ -154,7 +163,8 @@ function shortfallWords(decision: Fact, lie: Fact, { value, receivers }: Version
     letter !== null && hasReturned
       ? `Its payment ${markValue(letter)} has returned in a later block.`
       : 'Any two quorums share an honest replica, so no other split works.';
-  const proposal = `${groupName(lie.who)} proposed ${lost} only to ${groupName(receivers)}`;
+  const slot = lieSlotWords(lie, telling, 'for');
+  const proposal = `${groupName(lie.who)} proposed ${lost}${slot} only to ${groupName(receivers)}`;
   return `${proposal}, which is not enough for a quorum. ${more}`;
 }
 

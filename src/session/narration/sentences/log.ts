@@ -84,7 +84,7 @@ export function missedCheckpointWords(telling: Telling): string {
   const who = frame.replicas
     .filter(({ behaviour }) => behaviour === 'honest')
     .filter(({ glyph, onDisk }) => ((glyph ?? onDisk)?.executedSlot ?? 0) < (checkpoint.slot ?? 0))
-    .filter((replica) => isAbsent(replica) || wasKeptOut(replica.id, frame.cursor, telling))
+    .filter((replica) => isAbsent(replica) || wasKeptOut(replica.id, telling))
     .map(({ id }) => id);
   const { whoMisses = '' } = narrationOf(run.assembly.manifest, checkpoint.code) ?? {};
   return who.length === 0 ? '' : about(who, whoMisses);
@@ -96,31 +96,34 @@ export function caughtUpWords(telling: Telling): string {
   if (!hasSlots(frame) || frame.viewer !== undefined) return '';
   const furthest = Math.max(...frame.replicas.map(({ glyph }) => glyph?.executedSlot ?? 0));
   const current = earlier.filter(({ event }) => event >= start);
-  const lastDecision = earlier.findLast(({ kind, event }) => kind === 'decision' && event < start);
-  if (lastDecision === undefined) return '';
+  const decided = earlier.flatMap(({ kind, event, values = [] }) =>
+    kind === 'decision' && event < start ? values : [],
+  );
   const executesMissed = (id: ReplicaId): boolean => {
     const decisions = current.filter(({ kind, who }) => kind === 'decision' && who.includes(id));
-    const values = decisions.flatMap((decision) => decision.values ?? []);
+    const values = decisions.flatMap(({ values = [] }) => values).filter((value) => decided.includes(value));
     return earlier.some((fact) => isLossOf(id, fact) && values.includes(fact.message?.digest ?? ''));
   };
   const who = frame.replicas
     .filter(({ id, glyph }) => glyph?.executedSlot === furthest && executesMissed(id))
-    .filter(({ id }) => wasKeptOut(id, lastDecision.event + 1, telling))
     .map(({ id }) => id);
   if (who.length === 0) return '';
   const sender = findOnlySender(
     current.filter((fact) => fact.kind === 'decision' && who.some((id) => fact.who.includes(id))),
     telling,
   );
-  const source = sender === undefined ? 'with the others' : `with the help of R${sender}`;
-  return about(who, `{who} {has|have} now caught up ${source}.`);
+  const how =
+    sender === undefined
+      ? ' with the others'
+      : `: R${sender} saw that {it was|they were} behind, and sent what {it|they} lacked`;
+  return about(who, `{who} {has|have} now caught up${how}.`);
 }
 
-/** The replica whose messages have led to all these facts, if there is just one. */
+/** The replica whose resent messages have led to all these facts, if there is just one. */
 function findOnlySender(facts: readonly Fact[], { run }: Telling): ReplicaId | undefined {
   const senders = facts.map((fact) => {
     const event = run.recording.glance(fact.event);
-    return event?.kind === 'replica' && event.input.kind === 'message'
+    return event?.kind === 'replica' && event.input.kind === 'message' && event.input.envelope.resend
       ? event.input.envelope.from
       : undefined;
   });
@@ -129,10 +132,10 @@ function findOnlySender(facts: readonly Fact[], { run }: Telling): ReplicaId | u
 }
 
 /** True if a crash or a cut has cost the replica a message, and it has executed nothing since. */
-function wasKeptOut(id: ReplicaId, cursor: number, { earlier }: Telling): boolean {
+function wasKeptOut(id: ReplicaId, { earlier }: Telling): boolean {
   const isProgress = ({ kind, who }: Fact): boolean =>
     (kind === 'decision' || kind === 'restored') && who.includes(id);
-  const last = earlier.findLast((fact) => fact.event < cursor && (isLossOf(id, fact) || isProgress(fact)));
+  const last = earlier.findLast((fact) => isLossOf(id, fact) || isProgress(fact));
   return last?.kind === 'lost';
 }
 
