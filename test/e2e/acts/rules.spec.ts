@@ -98,7 +98,10 @@ test(
       await button(page, 'Prepared faults').click();
       await changeFault(page, 'When', 'at the start');
       await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
+      // Only an answer that was asked for is announced.
+      await expect(page.locator('.outcome-answer')).not.toHaveAttribute('aria-live');
       await button(page, 'How does it end?').click();
+      await expect(page.locator('.outcome-answer')).toHaveAttribute('aria-live', 'polite');
       await expect(page.locator('.outcome-answer strong')).toBeInViewport({ ratio: 1 });
     },
   }),

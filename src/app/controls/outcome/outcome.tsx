@@ -46,9 +46,11 @@ export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutco
     // The button is about to disappear, and the keyboard must not lose its place.
     answer.current?.focus({ preventScroll: true });
   };
+  // When the run reaches its end, the caption is announced, and one action has one announcement.
+  const liveText = isAsked ? LIVE_TEXT : {};
   return (
     <div className="faults-outcome flex-line">
-      <p ref={answer} className="outcome-answer" {...LIVE_TEXT} tabIndex={-1}>
+      <p ref={answer} className="outcome-answer" {...liveText} tabIndex={-1}>
         {report === null && isAsked && <span className="hint">Playing the run to its end…</span>}
         {report !== null && <Answer report={report} />}
       </p>
