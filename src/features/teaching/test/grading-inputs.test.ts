@@ -4,6 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { depose } from '../../../../test/support/class.ts';
 import { accept } from '../../../core/scenario/problem.ts';
 import { handInHash } from '../../course/challenges/model/hand-in-link.ts';
+import { customId, forStudents } from '../../course/path/model/custom-file.ts';
+import { draftHash } from '../../course/path/ui/drafts.ts';
+import { challengeFor } from '../grading/model/assignment.ts';
 import { readClassList } from '../grading/model/class/class-list.ts';
 import { getFinder } from '../grading/model/class/finder.ts';
 import { buildRows } from '../grading/model/rows.ts';
@@ -35,6 +38,23 @@ function stating(zip: Uint8Array, size: number): Buffer {
     bytes.writeUInt32LE(size, at + 24);
   return bytes;
 }
+
+it('on the page, the drafts that were played need no file, also inside a course', async () => {
+  const [alone, inCourse, unplayed] = ['Alone', 'In a course', 'Unplayed'].map((title) =>
+    depose.text.replace(/^# .*/m, `# ${title}`),
+  );
+  const drafts = [alone, `# Week 1\n=== challenge\n${inCourse}`, unplayed, '# Unfinished\n## Goal'];
+  for (const text of drafts) draftHash(text);
+  const ids = [...[alone, inCourse].map((text) => customId(forStudents(text))), 'own-0123456789'];
+  const files = ids.map((challenge) => ({
+    path: `${challenge}.json`,
+    file: new Blob([JSON.stringify({ version: 2, handIn: { ...handIn('Ada').handIn, challenge } })]),
+  }));
+  const { found, assignment } = await withFiles(NO_INPUTS, files, null);
+  const titles = found.map(({ file }) => challengeFor(file.value, assignment)?.title);
+  expect(titles).toEqual(['Alone', 'In a course', undefined]);
+  expect(assignment.challenges).toHaveLength(NO_INPUTS.assignment.challenges.length + 2);
+});
 
 it('on the page, a student’s only file needs a look even if it is a challenge', async () => {
   const files = ['Ben_2_assignsubmission_file_a.challenge.txt', 'Ada/a.json'].map((path) => ({

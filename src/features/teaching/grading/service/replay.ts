@@ -30,14 +30,17 @@ export async function replaySubmission(
 ): Promise<Replayed> {
   if (current === undefined && isHomeworkId(file.handIn.challenge))
     return { challenge: current, grade: refuse('expected the link of this personal homework, found none') };
+  if (current === undefined && isCustomId(file.handIn.challenge)) {
+    const problem = `it was played on your own challenge "${file.handIn.challenge}", so add that file`;
+    return { challenge: current, grade: refuse(problem) };
+  }
   if (!file.hasFixedRules && current !== undefined && !isRound(current)) {
     const replayed = await replayChallenge(file, current, replayer);
     return { ...replayed, isPublished: isSolved(replayed) && hasPublishedMoves(file, replayed, replayer) };
   }
   const grade = await replayer.judge(file, current);
   // The judge refuses a challenge that it lacks, and a round whose situations it cannot draw.
-  const lacksFile = current === undefined && isCustomId(file.handIn.challenge);
-  const isUnknown = !grade.ok && !lacksFile && (await namesUnknownRules(file, replayer));
+  const isUnknown = !grade.ok && (await namesUnknownRules(file, replayer));
   return { challenge: current, grade, ...(isUnknown && { rulesMismatch: 'unknown' }) };
 }
 

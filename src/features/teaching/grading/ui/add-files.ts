@@ -21,6 +21,7 @@ import { collectHandIns } from '../service/collect.ts';
 import { isWorkbook, readWorkbook } from '../service/workbook.ts';
 import type { DroppedFile } from './drop.ts';
 import { type Inputs, NO_INPUTS } from './inputs.ts';
+import { withPlayedDrafts } from './played-drafts.ts';
 
 /** Called after each file, row and link. False stops the reading. */
 export type OnRead = (count: number) => boolean | Promise<boolean>;
@@ -59,7 +60,7 @@ export async function withFiles(
   const added = all.value.slice(inputs.found.length).filter((found) => !known.has(keyOf(found)));
   if (hasOnlyCode(added))
     return { ...inputs, problems: [...inputs.problems, formatCodeAdvice(added)], needsCommand: true };
-  return added.length === 0 ? inputs : withSubmissions(inputs, added);
+  return added.length === 0 ? inputs : withPlayedDrafts(withSubmissions(inputs, added));
 }
 
 /** The new names may show that the class list is in another encoding, so it is read again. */

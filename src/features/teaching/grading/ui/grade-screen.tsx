@@ -22,7 +22,6 @@ import { AssignedChoice } from './assigned-choice.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
 import { GradingUpdate } from './grading-update.tsx';
 import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
-import { PlayedDrafts } from './played-drafts.tsx';
 import { Replay, RoundReplay } from './replay.tsx';
 import { GRADE } from './table.tsx';
 import { type GradingProgress, useGrading } from './use-grading.ts';
@@ -74,7 +73,6 @@ function GradeView() {
     >
       <div className="grading-drop surface box" data-over={isOver}>
         <Invitation inputs={inputs} add={add} forget={() => change(replaceWith(NO_INPUTS))} />
-        <PlayedDrafts inputs={inputs} add={add} />
         {list !== null && <ClassListPanel name={inputs.list?.name ?? ''} list={list} change={change} />}
         {!inputs.assignment.isSet && (
           <AssignedChoice inputs={inputs} assignment={assignment} change={change} />
