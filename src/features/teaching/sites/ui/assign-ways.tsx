@@ -14,6 +14,7 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
+import { allDrafts } from '../../../course/path/ui/drafts.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { assignedHash } from '../../../practice/ui/route.ts';
 import { homeworkRoute } from '../../banks/ui/route.ts';
@@ -31,6 +32,7 @@ export function AsLink({ material }: { readonly material: Material }) {
   const field = useId();
   const hasSeeds = challenges.some((challenge) => challenge.id === id && challenge.seed === 'any');
   const hash = materialHash(material, hasSeeds ? (seed ?? undefined) : undefined);
+  const editable = findEditableText(material);
   const copy = async (link: string) =>
     say((await copyText(link)) ? 'The link has been copied.' : COPY_REFUSED);
   return (
@@ -69,10 +71,10 @@ export function AsLink({ material }: { readonly material: Material }) {
           bank, open the link and type their name.
         </p>
       )}
-      {kind !== 'round' && (
+      {editable !== undefined && (
         <a
           className="link"
-          href={`data:text/plain;charset=utf-8,${encodeURIComponent(text)}`}
+          href={`data:text/plain;charset=utf-8,${encodeURIComponent(editable)}`}
           download={`${id}.${kind}.txt`}
         >
           {kind === 'homework' ? 'Download its file' : 'Download its file to edit it'}
@@ -90,6 +92,13 @@ export function AsLink({ material }: { readonly material: Material }) {
       <p role="status">{said}</p>
     </ToolCard>
   );
+}
+
+/** The editor's link holds only the students' copy. A teacher who went on with that would lose the rest. */
+function findEditableText({ kind, text, isBuiltIn }: Material): string | undefined {
+  if (kind === 'round') return undefined;
+  if (isBuiltIn || kind === 'homework' || text !== forStudents(text)) return text;
+  return allDrafts().find((draft) => forStudents(draft.text) === text)?.text;
 }
 
 function materialHash({ id, kind, text, isBuiltIn }: Material, seed: number | undefined): string | null {

@@ -5,8 +5,10 @@ import { judgement, pressTurns, waitUntilIdle } from '../../../../../test/e2e/su
 import { journey, test } from '../../../../../test/e2e/support/journey.ts';
 import { openPage } from '../../../../../test/e2e/support/open.ts';
 import { button, crash, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
+import { hashOfFile } from '../../../course/path/model/file-link.ts';
 
 const TASK = '让客户端一直等待。<b>';
+const UNKNOWN_LESSON = '# From a colleague\n## One\nscenario: first-light\nsay: Hello.\n';
 
 const file = (page: Page) => page.getByRole('textbox', { name: 'The file' });
 const preview = (page: Page) => page.frameLocator('iframe');
@@ -61,6 +63,17 @@ test(
       expect(await textOf(await savedBy(button(page, 'Save the file')))).toMatch(
         /等待[\s\S]*move: R3: Crash/,
       );
+    },
+    'the file to edit has the solution, and is not offered where the draft is unknown': async (page) => {
+      const text = await file(page).inputValue();
+      const toEdit = page.getByRole('link', { name: 'Download its file to edit it' });
+      await page.getByRole('link', { name: 'For a course site' }).click();
+      expect(await textOf(await savedBy(toEdit))).toBe(text);
+      await page.goto(page.url().replace(/\?.*/, hashOfFile(UNKNOWN_LESSON, 'lesson').replace(/^[^?]*/, '')));
+      await expect(page.getByLabel('What to assign')).toContainText('From a colleague');
+      await expect(toEdit).toBeHidden();
+      await page.evaluate(() => history.go(-2));
+      await expect(file(page)).toHaveValue(text);
     },
     'seeds that change nothing get a warning, also those of a class list': async (page) => {
       await replace(page, /^task:/m, 'seed: by name\ntask:');
@@ -131,6 +144,9 @@ test(
       await button(page, 'Split in half').click();
       await button(page, 'Teach with it').click();
       await page.getByRole('button', { name: /^Make a challenge/ }).click();
+      await expect(page.getByLabel('Start', { exact: true })).toHaveText(
+        'At 0 ms, before move 1 (partition)',
+      );
       await button(page, 'Create the challenge').click();
       await button(page, 'Copy the students’ link').click();
       await expect(page.getByText('Copied.')).toBeVisible();
@@ -149,7 +165,6 @@ test(
       await page.goto('./#/teach/grade');
       const files = page.getByLabel('Submissions, assignment or class list');
       await files.setInputFiles({ name: 'ada.json', mimeType: 'application/json', buffer });
-      await page.getByRole('button', { name: /^Grade with/ }).click();
       await expect(page.getByRole('heading', { name: /1 solved/ })).toBeVisible();
     },
   }),
