@@ -53,7 +53,7 @@ export function formatChallenge(parts: ChallengeParts): string {
     `# ${subject}: ${goal.task.replace(/\.$/, '')}`,
     `task: ${goal.task}`,
     'how: Use a tool on the picture, and press Deliver to see what happens.',
-    `success: ${goal.label}. Can you explain why?`,
+    `success: ${goal.label}. Replay the run to see why.`,
     `tools: ${tools.join(', ')}`,
     ...(liars > 0 ? [`liars: ${liars}`] : []),
     `moves: ${moves}`,

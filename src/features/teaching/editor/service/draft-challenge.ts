@@ -8,7 +8,6 @@ import { inMs } from '../../../../core/kernel/time-text.ts';
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { decides } from '../../../../core/sim/event-predicates.ts';
 import { commandCursor } from '../../../../session/branches/carried.ts';
-import { describeIntervention } from '../../../../session/branches/intervention-words.ts';
 import { FAULT_TOOLS } from '../../../../session/frames/fault-tools.ts';
 import { findCatalogueEntry, loadSession } from '../../../../session/loading/load-session.ts';
 import { formatTime } from '../../../../session/outcome/text/outcome.ts';
@@ -97,11 +96,10 @@ export async function draftChallenge(
 }
 
 function listStarts(run: PageRun, { moves }: Recorded): readonly Start[] {
-  const starts = moves.flatMap(({ index, at }): Start | readonly Start[] => {
+  const starts = moves.flatMap(({ index, at, tool }, order): Start | readonly Start[] => {
     const place = run.session.interventions[index];
     if (place === undefined) return [];
-    const words = describeIntervention(run, index, commandCursor(run, place));
-    return { label: `At ${formatTime(at)}, before “${words}”`, index, place };
+    return { label: `At ${formatTime(at)}, before move ${order + 1} (${tool})`, index, place };
   });
   const beginning = { label: 'At the beginning of the run', index: 0, place: { atMs: 0 } };
   return moves[0]?.at === 0 ? starts : [beginning, ...starts];

@@ -73,7 +73,6 @@ interface FieldsProps {
 }
 
 function Fields({ draft, chosen, onChange }: FieldsProps): ReactNode {
-  const named = useNamed();
   const id = useId();
   const { start, tools, liars, moves, goal } = { ...draft.settings, ...chosen };
   const change = (changes: Partial<ChallengeSettings>): void => onChange({ ...chosen, ...changes });
@@ -90,7 +89,7 @@ function Fields({ draft, chosen, onChange }: FieldsProps): ReactNode {
         <Select
           id={`${id}start`}
           value={start}
-          options={draft.starts.map((label, index) => [index, named(label)])}
+          options={draft.starts.map((label, index) => [index, label])}
           onChange={(index) => change({ start: index })}
         />
         <span id={`${id}tools`}>Tools</span>
