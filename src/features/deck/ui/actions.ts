@@ -1,6 +1,7 @@
 /** Records the sandbox's moments as slides, and shows slides in the sandbox. */
 import { create } from 'zustand';
 import { confirmRest, openAddress } from '../../../app/screens/sandbox/open-address.ts';
+import { selectOpenChoice } from '../../../app/store/state/choosing.ts';
 import type { UiState } from '../../../app/store/state/state.ts';
 import { reportLoadFailure } from '../../../app/widgets/load-failure.ts';
 import { DECK_LIMITS, type Slide } from '../model/deck.ts';
@@ -129,6 +130,16 @@ export async function openSlide(page: Sandbox, { link }: Slide, playsOn = false)
 export async function walk(page: Sandbox, isBack: boolean): Promise<void> {
   if (getOpenDeck().slides.length > 0) return showSlide(page, selectedIndex() + (isBack ? -1 : 1), !isBack);
   await page.store.getState().actions.move({ kind: 'round', back: isBack });
+}
+
+/** Answers the class's prediction by playing the run on. */
+export async function revealFuture({ store }: Sandbox): Promise<void> {
+  const state = store.getState();
+  if (!state.hidesFuture) return;
+  const { actions } = state;
+  actions.setHidesFuture(false);
+  // Play would wait at a liar's open choice, until Deliver sends it.
+  if (selectOpenChoice(state) === null || (await actions.move({ kind: 'round' }))) actions.play();
 }
 
 /** Begins at the selected slide. After recording, that is the last one, so it begins at the first instead. */

@@ -7,6 +7,7 @@ import { type Deck, type ReadDeck, readDeck, type Slide, toDeckFile } from '../m
 import { NO_DECK, useTab } from './tab.ts';
 
 const MAX_UNDOS = 100;
+const MAX_RECENT = 3;
 
 const printDeck = (deck: Deck): string => JSON.stringify(toDeckFile(deck));
 
@@ -46,6 +47,25 @@ export function getOpenDeck(): Deck {
 export function useOpenDeck(): Deck {
   const id = useTab((tab) => tab.id);
   return decks.useEntries((all) => all[id ?? ''] ?? NEW_DECK);
+}
+
+export interface SavedDeck extends Deck {
+  readonly id: string;
+}
+
+/** The newest comes first. */
+export function useSavedDecks(): readonly SavedDeck[] {
+  return Object.entries(decks.useEntries())
+    .map(([id, deck]) => ({ ...deck, id, title: deck.title || 'Lecture' }))
+    .sort((a, b) => b.id.localeCompare(a.id));
+}
+
+/** The decks that the sandbox offers to continue. The list of drafts has them all. */
+export function useRecentDecks(): readonly SavedDeck[] {
+  const openId = useTab((tab) => tab.id);
+  return useSavedDecks()
+    .filter(({ id, slides }) => id !== openId && slides.length > 0)
+    .slice(0, MAX_RECENT);
 }
 
 /** Without an id, it opens a new deck. */

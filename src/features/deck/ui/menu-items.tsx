@@ -1,7 +1,10 @@
 /** The deck's entries in the sandbox's menu "Teach with it". */
 import type { ReactNode } from 'react';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
+import { formatCount } from '../../../core/text/names.ts';
 import { addMoment, togglePresenting } from './actions.ts';
+import { useRecentDecks } from './decks.ts';
+import { deckRoute } from './route.ts';
 
 const ITEMS = [
   { title: 'Add this moment', says: 'What you see now becomes a slide of your lecture.', act: addMoment },
@@ -14,9 +17,15 @@ const ITEMS = [
 
 export function DeckMenuItems({ onDone }: { readonly onDone: () => void }): ReactNode {
   const page = usePage();
-  return ITEMS.map(({ title, says, act }) => (
+  const recent = useRecentDecks().map(({ id, title, slides }) => ({
+    title: `Open “${title}”`,
+    says: `Continue with your deck of ${formatCount(slides.length, 'slide')}.`,
+    act: () => location.assign(deckRoute.hash({ draft: id })),
+  }));
+  return [...ITEMS, ...recent].map(({ title, says, act }, index) => (
     <button
-      key={title}
+      // biome-ignore lint/suspicious/noArrayIndexKey: two decks may have the same title.
+      key={index}
       type="button"
       className="bare"
       onClick={() => {

@@ -3,12 +3,12 @@ import { ChevronLeft, ChevronRight, Eye, QrCode, Undo2, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { type Cues, Presenter } from '../../../app/lecture/presenter.tsx';
 import { useKeys } from '../../../app/player/use-keys.ts';
-import { useActions, usePage, useUi } from '../../../app/store/hooks/use-store.ts';
+import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { routes, SANDBOX_LECTURE } from '../../course/path/ui/routes.ts';
 import type { Deck } from '../model/deck.ts';
-import { showSlide, togglePresenting, walk } from './actions.ts';
+import { revealFuture, showSlide, togglePresenting, walk } from './actions.ts';
 import { readCaption } from './moment.ts';
 import './presenting.css';
 
@@ -22,14 +22,13 @@ interface PresentingBarProps {
 
 export function PresentingBar({ deck, index, isAtSlide }: PresentingBarProps): ReactNode {
   const page = usePage();
-  const { setHidesFuture } = useActions();
   const hidesFuture = useUi((state) => state.hidesFuture);
   const [showsQrCode, setShowsQrCode] = useState(false);
   const cues = useCues(deck, index);
   const count = deck.slides.length;
   const stop = (): void => void togglePresenting(page);
   const returnToSlide = (): void => void showSlide(page, index);
-  const reveal = (): void => setHidesFuture(false);
+  const reveal = (): void => void revealFuture(page);
   useKeys({
     Escape: count === 0 ? stop : returnToSlide,
     q: () => setShowsQrCode(true),
@@ -68,7 +67,7 @@ export function PresentingBar({ deck, index, isAtSlide }: PresentingBarProps): R
       {hidesFuture && isAtSlide && <strong>What happens next?</strong>}
       <div className="deck-bar-end">
         {hidesFuture && (
-          <Button look="quiet" title="Reveal the later faults (r)" onClick={reveal}>
+          <Button look="quiet" title="Play what happens next (r)" onClick={reveal}>
             <Eye size={16} /> <span>Reveal</span>
           </Button>
         )}

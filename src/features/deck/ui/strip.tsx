@@ -6,9 +6,10 @@ import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
+import { formatCount } from '../../../core/text/names.ts';
 import { DECK_LIMITS, type Deck, type Slide } from '../model/deck.ts';
 import { addMoment, removeSlide, replaceSlide, showSlide, togglePresenting } from './actions.ts';
-import { editSlide, moveSlide, undoEdit, useLastEdit, useMistakes } from './decks.ts';
+import { editSlide, moveSlide, undoEdit, useLastEdit, useMistakes, useRecentDecks } from './decks.ts';
 import { deckRoute } from './route.ts';
 import { ShareDeck } from './share.tsx';
 import { NO_DECK, useTab } from './tab.ts';
@@ -27,11 +28,7 @@ export function Strip({ deck, index }: StripProps): ReactNode {
   const slide = deck.slides[index];
   return (
     <section className="deck-strip surface" aria-label="Deck">
-      {slide === undefined ? (
-        <p className="deck-slides muted">Play a run, and add each moment at which you want to stop.</p>
-      ) : (
-        <Slides deck={deck} index={index} />
-      )}
+      {slide === undefined ? <Invitation /> : <Slides deck={deck} index={index} />}
       <div className="deck-commands">
         <Button title="Add this moment (m)" onClick={() => void addMoment(page)}>
           <Plus size={16} /> Add this moment
@@ -43,7 +40,7 @@ export function Strip({ deck, index }: StripProps): ReactNode {
           look="quiet"
           icon={X}
           label="Close the deck"
-          title="Close the deck. It stays under Teach, with your drafts."
+          title="Close the deck. You can open it again under “Teach with it”."
           onClick={() => useTab.setState(NO_DECK)}
         />
       </div>
@@ -61,6 +58,20 @@ export function Strip({ deck, index }: StripProps): ReactNode {
       </div>
       <Warnings />
     </section>
+  );
+}
+
+function Invitation(): ReactNode {
+  const recent = useRecentDecks();
+  return (
+    <p className="deck-invitation muted">
+      Play a run, and add each moment at which you want to stop. {recent.length > 0 && 'Or continue with:'}
+      {recent.map(({ id, title, slides }) => (
+        <a key={id} href={deckRoute.hash({ draft: id })}>
+          {title} ({formatCount(slides.length, 'slide')})
+        </a>
+      ))}
+    </p>
   );
 }
 
@@ -121,7 +132,7 @@ function SlideEditor({ slide, index, count }: SlideEditorProps): ReactNode {
         rows={1}
         maxLength={DECK_LIMITS.noteCharacters}
         aria-label={`Your note for ${name}`}
-        placeholder={`Your note for ${name}`}
+        placeholder={`Your note for ${name}. Only the speaker’s window shows it.`}
         value={slide.note ?? ''}
         onChange={({ target }) => editSlide(`the note of ${name}`, index, { note: target.value }, true)}
         onKeyDown={({ key, currentTarget }) => key === 'Escape' && currentTarget.blur()}

@@ -22,6 +22,7 @@ const slides = (page: Page) => page.getByRole('list', { name: 'Slides' }).getByR
 const noteField = (page: Page) => page.getByRole('textbox', { name: /^Your note/ });
 const bar = (page: Page) => page.getByRole('region', { name: 'Presentation' });
 const caption = (page: Page) => page.getByRole('region', { name: 'Caption' });
+const hiddenHeight = (element: Element) => element.scrollHeight - element.clientHeight;
 
 async function expectLargePicture(page: Page): Promise<void> {
   await expect(page.locator('.board text').first()).toBeVisible();
@@ -122,6 +123,18 @@ test(
       await expect(page.getByText(NOTE)).toBeVisible();
       await page.getByRole('link', { name: 'Back to the sandbox' }).click();
     },
+    'a closed deck is offered where it was made, and its note fits': async (page) => {
+      await button(page, 'Close the deck').click();
+      await button(page, 'Teach with it').click();
+      await page.getByRole('button', { name: /^Open “Lecture of/ }).click();
+      await expect(slides(page)).toHaveCount(3);
+      await page.getByRole('banner').getByRole('link', { name: 'Teach' }).click();
+      await page.getByRole('link', { name: 'Record your own lecture' }).click();
+      await page.getByRole('link', { name: /^Lecture of/ }).click();
+      await expect(slides(page)).toHaveCount(3);
+      await noteField(page).fill('One line\nand another');
+      expect(await noteField(page).evaluate(hiddenHeight)).toBe(0);
+    },
     'the students’ file opens without the notes': async (page) => {
       await button(page, 'Share the deck').click();
       const saved = await savedBy(button(page, 'Save the students’ file'));
@@ -146,6 +159,40 @@ test(
       await expect(page.getByRole('complementary', { name: 'Note' })).toHaveText(second);
       await button(page, 'Stop').click();
       await button(page, 'Close the deck').click();
+    },
+    'on a low screen, Reveal plays on from a liar’s choice, and nothing is cut off': async (page) => {
+      await openPage(page, '#/pbft/proving-ground');
+      await resize(page, 1366, 650);
+      await page.keyboard.press('m');
+      await expect(slides(page)).toHaveCount(1);
+      await expect(page.getByRole('tabpanel')).toBeHidden();
+      await page.keyboard.press('l');
+      await expect(bar(page)).toBeVisible();
+      await expect(page.locator('.side-head > .button')).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press('l');
+      await button(page, 'Lie').click();
+      await replica(page, 0).click();
+      await expect(replica(page, 0)).toHaveAccessibleName(/lying|liar|lies/);
+      await button(page, 'Deliver').click();
+      await expect(button(page, 'Keep lying like this')).toBeVisible();
+      await button(page, 'Replace').click();
+      await expect(slides(page)).toContainText('You are R0');
+      await page.getByRole('checkbox', { name: 'Let the class predict' }).check();
+      await button(page, 'Present').click();
+      await expect(bar(page)).toContainText('What happens next?');
+      await button(page, 'Reveal').click();
+      await expect(page.locator('.board-cell', { hasText: 'pre-prepared' }).nth(1)).toBeVisible();
+      await button(page, 'Stop').click();
+      await button(page, 'Close the deck').click();
+    },
+    'on a low screen, Raft’s board keeps its title and its votes': async (page) => {
+      await openPage(page, '#/raft/raft-both-sides?at=120');
+      await resize(page, 1366, 650);
+      await page.keyboard.press('l');
+      await expect(bar(page)).toBeVisible();
+      await expect(page.locator('.board text', { hasText: /^Vote$/ })).toBeVisible();
+      await expect(page.locator('.board text', { hasText: 'What each replica' })).toBeVisible();
+      await page.keyboard.press('l');
     },
     'Present needs no slide, and a presented lesson has large text too': async (page) => {
       await openPage(page);

@@ -10,7 +10,7 @@ import { sentenceCase, wholeSentence } from '../../../../core/text/names.ts';
 import { deleteDraft, draftHash, useAllDrafts } from '../../../course/path/ui/drafts.ts';
 import { PickFile } from '../../../course/path/ui/pick-file.tsx';
 import { routes } from '../../../course/path/ui/routes.ts';
-import { decks } from '../../../deck/ui/decks.ts';
+import { decks, useSavedDecks } from '../../../deck/ui/decks.ts';
 import { deckRoute } from '../../../deck/ui/route.ts';
 import { ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
 import { kindOfDraft, parseLanguage, parseTitle } from '../model/places.ts';
@@ -71,15 +71,13 @@ function Drafts() {
     hash: routes.write.hash({ draft: id }),
     remove: () => deleteDraft(id),
   }));
-  const recorded = Object.entries(decks.useEntries())
-    .sort(([a], [b]) => b.localeCompare(a))
-    .map(([id, { title }]) => ({
-      title: title || 'Lecture',
-      kind: 'deck',
-      language: undefined,
-      hash: deckRoute.hash({ draft: id }),
-      remove: () => decks.remove(id),
-    }));
+  const recorded = useSavedDecks().map(({ id, title }) => ({
+    title,
+    kind: 'deck',
+    language: undefined,
+    hash: deckRoute.hash({ draft: id }),
+    remove: () => decks.remove(id),
+  }));
   const drafts = [...recorded, ...texts];
   return (
     <section className="surface box">
