@@ -1,10 +1,12 @@
 /** The built-in lessons, and lessons played to their end. */
+
 import { ROOT } from '../../scripts/run.mjs';
 import { courseFiles } from '../../src/features/course/cli/course-text.ts';
 import type { PlayedStep } from '../../src/features/course/lessons/model/played.ts';
 import { playLesson } from '../../src/features/course/lessons/service/play.ts';
 import { orderLessons } from '../../src/features/course/path/model/path.ts';
 import { toProblem } from '../../src/features/course/script/model/mistake.ts';
+import { loadBoard } from '../../src/session/board/board-of.ts';
 import { PageRun } from '../../src/session/run/page-run.ts';
 import { readSession } from '../../src/session/run/page-session.ts';
 import { everyNth, oneOfEach } from './suite.ts';
@@ -63,6 +65,7 @@ export async function playLessonText(text: string, variation = {}, tasks = new M
 export async function lessonRun(text: string): Promise<[PageRun, number]> {
   const [{ shot }] = await playLessonText(text);
   const run = await PageRun.begin(readSession({ kind: 'json', value: shot.session }), null, null);
+  await loadBoard(run);
   await run.extend(() => run.length >= shot.to);
   return [run, shot.to];
 }

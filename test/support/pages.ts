@@ -6,6 +6,7 @@ import type { Scenario, ScenarioCommand } from '../../src/core/scenario/types.ts
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { createEngine, type EngineApi } from '../../src/engine/engine.ts';
 import { loadNarrators } from '../../src/engine/narrators.ts';
+import { loadBoard } from '../../src/session/board/board-of.ts';
 import type { Moved, Problem } from '../../src/session/open/call.ts';
 import { PageRun } from '../../src/session/run/page-run.ts';
 import type { PageSession } from '../../src/session/run/page-session.ts';
@@ -33,6 +34,7 @@ export function pageSession({ scenario, commands }: Session): PageSession {
 /** A run with at least `length` events, or with all events if there are fewer. */
 export async function runTo(session: PageSession, length: number): Promise<PageRun> {
   const run = await PageRun.begin(session, null, null);
+  await loadBoard(run);
   run.narrators = await loadNarrators(run.assembly.plan);
   await run.extend(() => run.length >= length);
   return run;

@@ -1,5 +1,6 @@
 /** Adds the board to a frame that goes to the page. Searches read frames without one. */
 
+import { invariant } from '../../core/kernel/assert.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { Board } from '../frames/board.ts';
 import type { Frame } from '../frames/frame.ts';
@@ -11,6 +12,13 @@ import { letterOf } from './key.ts';
 import { type BoardSource, createBoardSource } from './source.ts';
 import { buildStrip } from './strip.ts';
 import { withTriggers } from './triggers.ts';
+
+let anyBoard: typeof import('./any-board.ts') | null = null;
+
+/** Loads the code that the boards of this run's protocol need. */
+export async function loadBoard(run: PageRun): Promise<void> {
+  if (plainKindOf(run) === null) anyBoard ??= await import('./any-board.ts');
+}
 
 export function withBoard(run: PageRun, frame: Frame, beside?: Board): Frame {
   const source = createBoardSource(run, frame);
@@ -37,7 +45,14 @@ function nameBlocksOnRing(run: PageRun, frame: Frame): Readonly<Record<Digest, s
 }
 
 export function buildBoard(source: BoardSource): Board {
-  const { assembly, buildAnyBoard } = source.run;
-  if (buildAnyBoard !== null) return buildAnyBoard(source);
-  return buildGridBoard(source, assembly.manifest.board?.kind === 'logs' ? 'logs' : 'table');
+  const kind = plainKindOf(source.run);
+  if (kind !== null) return buildGridBoard(source, kind);
+  invariant(anyBoard !== null, 'loadBoard() comes before the first board of a run');
+  return anyBoard.buildAnyBoard(source);
+}
+
+/** Null unless the protocol declares a log or a table without `chosenBy`, which need less code. */
+function plainKindOf(run: PageRun): 'logs' | 'table' | null {
+  const { kind, chosenBy } = run.assembly.manifest.board ?? {};
+  return (kind === 'logs' || kind === 'table') && chosenBy === undefined ? kind : null;
 }

@@ -120,6 +120,7 @@ export class OpenSession {
     if (run.assembly.plan.commands.some((command) => command.do === 'corrupt'))
       this.corruption ??= await import('../corruption/describe.ts');
     if (session.scenario.hidden !== undefined) this.localView ??= await import('../local-view/visible.ts');
+    await boards.loadBoard(run);
     run.withBoard = (frame) => boards.withBoard(run, frame);
     run.narrators = await this.narratorsOf(run.assembly.plan);
     this.turningPoints.set(run, new TurningPoints(run, await commentary));

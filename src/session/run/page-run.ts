@@ -55,8 +55,6 @@ export class PageRun {
   ended: Ended | null = null;
   /** Of the labs whose ledger modules the run uses. */
   narrators: readonly Narrator[] = [];
-  /** Null if the protocol declares a log or a table without `chosenBy`, which need less code. */
-  buildAnyBoard: typeof import('../board/any-board.ts').buildAnyBoard | null = null;
   /** The session sets it when it has loaded the code of the boards. */
   withBoard = (frame: Frame): Frame => {
     const { values } = this.recording.log;
@@ -124,9 +122,6 @@ export class PageRun {
       run = new PageRun(session, assembly, recording, workers);
     }
     if (after !== null) run.workerSteps.inherit(after.run.workerSteps, after.cursor);
-    const { kind, chosenBy } = assembly.manifest.board ?? {};
-    if ((kind !== 'logs' && kind !== 'table') || chosenBy !== undefined)
-      run.buildAnyBoard = (await import('../board/any-board.ts')).buildAnyBoard;
     return run;
   }
 

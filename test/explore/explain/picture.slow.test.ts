@@ -4,7 +4,7 @@ import { protocols } from '../../../src/assembly/protocols.ts';
 import { endpointNames } from '../../../src/core/text/names.ts';
 import { buildAttack } from '../../../src/explore/attack/attack-of.ts';
 import { openRun } from '../../../src/explore/page-search/rule-run.ts';
-import { withBoard } from '../../../src/session/board/board-of.ts';
+import { loadBoard, withBoard } from '../../../src/session/board/board-of.ts';
 import { explainFork } from '../../../src/session/narration/reasons/fork.ts';
 import { runSearch } from '../../support/search/searches.ts';
 
@@ -28,6 +28,7 @@ it.each(present(['pbft'], ['jolteon']))(
       expect(members).toHaveLength(3);
       expect(fatal.why).toContain(endpointNames(members));
     }
+    await loadBoard(run);
     const { board, contested } = withBoard(run, run.frame(event + 1));
     const drawn = (board.blocks ?? contested).map(({ letter }) => letter);
     expect(drawn).toEqual(expect.arrayContaining(told.values.map(({ letter }) => letter)));

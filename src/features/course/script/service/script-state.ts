@@ -4,6 +4,7 @@ import { shownNames } from '../../../../assembly/figures.ts';
 import type { ReplicaId, TimeUs } from '../../../../core/kernel/ids.ts';
 import { type Envelope, envelopeId } from '../../../../core/kernel/trace.ts';
 import { normaliseId } from '../../../../core/scenario/ids.ts';
+import { loadBoard } from '../../../../session/board/board-of.ts';
 import type { StepFocus } from '../../../../session/frames/step-focus.ts';
 import { receivedMessage } from '../../../../session/history/taken-in.ts';
 import { limits as sessionLimits } from '../../../../session/limits.ts';
@@ -191,6 +192,7 @@ async function openScene(
   const link = LINK.test(text) ? await import('./linked-scene.ts') : null;
   const session = await (link?.loadLinkedSession ?? loadScenarioSession)({ ...line, text }, withs, variation);
   const run = await PageRun.begin(session, null, null, KEEPING);
+  await loadBoard(run);
   await loadLabs(run);
   const cursor = await (link ? atLine(line, () => link.reachPlayhead(run, text)) : openingCursor(run));
   const { names = new Map(), show = 'both', owners, hasAccounts } = before ?? {};

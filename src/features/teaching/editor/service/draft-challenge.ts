@@ -2,11 +2,13 @@
  * Makes a challenge of a session. Its scene is a link that holds none of the teacher's later faults. Those
  * become the solution, which students do not get.
  */
+
 import { withoutTexts } from '../../../../assembly/catalogue/link-differences.ts';
 import type { TimeUs } from '../../../../core/kernel/ids.ts';
 import { inMs } from '../../../../core/kernel/time-text.ts';
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { decides } from '../../../../core/sim/event-predicates.ts';
+import { loadBoard } from '../../../../session/board/board-of.ts';
 import { commandCursor } from '../../../../session/branches/carried.ts';
 import { FAULT_TOOLS } from '../../../../session/frames/fault-tools.ts';
 import { findCatalogueEntry, loadSession } from '../../../../session/loading/load-session.ts';
@@ -63,6 +65,7 @@ export async function draftChallenge(
       'first cause the faults that students should find, with Crash, Partition or another tool',
     );
   const run = await PageRun.begin(session, null, null);
+  await loadBoard(run);
   const lastAt = recorded.moves.at(-1)?.at ?? 0;
   await run.extend(() => run.length >= playhead && timeAt(run, run.length) > lastAt);
   const cursor = Math.max(playhead, cursorAt(run, lastAt));
