@@ -4,10 +4,9 @@
 import { listControlled } from '../choices/control.ts';
 import type { Outcome, RequestOutcome } from '../frames/outcome.ts';
 import type { PageRun } from '../run/page-run.ts';
-import type { PlayedCopy } from './play-to-end.ts';
 import { readRecord } from './record.ts';
 
-export function readOutcome({ run, ending }: PlayedCopy): Outcome {
+export function readOutcome({ run, ending }: { run: PageRun; ending: Outcome['ending'] }): Outcome {
   return nameRecord(run, readRecord(run.assembly, ending));
 }
 
