@@ -2,6 +2,7 @@
 import { type Assembly, assembleAgain } from '../../assembly/assemble.ts';
 import { wholeSentence } from '../../core/text/names.ts';
 import type { Frame } from '../frames/frame.ts';
+import type { Outcome } from '../frames/outcome.ts';
 import { takeTurn } from '../history/simulate-again.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type Aspect, listConsequences } from './model/aspects.ts';
@@ -19,9 +20,16 @@ export function withClosing(run: PageRun, frame: Frame): Frame {
   );
   const consequences = aspects.map((aspect) => ({
     aspect,
-    text: wholeSentence(describeAspect(aspect, outcome)),
+    text: describeConsequence(aspect, outcome),
   }));
   return { ...frame, closing: { consequences, next: outcome.next.kind } };
+}
+
+function describeConsequence(aspect: Aspect, outcome: Outcome): string {
+  // The caption has its own words for what is wrong with the leader.
+  if (aspect === 'next' && outcome.next.kind === 'needs-leader')
+    return 'The next request needs a new leader.';
+  return wholeSentence(describeAspect(aspect, outcome));
 }
 
 const replayers = new WeakMap<PageRun, Assembly>();

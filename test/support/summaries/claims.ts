@@ -274,7 +274,7 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
   ['next', 'a further request may be answered, but that is not guaranteed', () => true],
   [
     'next',
-    String.raw`R\d+ (?:is down|cannot reach a quorum), so the next request needs a new leader`,
+    String.raw`(?:R\d+ (?:is down|cannot reach a quorum), so the|The) next request needs a new leader`,
     async ({ probe }) => {
       const { isAnswered, hasNewLeader } = await probe();
       return hasNewLeader || !isAnswered;
