@@ -74,7 +74,7 @@ function listModules(ids) {
 }
 
 /**
- * Guesses from the source what `PageRun.begin()` decides. A wrong guess only costs time.
+ * Guesses from the source what `loadBoard()` decides. A wrong guess only costs time.
  * @param {string} protocol
  * @param {readonly string[]} ids of all built modules
  */

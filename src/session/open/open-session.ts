@@ -147,7 +147,9 @@ type CommentaryOf = (id: string) => Promise<Commentary>;
 async function commentaryFor(session: PageSession, ofCatalogue: CommentaryOf): Promise<Commentary> {
   const { scenario, seed, interventions, fromCatalogue } = session;
   if (interventions.length > 0 || seed !== scenario.seed) return {};
-  if (!fromCatalogue && scenario.names === undefined) return scenario;
+  // Every prepared run has a story. Home's runs have none, and must not wait for the catalogue.
+  const mayBeRenamed = scenario.names !== undefined && scenario.story.length > 0;
+  if (!fromCatalogue && !mayBeRenamed) return scenario;
   const { inCurrentEdition, isOnlyRenamed } = await import('../run/page-session.ts');
   const isPrepared = inCurrentEdition(session).fromCatalogue || isOnlyRenamed(scenario);
   return isPrepared ? ofCatalogue(scenario.id) : scenario;
