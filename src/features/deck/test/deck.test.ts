@@ -1,5 +1,5 @@
 /** A deck as a file, a link and a draft, also when it is broken. */
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { sandboxPage } from '../../../../test/support/app/deck.ts';
 import { openCourseFile, progressText } from '../../course/pages/ui/open-file.ts';
 import { DECK_LIMITS, readDeck, toDeckFile, withoutNotes } from '../model/deck.ts';
@@ -16,6 +16,7 @@ const fileOf = (slides: unknown) => ({ version: 1, deck: { title: 'Crashes', sli
 const throughLink = (sent) => readLinkedDeck(deckRoute.read(deckHash(sent)).value.file);
 
 beforeEach(() => openDeck());
+afterAll(() => decks.useEntries.setState({}, true));
 
 it('a link holds the whole deck, and the students’ link no note', () => {
   expect(throughLink(deck).value).toEqual({ deck, mistakes: [] });

@@ -1,11 +1,11 @@
 /** What is read for grading: zips, forms with links, and class lists. One bad part never stops the others. */
 import { zipSync } from 'fflate';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { depose } from '../../../../test/support/class.ts';
 import { accept } from '../../../core/scenario/problem.ts';
 import { handInHash } from '../../course/challenges/model/hand-in-link.ts';
 import { customId, forStudents } from '../../course/path/model/custom-file.ts';
-import { draftHash } from '../../course/path/ui/drafts.ts';
+import { allDrafts, deleteDraft, draftHash } from '../../course/path/ui/drafts.ts';
 import { challengeFor } from '../grading/model/assignment.ts';
 import { readClassList } from '../grading/model/class/class-list.ts';
 import { getFinder } from '../grading/model/class/finder.ts';
@@ -45,6 +45,9 @@ it('on the page, the drafts that were played need no file, also inside a course'
   );
   const drafts = [alone, `# Week 1\n=== challenge\n${inCourse}`, unplayed, '# Unfinished\n## Goal'];
   for (const text of drafts) draftHash(text);
+  onTestFinished(() => {
+    for (const { id } of allDrafts()) deleteDraft(id);
+  });
   const ids = [...[alone, inCourse].map((text) => customId(forStudents(text))), 'own-0123456789'];
   const files = ids.map((challenge) => ({
     path: `${challenge}.json`,
