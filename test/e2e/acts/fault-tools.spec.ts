@@ -152,10 +152,12 @@ test(
       await expect(choice(page, 'PRE-PREPARE')).toBeHidden();
       await button(page, 'Choose what to send').click();
       await button(page, 'Close the choice').click();
+      await expect(page).toHaveURL(/choice=0/);
       await button(page, 'Play').click();
       await expect(caption(page)).toContainText('Deliver');
       await expectCursor(page, events);
-      await expect(page).toHaveURL(new RegExp(`at=${events}\\b`));
+      // Play has opened the choice again, and the address follows a moment later.
+      await expect(page).not.toHaveURL(/choice=/);
       await page.reload();
       await expect(option(page, 'R3', 'Silence')).toBeChecked();
       await pollHeard(page).toEqual(['b', 'b', 'silence']);
