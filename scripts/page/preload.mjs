@@ -10,6 +10,8 @@ import { featureBuilds } from './features.mjs';
 import { ANY_BOARD, HOME_PROTOCOL, list, REPLICA, RUN, SANDBOX, SANDBOX_LATER } from './first-visits.mjs';
 
 const TAG = '<script async fetchpriority="high" src="./preload.js"></script>';
+/** `npm run generate` writes this list, because loading all protocols would slow down every build. */
+const PLAIN_BOARDS = JSON.parse(readFileSync(new URL('plain-boards.json', import.meta.url), 'utf8'));
 
 /** @returns {import('vite').Plugin} */
 export function preloadScript() {
@@ -53,7 +55,7 @@ export function preloadScript() {
 function listModules(ids) {
   const protocols = ids.flatMap((id) => /\/src\/protocols\/([^/]+)\/pack\.ts$/.exec(id)?.[1] ?? []).sort();
   const packs = protocols.map((id) => {
-    const board = hasPlainBoard(id, ids) ? [] : [ANY_BOARD];
+    const board = PLAIN_BOARDS.includes(id) ? [] : [ANY_BOARD];
     const workers = [`src/protocols/${id}/index.ts`, `src/protocols/${id}/pack.ts`, ...board];
     return list(id, ['run'], { workers });
   });
@@ -71,17 +73,6 @@ function listModules(ids) {
     list('#/', ['#/sandbox']),
     ...featureBuilds.flatMap(({ listVisits }) => listVisits?.(ids, protocols) ?? []),
   ];
-}
-
-/**
- * Guesses from the source what `loadBoard()` decides. A wrong guess only costs time.
- * @param {string} protocol
- * @param {readonly string[]} ids of all built modules
- */
-function hasPlainBoard(protocol, ids) {
-  const files = ids.filter((id) => id.includes(`/src/protocols/${protocol}/`) && id.endsWith('.ts'));
-  const source = files.map((file) => readFileSync(file, 'utf8')).join('');
-  return /kind: '(logs|table)'/.test(source) && !source.includes('chosenBy:');
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { invariant } from '../../core/kernel/assert.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
+import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { Board } from '../frames/board.ts';
 import type { Frame } from '../frames/frame.ts';
 import { valueLetters } from '../frames/letters.ts';
@@ -17,7 +18,7 @@ let anyBoard: typeof import('./any-board.ts') | null = null;
 
 /** Loads the code that the boards of this run's protocol need. */
 export async function loadBoard(run: PageRun): Promise<void> {
-  if (plainKindOf(run) === null) anyBoard ??= await import('./any-board.ts');
+  if (plainKindOf(run.assembly.manifest) === null) anyBoard ??= await import('./any-board.ts');
 }
 
 export function withBoard(run: PageRun, frame: Frame, beside?: Board): Frame {
@@ -45,14 +46,14 @@ function nameBlocksOnRing(run: PageRun, frame: Frame): Readonly<Record<Digest, s
 }
 
 export function buildBoard(source: BoardSource): Board {
-  const kind = plainKindOf(source.run);
+  const kind = plainKindOf(source.run.assembly.manifest);
   if (kind !== null) return buildGridBoard(source, kind);
   invariant(anyBoard !== null, 'loadBoard() comes before the first board of a run');
   return anyBoard.buildAnyBoard(source);
 }
 
 /** Null unless the protocol declares a log or a table without `chosenBy`, which need less code. */
-function plainKindOf(run: PageRun): 'logs' | 'table' | null {
-  const { kind, chosenBy } = run.assembly.manifest.board ?? {};
+export function plainKindOf({ board }: Pick<Manifest, 'board'>): 'logs' | 'table' | null {
+  const { kind, chosenBy } = board ?? {};
   return (kind === 'logs' || kind === 'table') && chosenBy === undefined ? kind : null;
 }
