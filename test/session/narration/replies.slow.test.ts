@@ -2,6 +2,7 @@
  * A client collects replies: a wrong one loses or fools it, and missing ones are told, also in the report.
  */
 import { describe, expect, it } from 'vitest';
+import { chooseClient } from '../../../src/app/stage/glyphs/reply-seats.ts';
 import { protocols } from '../../../src/assembly/protocols.ts';
 import { fooledWords } from '../../../src/session/narration/sentences/replies.ts';
 import { narrated } from '../../support/app/narrated.ts';
@@ -41,6 +42,14 @@ async function watch(scenario: object, presses = 14) {
   const news = frames.filter(({ narration }) => narration.facts[0]?.kind === 'replies');
   return { audit, deliveries, frames, news };
 }
+
+it('shows no old answer while the caption is about a client that stands elsewhere', async () => {
+  const { frames } = await watch(scenarioWith([{ ...READ, atMs: 500, client: 1 }]));
+  const frame = frames.findLast(({ narration }) => narration.request?.client === 'c1');
+  const column = { ...frame, clients: frame.clients.slice(0, 1) };
+  expect(chooseClient(column, null).tally).toBeUndefined();
+  expect(chooseClient(column, 'c0').tally).toMatchObject({ isAccepted: true });
+});
 
 describe('a wrong reply', () => {
   it.each([

@@ -35,7 +35,9 @@ export function chooseClient(frame: Frame, selected: string | null): ShownClient
   if (client.id === told?.client)
     return { client, tally: client.tallies?.find(({ timestamp }) => timestamp === told.timestamp) };
   const tally = client.tallies?.[0];
-  return { client, tally: tally?.isAccepted || awaitsReplies(client) ? tally : undefined };
+  // An old answer would be taken for that of the caption's client, who stands elsewhere on the stage.
+  const keepsAnswer = tally?.isAccepted && (told === undefined || client.id === selected);
+  return { client, tally: keepsAnswer || awaitsReplies(client) ? tally : undefined };
 }
 
 /** If there are too many replies for a seat each, equal ones share a seat. */
