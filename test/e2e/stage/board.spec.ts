@@ -4,7 +4,7 @@ import { expectNoAxeViolations } from '../support/axe.ts';
 import { save } from '../support/figures.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, cursor, round, textOf, twin, waitForMove } from '../support/page.ts';
+import { button, cursor, round, spoken, textOf, twin, waitForMove } from '../support/page.ts';
 
 test(
   'board',
@@ -25,6 +25,8 @@ test(
       const at = await cursor(page);
       await page.keyboard.press('ArrowDown');
       await expect(page.getByRole('dialog', { name: /^R2, slot 1/ })).toBeVisible();
+      await expect(spoken(page)).toContainText('R2, slot 1');
+      await expect(board.locator('.board-cell.is-active')).toHaveAccessibleName(/R2$/);
       await page.keyboard.press('Escape');
       await expect(page.locator('.board-why')).toHaveCount(0);
       await page.keyboard.press('ArrowLeft');

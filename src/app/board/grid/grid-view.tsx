@@ -4,6 +4,7 @@
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
 
 import { Fragment, useContext, useId, useState } from 'react';
+import { endpointNames } from '../../../core/text/names.ts';
 import type { BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
@@ -168,12 +169,14 @@ function Row({ id, row, fit, y, width, height, hasEnd, compact, before, active, 
         const description = describeCell(cell, isCompact ? [] : cellFit({ cell, box, font, isTall }).words);
         const colour = colourOf(cell.isUnbacked ? undefined : cell.letter);
         const isChanged = before && hasChanged(before, row.replicas[0] ?? 0, name, held);
+        // Orca does not read the header of a row that it enters.
+        const owner = place === active ? `, at ${endpointNames(row.replicas)}` : '';
         return (
           <Fragment key={name}>
             <g
               id={`${id}-${place}`}
               role="gridcell"
-              aria-label={named(`${name}: ${description || 'empty'}`)}
+              aria-label={named(`${name}: ${description || 'empty'}${owner}`)}
               className={`board-cell is-${form}${place === active ? ' is-active' : ''}`}
               data-colour={colour}
               onClick={() => onClick(place)}

@@ -1,10 +1,12 @@
 /** Says why a part of the board is as it is, in a small box beside it. */
 
+import { useEffect } from 'react';
 import type { BoardVotes } from '../../../core/kernel/board.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { endpointNames, groupDigits, pluralOf, wholeSentence } from '../../../core/text/names.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { BoardWhy } from '../../../session/frames/board.ts';
+import { useActions } from '../../store/hooks/use-store.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
 import './why-popover.css';
@@ -20,10 +22,14 @@ export interface WhyPopoverProps {
 /** More voters are counted, and not named. */
 const MAX_NAMED = 8;
 
-/** The focus stays on the board, so that the arrow keys go on to the next cell. */
+/** The focus stays on the board, so that the arrow keys go on to the next cell. The answer is announced. */
 export function WhyPopover({ anchor, why, side, onClose }: WhyPopoverProps) {
   const named = useNamed();
-  const { title, meaning, event, rule, votes, waiting } = why;
+  const { announce } = useActions();
+  const { title, meaning, rule } = why;
+  const reasons = listReasons(why).map(named);
+  const spoken = [`${named(title)}.`, ...reasons].join(' ');
+  useEffect(() => announce(spoken), [announce, spoken]);
   const stay = (focusing: Event) => focusing.preventDefault();
   return (
     <AnchoredPopover
@@ -39,11 +45,9 @@ export function WhyPopover({ anchor, why, side, onClose }: WhyPopoverProps) {
     >
       <strong>{named(title)}</strong>
       {meaning !== '' && <p className="board-why-aside">{named(meaning)}</p>}
-      <p>{named(event ? `At ${event.at}: ${event.words}` : 'It has been so since the start.')}</p>
-      {votes !== null && <p>{named(votesWords(votes))}</p>}
-      {waiting !== null && !('needs' in waiting && waiting.type === votes?.type) && (
-        <p>It waits: {named(wholeSentence(waitingWords(waiting)))}</p>
-      )}
+      {reasons.map((reason) => (
+        <p key={reason}>{reason}</p>
+      ))}
       {rule !== null && (
         <p className="board-why-aside">
           Rule “{rule.title}”{rule.source !== '' && `: ${rule.source}`}
@@ -51,6 +55,15 @@ export function WhyPopover({ anchor, why, side, onClose }: WhyPopoverProps) {
       )}
     </AnchoredPopover>
   );
+}
+
+function listReasons({ event, votes, waiting }: BoardWhy): readonly string[] {
+  const waitsForMore = waiting !== null && !('needs' in waiting && waiting.type === votes?.type);
+  return [
+    event ? `At ${event.at}: ${event.words}` : 'It has been so since the start.',
+    ...(votes === null ? [] : [votesWords(votes)]),
+    ...(waitsForMore ? [`It waits: ${wholeSentence(waitingWords(waiting))}`] : []),
+  ];
 }
 
 /** "COMMITs: it has 2 and needs 3. They are from R1 and R3." */

@@ -6,6 +6,7 @@ import { useKeys } from '../../../app/player/use-keys.ts';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
+import { LIVE_TEXT } from '../../../app/widgets/live-text.ts';
 import { routes, SANDBOX_LECTURE } from '../../course/path/ui/routes.ts';
 import type { Deck } from '../model/deck.ts';
 import { revealFuture, showSlide, togglePresenting, walk } from './actions.ts';
@@ -47,9 +48,7 @@ export function PresentingBar({ deck, index, isAtSlide }: PresentingBarProps): R
             aria-disabled={index === 0}
             onClick={() => void walk(page, true)}
           />
-          <p role="status">
-            Slide {index + 1} of {count}
-          </p>
+          <p {...LIVE_TEXT}>{`Slide ${index + 1} of ${count}`}</p>
           <IconButton
             icon={ChevronRight}
             label="Next slide"
