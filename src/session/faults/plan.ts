@@ -6,6 +6,7 @@ import type { Intervention } from '../branches/intervention.ts';
 import { type Fault, partitionOff, whyNotTarget } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
 import { findHoldingPartition, listDirections } from '../frames/holding.ts';
+import { hasLedgerOnDisk } from '../run/on-disk.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Problem } from '../run/problem.ts';
 import { planLies } from './lie.ts';
@@ -43,8 +44,12 @@ export function planFault(
       const plans = textbook === null ? planLies(run, frame, added, payer) : [textbook];
       return byHand ? plans.map(withControl) : plans;
     }
-    case 'corrupt':
-      return [[{ do: 'corrupt', replica, ...findShownBalance(run, frame, replica), delta: DAMAGE }]];
+    case 'corrupt': {
+      const damage = { do: 'corrupt', replica, ...findShownBalance(run, frame, replica), delta: DAMAGE };
+      if (frame.replicas[replica]?.status !== 'crashed') return [[damage]];
+      if (hasLedgerOnDisk(run, replica, cursor)) return [[{ ...damage, disk: true }]];
+      return { problem: `R${replica} is down, and has saved no ledger on its disk. Choose another replica.` };
+    }
     case 'partition':
       return [[partitionOff([replica], frame)]];
     case 'delay':

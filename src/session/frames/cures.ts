@@ -22,17 +22,19 @@ export interface Cure {
 /** If more replicas than this have the same fault, one button cures them all. */
 const SINGLE_CURES = 3;
 
-export function listCures({ replicas, cuts, rules = [] }: Frame): readonly Cure[] {
+/** @param selected this replica keeps its own cures, even if many others have the same faults */
+export function listCures({ replicas, cuts, rules = [] }: Frame, selected?: ReplicaId): readonly Cure[] {
   const single = [...replicas.flatMap(curesOf), ...rules.flatMap(liftsOf)];
   const cures = [...groupBy(single, ({ label }) => label)].flatMap(([label, same]): readonly Cure[] => {
     if (same.length <= SINGLE_CURES) return same;
     const commands = same.flatMap((cure) => cure.commands);
-    return [{ label, replicas: same.flatMap((cure) => cure.replicas), commands }];
+    const own = same.filter((cure) => cure.replicas[0] === selected);
+    return [...own, { label, replicas: same.flatMap((cure) => cure.replicas), commands }];
   });
   return cuts.length === 0 ? cures : [...cures, { label: 'Heal', replicas: [], commands: [{ do: 'heal' }] }];
 }
 
-/** Any other rule has its button in the list of rules. */
+/** Any other rule is ended in its sentence. */
 function liftsOf(rule: StandingRule): readonly Cure[] {
   const sender = ruleSender(rule);
   const label = rule.by === undefined ? 'Stop dropping' : 'Stop delaying';

@@ -35,8 +35,8 @@ export function takesMessages(tool: FaultTool): boolean {
 
 /** Why the tool has no target at this moment; null if it has one. */
 export function whyUnavailable(tool: FaultTool, frame: Frame): string | null {
-  if (tool === 'corrupt' && frame.task)
-    return 'This protocol keeps no ledger, so there is nothing to corrupt.';
+  if (tool === 'corrupt')
+    return frame.task ? 'This protocol keeps no ledger, so there is nothing to corrupt.' : null;
   if (tool === 'partition') return frame.replicas.length < 2 ? 'A partition needs two replicas.' : null;
   if (tool === 'lie' && frame.replicas.length - listLiars(frame).length < 3)
     return 'Two replicas must stay honest. Add a replica if you want another liar.';
@@ -58,7 +58,8 @@ export function whyNotTarget(tool: FaultTool, target: FaultTarget, frame: Frame)
 function whyNotReplica(tool: FaultTool, id: ReplicaId, { replicas, rules = [] }: Frame): string | null {
   const replica = replicas[id];
   if (replica === undefined) return `There is no R${id}. Choose one of R0 to R${replicas.length - 1}.`;
-  if (tool === 'partition') return null;
+  // A crashed replica still has its links and its disk.
+  if (tool === 'partition' || tool === 'corrupt') return null;
   if (replica.status === 'crashed') return `R${id} is down. Choose a replica that is running.`;
   if (tool === 'lie' && replica.behaviour !== 'honest')
     return `R${id} already lies. Choose an honest replica.`;

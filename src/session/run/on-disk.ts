@@ -28,6 +28,15 @@ export function stateOnDisk(run: RecordedRun, replica: ReplicaId, cursor: number
   return getOrInsert(known, last, () => readDisk(run, replica, last));
 }
 
+/** A ledger reaches the disk only with a checkpoint or a snapshot. */
+export function hasLedgerOnDisk(
+  { recording, assembly }: RecordedRun,
+  replica: ReplicaId,
+  cursor: number,
+): boolean {
+  return damagedDisk(diskAt(recording, replica, cursor, assembly), assembly.application, {}) !== null;
+}
+
 /** Cached by the last fault, because every frame asks for it while the replica is down. */
 const known = new WeakMap<CommandEvent, ReplicaState | null>();
 

@@ -41,7 +41,7 @@ test(
       await place.selectOption('2');
       await expect.poll(() => senders(page)).toEqual(['R3', 'R1']);
     },
-    'from the menu of a message: before or after others': async (page) => {
+    'from a selected message: before or after others': async (page) => {
       await openPage(page, '#/pbft/proving-ground?at=9&open=inspector&tab=evidence');
       await page.getByRole('button', { name: /R3 → R2 PREPARE/ }).click();
       await page.getByRole('button', { name: 'Before or after others…' }).click();

@@ -1,5 +1,6 @@
 /** Every kind of fault can be staged with a tool, and then its sentence. */
 import { describe, expect, it } from 'vitest';
+import { listCures } from '../../../src/session/frames/cures.ts';
 import { answer, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { choose, enter, listOptions, listSentences, readSentences } from '../../support/app/sentences.ts';
@@ -219,4 +220,97 @@ describe.each(firstScenarios)('%s', (id) => {
     });
     expect(page.now().frame.inFlight.filter(({ from }) => from === 1)).toHaveLength(2);
   });
+});
+
+describe('one link is mended alone', () => {
+  const cutsOf = (page: Sandbox) => page.now().frame.cuts.map(([from, to]) => `${from}>${to}`);
+  const without = (cuts: string[], link: string) => cuts.filter((other) => other !== link).toSorted();
+  const summariesOf = async (page: Sandbox) =>
+    Object.values(await page.engine.faultSentences(true)).map(({ summary }) => summary);
+
+  it.each<[string, Staging]>([
+    ['a partition', ['partition', 3]],
+    ['three groups', STAGINGS['three groups'][0]],
+    ['a cut of several links', ['drop', 3, ['What happens', /^Cut/]]],
+  ])('of %s, at the playhead', async (_name, staging) => {
+    const page = await stage(staging);
+    await page.play(1);
+    const before = cutsOf(page);
+    const { at } = page.now().frame;
+    await choose(page, 0, 'Links to mend', 'R3 → R0');
+    expect(cutsOf(page).toSorted()).toEqual(without(before, '3>0'));
+    expect(commandsOf(page).at(-1)).toMatchObject({ do: 'mend', atMs: at / 1000 });
+    expect((await listSentences(page)).map(({ tool }) => tool)).not.toContain(null);
+    await choose(page, 0, 'Links to mend', 'R3 → R0');
+    expect(cutsOf(page).toSorted()).toEqual(before.toSorted());
+  });
+
+  it('and stays so when the cut gets an end, which mends the others', async () => {
+    const page = await stage(['partition', 3]);
+    await page.play(1);
+    await choose(page, 0, 'Links to mend', 'R3 → R0');
+    const early = commandsOf(page).at(-1);
+    await page.play(1);
+    await choose(page, 0, 'How long', 'until now');
+    expect(cutsOf(page)).toEqual([]);
+    expect(commandsOf(page)).toContainEqual(early);
+    const mended = (await listOptions(page, 0, 'Links to mend')).filter(({ isSelected }) => isSelected);
+    expect(mended.map(({ affected }) => affected.links)).toEqual([[[3, 0]]]);
+    expect(await summariesOf(page)).toEqual([null, null]);
+  });
+
+  it('of a partition that has replaced another', async () => {
+    const page = await stage(['partition', 2]);
+    await page.play(1);
+    await page.use('partition', 3);
+    const before = cutsOf(page);
+    await choose(page, 1, 'Links to mend', 'R3 → R0');
+    expect(cutsOf(page).toSorted()).toEqual(without(before, '3>0'));
+  });
+
+  it('of those that the scenario’s network has cut, and the scenario stays', async () => {
+    const page = await sandbox('gasper-reorg');
+    await page.play(1);
+    const before = cutsOf(page);
+    const { scenario } = page.now().info.session.session;
+    const index = (await listSentences(page)).findIndex(({ id }) => id === 'cuts');
+    const [{ label, affected }] = await listOptions(page, index, 'Links to mend');
+    await choose(page, index, 'Links to mend', label);
+    expect(cutsOf(page).toSorted()).toEqual(without(before, affected.links[0].join('>')));
+    expect(page.now().info.session.session.scenario).toEqual(scenario);
+    expect((await summariesOf(page))[0]).toBeNull();
+    await choose(page, index, 'Links to mend', label);
+    expect([cutsOf(page), commandsOf(page)]).toEqual([before, []]);
+  });
+});
+
+it('damages the disk of a replica that is down', async () => {
+  // A checkpoint has put the ledger on the disk.
+  const protocol = { id: 'pbft', replicas: 4, options: { checkpointInterval: 2 } };
+  const page = await sandbox({ version: 1, id: 'disk', protocol, workload: { count: 4 } });
+  await page.play();
+  await page.use('crash', 1);
+  await page.use('corrupt', 1);
+  expect(commandsOf(page).at(-1)).toMatchObject({ do: 'corrupt', replica: 1, disk: true });
+  expect(page.now().frame.corruption).toBeDefined();
+  const early = await stage(['crash', 1]);
+  await expect(early.use('corrupt', 1)).rejects.toThrow(/disk/);
+});
+
+it('adds a lie to a liar whom the user plays, and takes it away again', async () => {
+  const page = await stage(['lie', 1]);
+  const before = commandsOf(page);
+  await choose(page, 0, 'Further lie', /waits before/);
+  await enter(page, 0, 'How long it waits 2', 70);
+  expect(commandsOf(page)).toMatchObject([...before, { as: 'delay', byMs: 70, also: true }]);
+  expect((await playToChoice(page)).liar).toBe(1);
+  await choose(page, 0, 'Lie 2', 'Remove this lie');
+  expect(commandsOf(page).filter(({ also }) => also)).toEqual([]);
+});
+
+it('recovers the selected one of many crashed replicas', async () => {
+  const page = await sandbox('first-light');
+  for (const replica of [0, 1, 2, 3]) await page.use('crash', replica);
+  const cures = listCures(page.now().frame, 2);
+  expect(cures.map(({ replicas }) => replicas)).toEqual([[2], [0, 1, 2, 3]]);
 });

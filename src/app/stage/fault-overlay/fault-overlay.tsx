@@ -66,7 +66,8 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
   const named = useNamed();
   const { applyFault } = useActions();
   const canChoose = useUi(selectCanChoose);
-  const cures = [...listCures(scene.frame), ...(canChoose ? listTakeovers(scene.frame) : [])];
+  const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : undefined));
+  const cures = [...listCures(scene.frame, selected), ...(canChoose ? listTakeovers(scene.frame) : [])];
   const places = usePlaces(scene, cures);
   const { zoom } = scene.layout;
   const styleOf = (box?: Box): CSSProperties | undefined =>

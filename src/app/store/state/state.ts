@@ -60,12 +60,6 @@ export interface Notice {
   readonly offer?: { readonly text: string; readonly hash: string };
 }
 
-/** The open menu of a replica in a challenge; `anchor` is the element that opened it. */
-export interface OpenFaultMenu {
-  readonly replica: ReplicaId;
-  readonly anchor: Element;
-}
-
 /** The visitor's choice of a reason. It lasts as long as this frame is shown. */
 export interface ReasonChoice {
   readonly frame: Frame | null;

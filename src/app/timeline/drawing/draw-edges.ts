@@ -1,7 +1,10 @@
 /** Draws the faults of a whole run: partitions, the edges that can be dragged, and single messages. */
 import { affects } from '../../../core/kernel/commands/traits.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
 import type { FaultEdge } from '../../../session/frames/gesture.ts';
 import type { DroppedMessage } from '../../../session/preview/run-picture.ts';
+import { type Box, boxAround, intersects } from '../../widgets/geometry/boxes.ts';
+import type { Point } from '../../widgets/geometry/curve.ts';
 import { messageId } from '../scene/arrow-store.ts';
 import { laneMiddle } from '../scene/lanes.ts';
 import type { FetchedLaneMark } from '../scene/mark-store.ts';
@@ -23,8 +26,9 @@ const END_MARGIN = 14;
 const MAX_MESSAGE_ICONS = 6;
 /** The share of its way after which a dropped message ends. */
 const DROPPED_AT = 0.75;
-/** The place and the size of a handle's label, in CSS px. */
-const HANDLE_LABEL = { up: 19, width: 60, height: 12 } as const;
+/** A handle's label: its distance from the icon's middle, its height, and a character's width, in CSS px. */
+const LABEL = { distance: 19, height: 14, character: 7.5 } as const;
+const ICON_RADIUS = 10;
 
 const KINDS = {
   crash: { start: 'crash', end: 'recovery' },
@@ -38,6 +42,53 @@ export function placeEdge(scene: EdgeScene, edge: DrawnEdge): Record<'along' | '
   const along =
     at === null ? geometry.along - END_MARGIN : view.applyX(position ?? axis.map?.position(at) ?? 0);
   return { along, across: laneMiddle(geometry, lanes.of(replicas[0] ?? 0)) };
+}
+
+export interface EdgeLabel {
+  readonly text: string;
+  /** Null if it has no room, or if a neighbour's label names the same time. */
+  readonly side: 'above' | 'below' | null;
+  readonly box: Box;
+}
+
+/** One label for each edge. Those that are shown cover neither each other nor the icon of an edge. */
+export function placeLabels(scene: EdgeScene, edges: readonly DrawnEdge[]): readonly EdgeLabel[] {
+  const { turned } = scene.geometry;
+  const middleOf = (edge: DrawnEdge): Point => {
+    const { along, across } = placeEdge(scene, edge);
+    return turned ? { x: across, y: along } : { x: along, y: across };
+  };
+  const icons = edges.flatMap((edge) =>
+    listIconLanes(edge).map((replica) => boxAround(middleOf({ ...edge, replicas: [replica] }), ICON_RADIUS)),
+  );
+  const labels: EdgeLabel[] = [];
+  for (const edge of edges) {
+    const text = `${turned ? '↕' : '↔'} ${nameEdgeTime(edge)}`;
+    const above = boxOfLabel(text, middleOf(edge), -LABEL.distance);
+    const below = boxOfLabel(text, middleOf(edge), LABEL.distance);
+    const shown = labels.filter(({ side }) => side !== null);
+    const taken = [...icons, ...shown.map(({ box }) => box)];
+    const isFree = (box: Box): boolean => !taken.some((other) => intersects(box, other));
+    const isTold = shown.some((other) => other.text === text);
+    if (isFree(above)) labels.push({ text, side: 'above', box: above });
+    else labels.push({ text, side: isFree(below) && !isTold ? 'below' : null, box: below });
+  }
+  return labels;
+}
+
+export function nameEdgeTime({ at }: FaultEdge): string {
+  return at === null ? 'never' : inMs(at);
+}
+
+function boxOfLabel(text: string, { x, y }: Point, down: number): Box {
+  const reach = (text.length * LABEL.character) / 2;
+  const top = y + down - LABEL.height / 2;
+  return { left: x - reach, top, right: x + reach, bottom: top + LABEL.height };
+}
+
+/** A crash has an icon for each replica, and a partition has one in all. */
+function listIconLanes({ tool, replicas }: FaultEdge): FaultEdge['replicas'] {
+  return tool === 'crash' ? replicas : replicas.slice(0, 1);
 }
 
 /** The lanes that a partition cuts off have a dashed outline while it lasts. */
@@ -87,6 +138,7 @@ export function drawWholeFaults(
     );
   for (const { command } of withIcons) if (command?.do === 'delay') drawDelay(ink, scene, command.message);
   for (const edge of whole.edges) drawEdge(ink, scene, edge);
+  for (const { side, box } of placeLabels(scene, whole.edges)) if (side !== null) reserveBox(ink, scene, box);
   drawFaults(
     ink,
     scene,
@@ -95,17 +147,20 @@ export function drawWholeFaults(
 }
 
 function drawEdge(ink: Ink, scene: Scene, edge: FaultEdge): void {
-  const { along, across } = placeEdge(scene, edge);
-  const isCrash = edge.tool === 'crash';
-  const kind = KINDS[isCrash ? 'crash' : 'partition'][edge.edge];
-  for (const replica of edge.replicas.slice(0, isCrash ? undefined : 1)) {
+  const { along } = placeEdge(scene, edge);
+  const kind = KINDS[edge.tool === 'crash' ? 'crash' : 'partition'][edge.edge];
+  for (const replica of listIconLanes(edge)) {
     const middle = laneMiddle(scene.geometry, scene.lanes.of(replica));
     drawFaultIcon(ink, scene, { kind, along, across: middle }, edge.at === null);
   }
-  // The handle writes its time above the icon.
-  const { up, width, height } = HANDLE_LABEL;
-  if (scene.geometry.turned) ink.reserve(along - up, across, width, height);
-  else ink.reserve(along, across - up, width, height);
+}
+
+/** The handles write their labels over the canvas, whose own words must avoid them. */
+function reserveBox(ink: Ink, { geometry }: Scene, { left, top, right, bottom }: Box): void {
+  const x = (left + right) / 2;
+  const y = (top + bottom) / 2;
+  const [along, across] = geometry.turned ? [y, x] : [x, y];
+  ink.reserve(along, across, right - left, bottom - top);
 }
 
 /** A dashed line that ends most of the way to the receiver, in the tool's icon or in a cross. */

@@ -10,6 +10,7 @@ import { useSize } from '../../widgets/use-size.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import { type Content, simplificationNote } from '../drawing/content.ts';
 import { createDiagramLayer, type DiagramLayer } from '../drawing/diagram-layer.ts';
+import { placeLabels } from '../drawing/draw-edges.ts';
 import { showTip, Walker } from '../pointing.tsx';
 import type { Scene } from '../scene/scene.ts';
 import { phaseWords } from '../words.ts';
@@ -41,6 +42,7 @@ export function WholeFigure({ info, preview, children }: FigureProps): ReactNode
   const [drawn, setDrawn] = useState<Pick<Content, 'phases' | 'level'>>({ phases: [], level: 'single' });
   const whole = useWholeScene(info, preview, useSize(box));
   const { input, scene, zoom, edges } = whole;
+  const labels = scene === null ? [] : placeLabels(scene, edges);
   useEffect(() => {
     if (canvas.current === null) return;
     const canvases = { main: canvas.current, mini: null };
@@ -128,6 +130,7 @@ export function WholeFigure({ info, preview, children }: FigureProps): ReactNode
               key={identifyEdge(edge, all)}
               edge={edge}
               shown={edges[index] ?? edge}
+              label={labels[index]}
               scene={scene}
               zoom={zoom}
               preview={preview}

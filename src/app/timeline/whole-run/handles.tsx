@@ -1,11 +1,16 @@
 /** The controls over the crashes, recoveries and edges of partitions. The canvas draws their icons. */
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
-import { inMs } from '../../../core/kernel/time-text.ts';
 import { endpointNames } from '../../../core/text/names.ts';
 import type { FaultEdge } from '../../../session/frames/gesture.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
-import { type DrawnEdge, type EdgeScene, placeEdge } from '../drawing/draw-edges.ts';
+import {
+  type DrawnEdge,
+  type EdgeLabel,
+  type EdgeScene,
+  nameEdgeTime,
+  placeEdge,
+} from '../drawing/draw-edges.ts';
 import type { DragScale } from './layout.ts';
 import type { Preview } from './use-preview.ts';
 
@@ -13,6 +18,7 @@ interface HandleProps {
   readonly edge: FaultEdge;
   /** The same edge where the hand holds it. */
   readonly shown: DrawnEdge;
+  readonly label: EdgeLabel | undefined;
   readonly scene: EdgeScene;
   readonly zoom: number;
   readonly preview: Preview;
@@ -27,7 +33,7 @@ const MAX_WAITING_STEPS = 20;
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
-export function Handle({ edge, shown, scene, zoom, preview, positionOf }: HandleProps): ReactNode {
+export function Handle({ edge, shown, label, scene, zoom, preview, positionOf }: HandleProps): ReactNode {
   const named = useNamed();
   /** The gesture in progress. Its steps wait for the axis, and so keep their order. */
   const gesture = useRef<{ axis: Promise<DragScale>; at: number; x: number; y: number } | null>(null);
@@ -89,7 +95,6 @@ export function Handle({ edge, shown, scene, zoom, preview, positionOf }: Handle
   const { along, across } = placeEdge(scene, shown);
   const { turned } = scene.geometry;
   if (along > scene.geometry.along && preview.drag?.edge !== edge) return null;
-  const time = shown.at === null ? 'never' : inMs(shown.at);
   const [left, top] = (turned ? [across, along] : [along, across]).map((px) => px * zoom);
   return (
     <div
@@ -102,7 +107,7 @@ export function Handle({ edge, shown, scene, zoom, preview, positionOf }: Handle
       aria-valuemin={edge.min / 1000}
       aria-valuemax={(edge.max ?? Math.max(preview.rest.picture.frame.at, shown.at ?? 0)) / 1000}
       aria-valuenow={(shown.at ?? preview.rest.picture.frame.at) / 1000}
-      aria-valuetext={time}
+      aria-valuetext={nameEdgeTime(shown)}
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
       onPointerUp={(event) => {
@@ -113,8 +118,8 @@ export function Handle({ edge, shown, scene, zoom, preview, positionOf }: Handle
       onKeyDown={onKeyDown}
       onKeyUp={(event) => event.key in STEPS && end(preview.release)}
     >
-      <span aria-hidden="true">
-        {turned ? '↕' : '↔'} {time}
+      <span aria-hidden="true" data-side={label?.side}>
+        {label?.text}
       </span>
     </div>
   );

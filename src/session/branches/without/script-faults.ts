@@ -97,6 +97,12 @@ class FaultFinder {
       if (command.do === 'lift') this.lifted = fault;
     }
     this.conditions = this.conditions.filter(({ key }) => !ends(key));
+    if (command.do === 'mend' && ended.size === 0) this.lastCutOf(ends)?.dependents.push(command);
+  }
+
+  /** The end of a cut still names a link that was mended earlier. */
+  private lastCutOf(isLink: (key: string) => boolean): ScriptFault | undefined {
+    return this.faults.findLast(({ causes }) => causes.some((cause) => isLink(conditionOf(cause) ?? '')));
   }
 
   /** Each liar is a fault of its own. The action that adds a liar also tells the others to join it. */

@@ -29,7 +29,7 @@ const SETTING_FAULTS: readonly SettingFault[] = [
   {
     id: 'cuts',
     name: 'the links cut from the start',
-    sentence: 'Some links are cut from the start.',
+    sentence: 'Some links are cut from the start',
     isIn: ({ network }) => network.links.some(({ cut }) => cut),
     removeFrom: (scenario) => {
       const links = scenario.network.links.map(({ cut: _cut, ...link }) => link);

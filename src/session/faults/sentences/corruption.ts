@@ -50,10 +50,12 @@ export function readCorruption(context: FaultContext): Sentence | null {
     const change = (fields: object): Replacement =>
       replaceWith(damages.with(index, { ...damage, ...fields }));
     const [asset, account, amount] = listChoices(damage, change, context);
-    const where = index > 0 ? [] : [' ', placeChoice(damages, replaceWith), ' of ', who, ' is corrupted'];
+    const where = index > 0 ? [] : [' ', place, ' of ', who, ' is corrupted'];
     const parts = [asset, ' balance of ', account, ...where, ' by ', amount, ` ${nameMoment(damage)}`];
     return [index === 0 ? 'The ' : ', and the ', ...numberedParts(parts, index)];
   };
+  const isDown = context.frame.replicas[replica]?.status === 'crashed';
+  const place = isDown && disk ? 'on the disk' : placeChoice(damages, replaceWith);
   const who = replicaChoice(replica, context, (other) => swapReplicas(commands, replica, other));
   const repaired = repair === undefined ? '' : `, and repaired at ${nameTime(repair)}`;
   const end = disk ? `${repaired}. That shows after its next restart` : repaired;

@@ -83,12 +83,12 @@ export async function planChange(
   cursor: number,
   change: Change,
 ): Promise<PlannedChange | Problem> {
-  const { from, fault, actions } = change;
+  const { from, fault, actions, replaces } = change;
   const original = await openOriginal(session, from);
   const steps = listSteps(original.run, change);
   const times = actions.map(({ place }) => toMicroseconds(place.atMs));
   const changedAt = Math.min(...times, ...(fault === null ? [] : [fault.at ?? 0]));
-  const { scenario } = fault?.remove() ?? from;
+  const { scenario } = fault === null || replaces ? from : fault.remove();
   const bareSteps = steps.map(({ step }) => step);
   const replayed = await replay(original, scenario, bareSteps, changedAt);
   const changed = toSession(original.run, scenario, change, steps, replayed);
@@ -98,7 +98,9 @@ export async function planChange(
   if (conflict !== null) return { problem: conflict };
   const now = placeCommand(session.run.recording, cursor, { do: '' });
   const common =
-    fault?.at === null ? 0 : findLastCommonCursor(original.run, change.script, readScript(changed));
+    fault?.at === null && !replaces
+      ? 0
+      : findLastCommonCursor(original.run, change.script, readScript(changed));
   const withNotes = forkedAt({ ...changed, notes: session.run.session.notes }, common);
   const lostNotes = session.run.session.notes.length - withNotes.notes.length;
   return {

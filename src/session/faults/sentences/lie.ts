@@ -65,11 +65,11 @@ export function readLie(context: FaultContext): Sentence | null {
 
 function describeLie(lie: Lie, context: FaultContext): Sentence['parts'] {
   const { first, commands, told, isPlayed } = lie;
-  if (isPlayed) return [kindChoice(lie, PLAYED, context)];
   const isScript = isScripted(context.run.assembly, first.replica);
-  if (isScript && context.isPrepared) return ['it sends only the messages that suit its plan'];
+  if (isScript && context.isPrepared && !isPlayed) return ['it sends only the messages that suit its plan'];
   const replace = (old: SingleCommand) => (changed: SingleCommand | null) => changeDetail(lie, old, changed);
   const kinds = told.flatMap((command, index) => {
+    if (isPlayed && index === 0) return [kindChoice(lie, PLAYED, context)];
     const title = context.run.assembly.manifest.behaviours[command.as]?.title;
     const text = title === undefined ? command.as : titleClause(title);
     const kind = index === 0 ? kindChoice(lie, text, context) : furtherChoice(lie, command, text);
@@ -81,7 +81,7 @@ function describeLie(lie: Lie, context: FaultContext): Sentence['parts'] {
     .slice(-MAX_SAYINGS)
     .flatMap((say, index) => numberedParts(describeSaying(say, replace(say), context), index));
   const control = commands.find((command) => command.do === 'control' && command.replica === first.replica);
-  const takeover = control === undefined ? [] : [`. You take control ${nameMoment(control)}`];
+  const takeover = control === undefined || isPlayed ? [] : [`. You take control ${nameMoment(control)}`];
   const addition = context.isPrepared ? [] : ['. ', additionChoice(lie, context)];
   return [...kinds, ...sayings, ...takeover, ...addition];
 }

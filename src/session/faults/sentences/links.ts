@@ -2,10 +2,13 @@
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
-import type { Place } from '../../branches/intervention.ts';
+import { isBefore, type Place } from '../../branches/intervention.ts';
+import type { ScriptFault } from '../../branches/without/script-faults.ts';
 import { isBeforeStart } from '../../run/run-start.ts';
 import { toolDelayMs } from '../plan.ts';
+import { describeMending, type Link, type Mend, placeMend } from './mending.ts';
 import { listEndpoints, type MessageFault, replaceMessages, sortEnds, withFlights } from './message-fault.ts';
+import { repeatCommand } from './replica.ts';
 import {
   atOpening,
   type Choice,
@@ -26,8 +29,6 @@ import {
   toPlace,
 } from './sentence.ts';
 
-type Link = readonly [from: Endpoint, to: Endpoint];
-
 interface LinkSettings {
   readonly delayMs?: { readonly min: number; readonly max: number };
   readonly lossRate?: number;
@@ -45,6 +46,8 @@ interface LinkFault extends Ends {
   readonly settings: LinkSettings | null;
   readonly place: Place;
   readonly end: FaultEnd | null;
+  /** The links that are mended before the others. */
+  readonly mends?: readonly Mend[];
 }
 
 /** Each link is a command. These are all links among 32 replicas and their clients. */
@@ -60,16 +63,19 @@ export function readLinks(context: FaultContext): Sentence | null {
   );
   const ends = readEnds(links, listEndpoints(context.frame));
   const settings = readSettings(first);
-  const end = findEnd(context.fault);
+  const mends = listEarlyMends(context.fault);
+  const cures = context.fault.cures.filter((cure) => !mends.some((mend) => mend === cure));
+  const end = findEnd({ ...context.fault, cures });
   const isUniform = causes.every((cause) => isSameData(readSettings(cause), settings));
   if (ends === null || end === undefined || !isUniform) return null;
 
-  const fault: LinkFault = { ...ends, settings, place: toPlace(first), end };
+  const fault: LinkFault = { ...ends, settings, place: toPlace(first), end, mends };
   const messages = { ...fault, types: null, view: null, byMs: null, isOnce: false, isCopy: false };
   const when =
     settings === null
       ? [`${nameMoment(first)} `, endChoice(end, context, (changed) => planLinks({ ...fault, end: changed }))]
       : [`${nameStart(first)}: `, ...describeSettings(fault, settings, context)];
+  const hasSeveralCuts = settings === null && links.length > 1;
   return {
     tool: settings === null ? 'partition' : 'drop',
     affected: planLinks(fault)?.affected,
@@ -83,8 +89,16 @@ export function readLinks(context: FaultContext): Sentence | null {
       directionChoice(fault),
       ' ',
       ...when,
+      ...(hasSeveralCuts ? describeMending({ links, mends, place: placeMend(end, context) }) : []),
     ],
   };
+}
+
+/** The commands that mend a link while others stay cut. */
+function listEarlyMends({ causes, cures }: ScriptFault): readonly Mend[] {
+  const mends = cures.filter((cure): cure is Mend => cure.do === 'mend');
+  const isOver = mends.length < cures.length || mends.length === causes.length;
+  return isOver ? mends.filter(({ atMs }) => atMs !== cures.at(-1)?.atMs) : mends;
 }
 
 function readSettings(command: SingleCommand): LinkSettings | null {
@@ -120,7 +134,7 @@ function readEnds(links: readonly Link[], everybody: readonly Endpoint[]): Ends 
 }
 
 /** Clients have no links to each other. */
-function listLinks({ from, to, isBothWays }: Ends): readonly Link[] {
+export function listLinks({ from, to, isBothWays }: Ends): readonly Link[] {
   const forth = from.flatMap((one) => to.map((other): Link => [one, other]));
   const back = isBothWays ? forth.map(([one, other]): Link => [other, one]) : [];
   const distinct = new Map([...forth, ...back].map((link) => [String(link), link]));
@@ -130,14 +144,18 @@ function listLinks({ from, to, isBothWays }: Ends): readonly Link[] {
 }
 
 /** Null if the fault has no link, or more than an action can hold. */
-function planLinks(fault: LinkFault): Replacement | null {
+export function planLinks(fault: LinkFault): Replacement | null {
   const { settings, place, end } = fault;
   const links = listLinks(fault);
   if (links.length === 0 || links.length > MAX_LINKS) return null;
   const onEach = (body: { readonly do: string }) => links.map(([from, to]) => ({ ...body, from, to }));
   const start = withFlights(place, onEach(settings === null ? { do: 'cut' } : { do: 'link', ...settings }));
-  const mends = end === null || end.isShared ? [] : [withFlights(end.place, onEach({ do: 'mend' }))];
-  return { actions: [start, ...mends], affected: { messages: [], links, replicas: [] } };
+  const early = (fault.mends ?? [])
+    .filter((mend) => links.some(([from, to]) => from === mend.from && to === mend.to))
+    .filter((mend) => end === null || isBefore(mend, end.place))
+    .map(repeatCommand);
+  const ends = end === null || end.isShared ? [] : [withFlights(end.place, onEach({ do: 'mend' }))];
+  return { actions: [start, ...early, ...ends], affected: { messages: [], links, replicas: [] } };
 }
 
 type Verb = 'Lose' | 'Delay' | 'Duplicate' | 'Disturb' | 'Cut';

@@ -4,7 +4,10 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { toMicroseconds } from '../../../core/scenario/types.ts';
 import { plural } from '../../../core/text/names.ts';
 import type { Place } from '../../branches/intervention.ts';
+import type { NewAction } from '../../branches/without/replay.ts';
 import { findHoldingPartition, HOLD_MS, listDirections } from '../../frames/holding.ts';
+import { listLinks, planLinks } from './links.ts';
+import { describeMending, placeMend } from './mending.ts';
 import { withFlights } from './message-fault.ts';
 import {
   type Choice,
@@ -34,6 +37,8 @@ export interface Partition {
 }
 
 const MAX_SIDES = 7;
+/** With more links across it than this, a partition offers none of them for mending. */
+const MAX_MENDABLE = 200;
 
 export function readPartition(context: FaultContext): Sentence | null {
   const { fault, frame } = context;
@@ -63,8 +68,34 @@ export function readPartition(context: FaultContext): Sentence | null {
       ', and ',
       fateChoice(partition),
       plural(partition.sides.flat().length, ' its messages', ' the messages across'),
+      ...(partition.holds ? [] : offerMending(groups, partition, context)),
     ],
   };
+}
+
+/** A partition knows only groups. To mend one link, it turns into cuts of all the links across it. */
+function offerMending(
+  groups: Partition['sides'],
+  { place, end }: Partition,
+  context: FaultContext,
+): Sentence['parts'] {
+  const cuts = groups.slice(1).map((from, index) => ({
+    from,
+    to: groups.slice(0, index + 1).flat(),
+    isBothWays: true,
+    settings: null,
+    place,
+    end: end && { ...end, isShared: false },
+  }));
+  const links = cuts.flatMap(listLinks);
+  if (links.length > MAX_MENDABLE) return [];
+  // The partition has taken the place of an earlier one, which cuts would not do.
+  const healing = context.frame.groups.length > 0 ? [withFlights(place, [{ do: 'heal' }])] : [];
+  const rewrite = (): readonly NewAction[] => [
+    ...healing,
+    ...cuts.flatMap((cut) => planLinks(cut)?.actions ?? []),
+  ];
+  return describeMending({ links, mends: [], place: placeMend(end, context), rewrite });
 }
 
 function readGroups({ fault: { causes }, frame }: FaultContext): readonly (readonly ReplicaId[])[] | null {

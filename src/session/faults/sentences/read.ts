@@ -26,6 +26,7 @@ import { readCorruption } from './corruption.ts';
 import { readCrash } from './crash.ts';
 import { readLie } from './lie.ts';
 import { readLinks } from './links.ts';
+import { listInitialMends, readInitialCuts } from './mending.ts';
 import { readMessages } from './messages.ts';
 import { readPartition } from './partition.ts';
 import type { FaultContext, Sentence } from './sentence.ts';
@@ -53,7 +54,10 @@ export async function listSentences(session: OpenSession, withPrepared: boolean)
   const script = readScript(session.run.session);
   const { own, prepared } = selectOffered(session.run, listFaults(session.run, script));
   const isOwn = createOwnTest(session.run);
-  const told = new Set([...own, ...prepared].flatMap(listCommands));
+  const told = new Set([
+    ...[...own, ...prepared].flatMap(listCommands),
+    ...listInitialMends(session.run, script),
+  ]);
   const untold = script.filter((command) => !told.has(command) && !affects(command, 'client'));
   const toGroup = async (group: readonly RunFault[], rest: readonly SingleCommand[]): Promise<FaultGroup> => {
     const sentences: FaultSentence[] = [];
@@ -112,7 +116,9 @@ export async function readSentence(
   listed: RunFault,
 ): Promise<Sentence> {
   const { source: fault } = listed;
-  if (typeof fault === 'string') return { tool: null, parts: [fault] };
+  const now = placeCommand(session.run.recording, cursor, { do: '' });
+  if (typeof fault === 'string')
+    return listed.id === 'cuts' ? readInitialCuts(session.run, fault, now) : { tool: null, parts: [fault] };
   const [first] = fault.causes;
   const run = await simulateThrough(session.run, first);
   const sentence =
@@ -121,7 +127,7 @@ export async function readSentence(
       fault,
       run,
       frame: run.frame(cursorOfPlace(run, first)),
-      now: placeCommand(session.run.recording, cursor, { do: '' }),
+      now,
       isPrepared: !createOwnTest(session.run)(first),
       runWithout: async () => (await simulateWithout(session, listed)).run,
       useTool: (changed, at, tool) => useTool(session, changed, at, tool),

@@ -1,10 +1,10 @@
 /** The acts that are offered: in a menu beside the replica that they concern, or in the column. */
 
-import type { OpenFaultMenu } from '../../../../app/store/state/state.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { AnchoredPopover } from '../../../../app/widgets/popover.tsx';
 import { useMedia } from '../../../../app/widgets/use-media.ts';
+import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
 import type { Offer, PlayerTurn } from '../model/challenge-state.ts';
 
@@ -12,6 +12,12 @@ interface OffersProps {
   readonly offers: readonly Offer[];
   readonly language: string | undefined;
   readonly onTurn: (turn: PlayerTurn) => void;
+}
+
+/** The open menu of a replica; `anchor` is the element that opened it. */
+export interface OpenFaultMenu {
+  readonly replica: ReplicaId;
+  readonly anchor: Element;
 }
 
 interface MenuProps extends OpenFaultMenu, OffersProps {

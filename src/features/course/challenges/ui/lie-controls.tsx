@@ -2,7 +2,6 @@
 
 import { type ReactNode, useLayoutEffect } from 'react';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
-import type { OpenFaultMenu } from '../../../../app/store/state/state.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { useWindowEvent } from '../../../../app/widgets/use-window-event.ts';
@@ -10,6 +9,7 @@ import type { ChoiceAnswer } from '../../../../session/frames/liar-choice.ts';
 import type { PlayState } from '../../frame/ui/use-play.ts';
 import type { Offer } from '../model/challenge-state.ts';
 import type { Subject } from '../model/menu-lie.ts';
+import type { OpenFaultMenu } from './act-menu.tsx';
 import type { GameView, Lying } from './game.ts';
 import { closeLies, selectLie, showLie } from './lying.ts';
 
