@@ -19,14 +19,14 @@ import { lessons as builtIn } from '../support/course.ts';
 import { findReleased, lessons, readFrozen } from '../support/released.ts';
 import { everyNth } from '../support/suite.ts';
 
-const sessions = readFrozen('sessions');
+const sessions = readFrozen('sessions').filter(({ protocol }) => protocol in known.protocols);
 const progresses = readFrozen('progress');
 const stages = readFrozen('stages');
 const gradings = readFrozen('decisions');
 const imports = readFrozen('columns');
 const attempts = readFrozen('attempts').filter(({ id }) => builtIn.some((lesson) => lesson.id === id));
 
-it.each(sessions.filter(({ protocol }) => protocol in known.protocols))(
+it.each(sessions)(
   '$name, edition $edition: the link and the saved session keep their trace hash',
   async ({ link, record, cursor, traceHash, without, shown = {} }) => {
     const engine = createEngine();
@@ -40,6 +40,15 @@ it.each(sessions.filter(({ protocol }) => protocol in known.protocols))(
     await other.open(recordToSource(readRecord(record)).source);
     await other.move(0, { kind: 'event', target: cursor });
     expect(await other.traceHash(cursor)).toBe(traceHash);
+  },
+);
+
+it.each(sessions.filter(({ file }) => file))(
+  '$name, edition $edition: the file opens at the moment at which it was saved',
+  async ({ file, cursor, traceHash }) => {
+    const engine = createEngine();
+    const { frame } = await engine.open({ kind: 'json', value: JSON.parse(file) });
+    expect([frame.cursor, await engine.traceHash(cursor)]).toEqual([cursor, traceHash]);
   },
 );
 

@@ -1,12 +1,20 @@
-/** Pins and lecture drafts open whole. Each release wrote its own entry of `lectures.json`. */
+/** The decks, pins and lecture drafts that the releases wrote open whole. */
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { describeScreen, sandboxPage } from '../../../../test/support/app/deck.ts';
+import { newStorage } from '../../../../test/support/app/storage.ts';
+import { readFrozen } from '../../../../test/support/released.ts';
 import { openAddress } from '../../../app/screens/sandbox/open-address.ts';
+import { known } from '../../../assembly/known.ts';
 import { lessonCalls } from '../../course/lessons/ui/calls.ts';
+import { openCourseFile } from '../../course/pages/ui/open-file.ts';
 import { deckFromPins } from '../migrations/ui/pins.ts';
 import { withoutNotes } from '../model/deck.ts';
-import { openSlide } from '../ui/actions.ts';
+import { openSlide, showSlide } from '../ui/actions.ts';
+import { decks, getOpenDeck, importDeck, openDeck } from '../ui/decks.ts';
+import { readLinkedDeck } from '../ui/link.ts';
+import { links } from '../ui/links/files.ts';
+import { deckRoute } from '../ui/route.ts';
 
 const readReleased = (name: string) =>
   JSON.parse(readFileSync(new URL(`../../../../test/golden/released/${name}`, import.meta.url), 'utf8'));
@@ -65,4 +73,59 @@ it.each(lectures)('the lecture draft of $release plays', async ({ draft, notes }
   for (const step of [2, 3, 4]) shots.push((await lessonCalls(engine).lessonStep(draft, {}, step)).shot);
   expect(shots.map(({ caption }) => caption).join(' ')).toBe(notes.map(({ text }) => text).join(' '));
   expect(shots.map(({ to }) => to)).toEqual([...new Set(notes.map(({ cursor }) => cursor))]);
+});
+
+describe.each(readFrozen('decks'))('the deck $title of edition $edition', (frozen) => {
+  const readLink = (link: string) => readLinkedDeck(deckRoute.read(link).value.file).value;
+  const { deck, mistakes } = readLink(frozen.lecturerLink);
+
+  afterEach(() => {
+    openDeck();
+    decks.useEntries.setState({}, true);
+  });
+
+  it('has its notes in the lecturer’s link, and none in the students’ link', () => {
+    expect([deck.title, mistakes]).toEqual([frozen.title, []]);
+    expect(deck.slides.map(({ title }) => title)).toEqual(frozen.headlines);
+    expect(deck.slides.map(({ note }) => note ?? null)).toEqual(frozen.notes);
+    expect(readLink(frozen.studentsLink)).toEqual({ deck: withoutNotes(deck), mistakes: [] });
+  });
+
+  it('opens from its file', async () => {
+    vi.stubGlobal('location', { hash: '#/pbft', assign: vi.fn() });
+    await links.open(sandboxPage(), new File([frozen.file], 'lecture.deck.json'), vi.fn());
+    expect(getOpenDeck()).toEqual(deck);
+  });
+
+  it('is imported with the exported progress', async () => {
+    vi.stubGlobal('location', { hash: '#/learn' });
+    newStorage();
+    await openCourseFile(sandboxPage(), new File([frozen.progressFile], 'progress.json'));
+    expect(Object.values(decks.useEntries.getState())).toEqual([deck]);
+  });
+
+  it('is found in the browser’s storage', async () => {
+    const stored = frozen.localStorage;
+    vi.stubGlobal('localStorage', { ...stored, getItem: (key) => stored[key] ?? null });
+    // The query loads the module anew, as a visit does.
+    const visit = await import(/* @vite-ignore */ `../ui/decks.ts?visit=${frozen.edition}`);
+    expect(Object.values(visit.decks.useEntries.getState())).toEqual([deck]);
+  });
+
+  it('shows each recorded moment, and so does the link that the class took along', async () => {
+    const page = sandboxPage();
+    importDeck({ deck, mistakes });
+    for (const [index, { protocol, cursor, traceHash, shown, classLink }] of frozen.moments.entries()) {
+      if (!(protocol in known.protocols)) continue;
+      const moment = { traceHash, place: { at: cursor } };
+      await showSlide(page, index);
+      expect(await describeScreen(page)).toMatchObject(moment);
+      expect(page.store.getState()).toMatchObject(shown);
+      expect(page.store.getState().notices.address).toBeUndefined();
+      if (classLink === undefined) continue;
+      const phone = sandboxPage();
+      await openAddress(phone, classLink);
+      expect(await describeScreen(phone)).toMatchObject(moment);
+    }
+  });
 });
