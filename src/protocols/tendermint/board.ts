@@ -22,8 +22,13 @@ import { leadingValue } from './view.ts';
 export const board: BoardView<State> = {
   kind: 'table',
   variables: (state, ctx) => [
-    { name: 'height', text: String(state.h), isMinor: true, meaning: 'The slot that it is deciding.' },
-    { name: 'round', text: String(state.round), meaning: 'Each round of a height has another leader.' },
+    {
+      name: 'height',
+      text: `slot ${state.h}`,
+      isMinor: true,
+      meaning: 'Tendermint’s word for the slot that it is deciding.',
+    },
+    { name: 'round', text: String(state.round), meaning: 'Each round of a slot has another leader.' },
     stepColumn(state, ctx.self),
     proposalColumn(state, ctx),
     {
@@ -102,7 +107,7 @@ function decisionColumn(state: State, ctx: DescribeContext): BoardVariable {
   if (last === undefined) return { ...column, text: '', values: [] };
   const { proposal, votes } = last;
   const proof = boardVotes(state, ctx, 'PRECOMMIT', votes, proposal.slot);
-  return { ...column, text: `height ${proposal.slot}`, values: [id(proposal)], votes: proof };
+  return { ...column, text: `slot ${proposal.slot}`, values: [id(proposal)], votes: proof };
 }
 
 function boardVotes(

@@ -1,7 +1,7 @@
 /** The pickers of a liar's choice cover nothing, and its groups stay as the user has made them. */
 import { expect, it } from 'vitest';
 import { firstGroups, regroup } from '../../../src/app/stage/liar-choice/groups.ts';
-import { placePickers } from '../../../src/app/stage/liar-choice/places.ts';
+import { computeArrow, placePickers, towards } from '../../../src/app/stage/liar-choice/places.ts';
 import { nextOption } from '../../../src/app/store/state/choosing.ts';
 import { gapTo, intersects } from '../../../src/app/widgets/geometry/boxes.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
@@ -28,6 +28,21 @@ it.each([
       expect(boxes.filter((other) => intersects(box, other))).toEqual([box]);
       if (!isAlone) expect(layout.labels.filter((label) => intersects(box, label))).toEqual([]);
       expect(layout.replicas.filter((place) => gapTo(box, place) < layout.level.glyph / 2)).toEqual([]);
+    }
+  }
+});
+
+it.each([3, 4, 5])('lets no picker cover the arrow to another of %i replicas in large type', (count) => {
+  const layout = stageLayout(count, 4, 670, 345, 18, false, true);
+  const ids = [...layout.replicas.keys()];
+  for (const liar of ids) {
+    const receivers = ids.filter((id) => id !== liar);
+    for (const [index, box] of (placePickers(layout, liar, receivers, PICKER) ?? []).entries()) {
+      const arrows = receivers.toSpliced(index, 1).map((other) => computeArrow(layout, liar, other));
+      const points = arrows.flatMap(({ from, to }) =>
+        [0, 10, 20, 30, 40, 50].map((by) => towards(to, from, by)),
+      );
+      expect(points.filter((point) => gapTo(box, point) === 0)).toEqual([]);
     }
   }
 });

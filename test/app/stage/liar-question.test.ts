@@ -35,3 +35,17 @@ it('asks first, and then tells what the honest replicas have done, while two lia
     expect(rest).toBe(frame.narration.sentences.join(' '));
   }
 });
+
+it('names the slot only if there is more than one', async () => {
+  const numbersAfter = async (payments: number) => {
+    const page = await sandbox('pbft-log');
+    for (let paid = 0; paid < payments; paid++) await page.act([{ do: 'pay' }]);
+    await takeLiar(page, 1);
+    const choice = await playToChoice(page);
+    const { headline } = askQuestion(choice, page.now().frame, {});
+    return { named: headline.match(/\b\d+/g), slot: String(choice.about.slot) };
+  };
+  expect((await numbersAfter(0)).named).toBeNull();
+  const { named, slot } = await numbersAfter(2);
+  expect(named).toEqual([slot]);
+});

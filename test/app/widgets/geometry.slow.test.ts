@@ -79,6 +79,15 @@ describe('layout', () => {
     }
   });
 
+  it.each([3, 4, 5, 7])('keeps %i replicas and their words clear of six clients’ letters on a phone', (n) => {
+    const { clients, replicas, labels, level } = stageLayout(n, 6, 372, 255, 0, false, true);
+    for (const { x, y } of clients) {
+      const letter = boxAround({ x: x + 22, y: y - 7 }, 9);
+      expect(labels.filter((label) => intersects(label, letter))).toEqual([]);
+      expect(Math.min(...replicas.map((at) => gapTo(letter, at)))).toBeGreaterThan(level.glyph / 2 + 16);
+    }
+  });
+
   it('fills the sandbox’s height with ten replicas', () => {
     expect(stageLayout(10, 1, 700, 363, 0, false, true).radii.y).toBeGreaterThan(125);
   });

@@ -84,5 +84,7 @@ it('a liar of Ben-Or is told that the protocol tolerates none', async () => {
   const page = await sandbox('ben-or-first');
   await page.use('lie', 2);
   const { frame } = page.now();
-  expect(askQuestion({ liar: 2, kind: 'vote', receivers: [] }, frame, {}).rest).toContain('only crashes');
+  expect(askQuestion({ liar: 2, kind: 'vote', about: {}, receivers: [] }, frame, {}).rest).toContain(
+    'only crashes',
+  );
 });

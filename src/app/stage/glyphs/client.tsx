@@ -44,8 +44,6 @@ export function Clients(props: ClientsProps) {
   const hidden = frame.clients.length - layout.clients.length;
   const hasPeople = frame.names?.clients !== undefined;
   const staying = listStaying(frame, layout);
-  // A long list without a column has no room for names beside its figures.
-  const hasNamesInside = !hasClientColumn && layout.clients.length > CLIENTS_SHOWN;
   return (
     <>
       {layout.clients.map(({ x, y }, index) => {
@@ -58,7 +56,8 @@ export function Clients(props: ClientsProps) {
         // Equal icons are told apart by the letters of their requests.
         const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
         const letter = letters?.[client.id] ?? ownLetter;
-        const name = hasNamesInside && client.request ? frame.names?.clients?.[client.id] : undefined;
+        const name =
+          hasNameInside(layout, index) && client.request ? frame.names?.clients?.[client.id] : undefined;
         const face = name ? (
           <text y={4}>{[...name].slice(0, 3).join('')}</text>
         ) : (
@@ -130,6 +129,16 @@ export function Clients(props: ClientsProps) {
       </g>
     </>
   );
+}
+
+/** A long list without a column has no room for names beside its figures, nor has a crowded side of a cut. */
+function hasNameInside(
+  { clients, hasClientColumn, movedClients, clientRadius }: Layout,
+  index: number,
+): boolean {
+  const box = movedClients?.get(index);
+  const hasNoLine = box !== undefined && box.bottom - box.top < 2 * clientRadius + LEADING;
+  return hasNoLine || (!hasClientColumn && clients.length > CLIENTS_SHOWN);
 }
 
 /** The clients that have not moved to a side of a cut. */

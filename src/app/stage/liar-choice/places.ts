@@ -95,7 +95,14 @@ function listOccupied({ labels, clients, clientLabel, clientRadius }: Layout): r
   return [...labels, ...clients.flatMap((at) => [clientLabel, boxAround(at, clientRadius)])];
 }
 
-/** Each picker takes a free place that clearly belongs to its receiver, near the head of its arrow. */
+function isClearOf(arrows: readonly Arrow[], box: Box): boolean {
+  return arrows.every((arrow) => SAMPLES.every((share) => gapTo(box, pointOn(arrow, share)) >= APART));
+}
+
+/**
+ * Each picker takes a free place that clearly belongs to its receiver, near the head of its arrow. If there
+ * is none, it may cover a receiver's label, but never the arrow to another.
+ */
 function placeNear(
   layout: Layout,
   liar: ReplicaId,
@@ -104,22 +111,27 @@ function placeNear(
 ) {
   const room = { ...layout.foot, top: 0, bottom: layout.foot.top };
   const offsets = Array.from({ length: 2 * GRID_STEPS + 1 }, (_, index) => (index - GRID_STEPS) * GRID);
-  const occupied = listOccupied(layout);
+  const occupied = listOccupied({ ...layout, labels: layout.labels.slice(liar, liar + 1) });
   const reach = layout.level.glyph / 2 + HALO;
   const boxes: Box[] = [];
   for (const receiver of receivers) {
     const own = endpointPosition(layout, receiver);
     const head = computeArrow(layout, liar, receiver).to;
+    const arrows = receivers.flatMap((other) =>
+      other === receiver ? [] : computeArrow(layout, liar, other),
+    );
     const isFree = (box: Box): boolean =>
       gapTo(box, own) <= reach + 2 * ARROW_END &&
       layout.replicas.every((at) => gapTo(box, at) >= (at === own ? reach : gapTo(box, own) + ARROW_END)) &&
-      ![...occupied, ...boxes].some((other) => intersects(box, other));
+      ![...occupied, ...boxes].some((other) => intersects(box, other)) &&
+      isClearOf(arrows, box);
     const distance = ({ left, top }: Box): number =>
       Math.hypot(left + width / 2 - head.x, top + height / 2 - head.y);
-    const [found] = offsets
+    const free = offsets
       .flatMap((x) => offsets.map((y) => boxWithin(room, { x: own.x + x, y: own.y + y }, width, height)))
       .filter(isFree)
       .sort((one, other) => distance(one) - distance(other));
+    const found = free.find((box) => !layout.labels.some((label) => intersects(box, label))) ?? free[0];
     if (found === undefined) return null;
     boxes.push(found);
   }
@@ -142,7 +154,7 @@ function placeOnArrows(
       gapTo(box, arrow.from) >= ARROW_END &&
       gapTo(box, arrow.to) >= ARROW_END &&
       layout.replicas.every((place) => gapTo(box, place) >= layout.level.glyph / 2 + APART) &&
-      others.every((other) => SAMPLES.every((share) => gapTo(box, pointOn(other, share)) >= APART)) &&
+      isClearOf(others, box) &&
       ![...taken, ...boxes].some((other) => intersects(box, other));
     const candidates = SHARES.map((share) => boxWithin(room, pointOn(arrow, share), size.width, size.height));
     const found = candidates.find(isFree);

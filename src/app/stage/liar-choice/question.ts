@@ -13,13 +13,13 @@ interface Question {
 
 /** It fits votes, and also acknowledgements, decisions, orders and relayed values. */
 const GENERAL_QUESTION: Question = {
-  headline: 'What do you tell {whom}?',
+  headline: 'What do you tell {whom}{about}?',
   rest: 'Each replica can act only on what reaches it.',
 };
 
 const QUESTIONS: Readonly<Record<LiarChoice['kind'], Question>> = {
   proposal: {
-    headline: 'What do you propose to {whom}?',
+    headline: 'What do you propose to {whom}{for}?',
     rest: 'You can say anything, but only in your own name.',
   },
   vote: GENERAL_QUESTION,
@@ -34,15 +34,17 @@ const QUESTIONS: Readonly<Record<LiarChoice['kind'], Question>> = {
 };
 
 /** The question is the headline. What the others have just done follows it, unless that raises an alarm. */
-export function askQuestion(
-  { liar, kind, situation, receivers }: LiarChoice,
-  frame: Frame,
-  { play }: Choosing,
-): Question {
+export function askQuestion(choice: LiarChoice, frame: Frame, { play }: Choosing): Question {
+  const { liar, kind, situation, receivers } = choice;
   const question = frame.task !== undefined && kind !== 'report' ? GENERAL_QUESTION : QUESTIONS[kind];
   const [receiver, ...others] = receivers;
   const whom = receiver !== undefined && others.length === 0 ? `R${receiver.replica}` : 'each replica';
-  const headline = `You are R${liar}. ${question.headline.replace('{whom}', whom)}`;
+  const slot = findSlot(choice, frame);
+  const namesSlot = slot !== undefined && (slot > 1 || hasOtherSlot(slot, frame));
+  const asked = question.headline
+    .replace('{whom}', whom)
+    .replace(/\{(about|for)\}/, namesSlot ? ` $1 slot ${slot}` : '');
+  const headline = `You are R${liar}. ${asked}`;
   if (play === 'pressed')
     return { headline, rest: 'Nothing is sent until you have chosen. Press Deliver, and the run plays on.' };
   // This choice opens at once, so no caption of the act has given the warning.
@@ -59,6 +61,18 @@ export function askQuestion(
   return { headline, rest: [news, ...more].join(' ') };
 }
 
+/** Undefined where replicas decide once, or where the view is the slot, as a block's height is. */
+function findSlot({ liar, about, kind }: LiarChoice, frame: Frame): number | undefined {
+  const isViewSlot = kind === 'block' || frame.replicas[liar]?.glyph?.viewWord === 'slot';
+  return frame.task !== undefined || isViewSlot ? undefined : about.slot;
+}
+
+/** True if a message of another slot is on its way, or waits for a choice. */
+function hasOtherSlot(slot: number, { inFlight, choices = [] }: Frame): boolean {
+  const subjects = [...inFlight.map(({ summary }) => summary), ...choices.map(({ about }) => about)];
+  return subjects.some((subject) => (subject.slot ?? slot) !== slot);
+}
+
 /** A false leader is told that it pretends, and then what its message claims or why the others listen. */
 function findPretence({ narration }: Frame, situation: string | undefined): string | undefined {
   if (narration?.facts[0]?.code !== PRETENCE_RULE) return undefined;
@@ -72,11 +86,10 @@ export function describeStatement(choice: LiarChoice, frame: Frame): string {
 }
 
 /** "view 1, slot 3". The first view goes without saying if there is a slot. */
-export function describePlace({ liar, about, kind }: LiarChoice, frame: Frame): string {
+export function describePlace(choice: LiarChoice, frame: Frame): string {
+  const { liar, about } = choice;
   const viewWord = frame.replicas[liar]?.glyph?.viewWord ?? 'view';
-  // A block's height is its slot.
-  const isViewSlot = kind === 'block' || viewWord === 'slot';
-  const hasSlot = about.slot !== undefined && frame.task === undefined && !isViewSlot;
+  const hasSlot = findSlot(choice, frame) !== undefined;
   // Where replicas decide once, a message without a round has view 0.
   const namesFirstView = !hasSlot && frame.task === undefined;
   const hasView = about.view !== undefined && viewWord !== '' && (about.view > 0 || namesFirstView);

@@ -65,6 +65,8 @@ const EDGE = 2;
 /** The size of the words on the stage. */
 export const TEXT = 12;
 const CLIENT_RADIUS = 12;
+/** The room beside a long list without a column: for its letters, and for a message on its way to them. */
+const LIST_CLEARANCE = 34;
 /** The room on the left of the clients, if the stage is wide enough. */
 const CLIENT_MARGIN = 16;
 /** How much wider than high the ring may be, and how much higher than wide. */
@@ -128,11 +130,14 @@ export function stageLayout(
   const { asked, seats, rows } = hasClientColumn
     ? placeClientColumn(clients, room)
     : placeClientCorner(clients, { ...room, left }, Math.min(w, h), showsReplies);
-  const taken = clients === 0 ? [] : [asked, ...seats.map((at) => boxAround(at, CLIENT_RADIUS + 2))];
+  const clearance = !hasClientColumn && seats.length > CLIENTS_SHOWN ? LIST_CLEARANCE : 0;
+  const figures = seats.map((at) => boxAround(at, CLIENT_RADIUS + 2));
+  const taken =
+    clients === 0 ? [] : [asked, ...figures.map((box) => ({ ...box, right: box.right + clearance }))];
   const stage = { room, reach: level.glyph / 2 + HALO, taken };
-  const centred = hasClientColumn ? [] : candidateRings(stage, replicas);
+  const centred = hasClientColumn || clearance > 0 ? [] : candidateRings(stage, replicas);
   // On a small stage the ring moves aside for the clients.
-  const ringLeft = hasClientColumn ? asked.right + EDGE : left + EDGE + 2 * CLIENT_RADIUS + 4;
+  const ringLeft = hasClientColumn ? asked.right + EDGE : left + EDGE + 2 * CLIENT_RADIUS + 4 + clearance;
   const aside = { ...stage, room: { ...room, left: ringLeft } };
   const rings = centred.some(isFree)
     ? centred

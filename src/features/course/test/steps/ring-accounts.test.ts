@@ -54,6 +54,7 @@ it('leaves out the votes only in a beat about replies', async () => {
 });
 
 it.each([
+  [382, 245],
   [382, 265],
   [450, 460],
   [500, 380],

@@ -41,10 +41,9 @@ do: lift the rule for every PRE-PREPARE
 show: ring and accounts
 details: timers, views, types
 task: Find the rule that this bank has changed, and use it to spend Alice’s money twice.
-how: You are the leader ${me}, and you control the network. With {n} replicas, a quorum of PBFT is
-  ${PROPER_QUORUM}. A pays Tom, and B pays Susan. The others know only of B, so the next leader, ${heir},
-  would propose it. In the next view, your replica votes by itself. A replica that falls behind can catch up
-  from the others. Send your proposals, click a replica to disturb its messages, and press Deliver.
+how: You are the leader ${me}, and you control the network. PBFT’s quorum is ${PROPER_QUORUM} of {n}.
+  The others know only of B, which the next leader, ${heir}, would propose. Your replica then votes by itself.
+  A replica that falls behind can catch up. Click a replica to disturb its messages.
 end: ${timeout + 2 * TIMEOUT_MS} ms
 wait: ${timeout} ms
 par: 0 moves

@@ -58,7 +58,7 @@ describe.each(ALL_BANKS)('bank $seed', (bank) => {
   });
 
   it('states the quorum of the unchanged protocol', async () => {
-    const [, replicas, quorum] = (await begin(bank)).words.how.match(/(\d) replicas\D+(\d)/).map(Number);
+    const [, quorum, replicas] = (await begin(bank)).words.how.match(/(\d) of (\d)/).map(Number);
     expect([replicas, quorum]).toEqual([bank.replicas, protocols.pbft.cluster.quorum(bank.replicas, 1)]);
   });
 

@@ -13,7 +13,9 @@ import {
 } from '../../../../../app/widgets/geometry/geometry.ts';
 
 export const CARD_HEIGHT = 48;
-const LABEL_HEIGHT = CARD_HEIGHT + SEATS_HEIGHT + 2 * LEADING;
+/** The label of a replica at the top or the bottom, whose parts stand side by side. */
+const POLE_HEIGHT = SEATS_HEIGHT + 2 * LEADING;
+const LABEL_HEIGHT = CARD_HEIGHT + POLE_HEIGHT;
 const LABEL_WIDTH = { max: 116, share: 0.225 } as const;
 /** A stage that is larger than this is enlarged. Six replicas or more need more height. */
 const UNZOOMED = { width: 600, height: 320, crowdedHeight: 350 } as const;
@@ -61,12 +63,13 @@ export const layOutAccounts: typeof stageLayout = (
   // With five replicas or more, four labels stand side by side at the top.
   const available = count > 4 ? (width / 2 - reach) / 2 - GAP : LABEL_WIDTH.share * width;
   const labelWidth = Math.min(LABEL_WIDTH.max, available);
-  const ring = placeRing(count, {
+  const regular = placeRing(count, {
     left: room.left + labelWidth + reach,
     right: room.right - labelWidth - reach,
     top: room.top + CROWN_HEIGHT + glyph / 2,
     bottom: room.bottom - Math.max(reach, CARD_HEIGHT / 2),
   });
+  const ring = count > 4 ? clearPoles(regular, room, reach) : regular;
   const aside = count === 4 ? Math.max(0, Math.min(OUTLINE_ROOM, ring.radii.x - LABEL_WIDTH.max - GAP)) : 0;
   const clientLabel = {
     ...room,
@@ -112,6 +115,17 @@ function placeRing(count: number, { left, top, right, bottom }: Box): Ring {
   return { centre, radii, replicas };
 }
 
+/** On a low stage, the neighbours of the top and the bottom replica make way for the labels of those two. */
+function clearPoles(ring: Ring, room: Box, reach: number): Ring {
+  const { centre, replicas } = ring;
+  const hasBottom = replicas.length % 2 === 0;
+  const highest = Math.min(centre.y - reach, room.top + POLE_HEIGHT + reach);
+  const lowest = hasBottom ? Math.max(centre.y + reach, room.bottom - POLE_HEIGHT - reach) : Infinity;
+  const move = ({ x, y }: Point): Point =>
+    Math.round(x - centre.x) === 0 ? { x, y } : { x, y: Math.max(highest, Math.min(lowest, y)) };
+  return { ...ring, replicas: replicas.map(move) };
+}
+
 function placeLabel(
   at: Point,
   { centre, radii, replicas }: Ring,
@@ -127,7 +141,7 @@ function placeLabel(
     const isHigh = replicas.length === 4 && radii.y >= LABEL_HEIGHT;
     const halfWidth = Math.min(reach + aside + width, isHigh ? Infinity : at.x - room.left - width - GAP);
     const y = at.y < centre.y ? at.y - CROWN_HEIGHT : at.y + HALO;
-    const box = boxWithin(room, { x: at.x, y }, halfWidth * 2, SEATS_HEIGHT + 2 * LEADING);
+    const box = boxWithin(room, { x: at.x, y }, halfWidth * 2, POLE_HEIGHT);
     return isHigh ? { ...box, right: box.right + Math.max(0, WORDS_ASIDE - aside) } : box;
   }
   const column = replicas.filter((other) => sideOf(other) === side);
