@@ -25,7 +25,7 @@ test(
       await useTool(page, 'Crash');
       await clickOn(page, 3);
       await expect(button(page, 'Recover R3')).toBeVisible();
-      await useTool(page, 'Corrupt', 3);
+      await useTool(page, 'Lie', 3);
       await expect(page.locator('.fault-targets g')).toHaveCount(3);
       await expect(hint(page)).toContainText('R3');
       await expectNoAxeViolations(page.locator('.sandbox-tools'));
