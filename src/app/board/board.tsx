@@ -142,7 +142,7 @@ function Tree({ board, size }: DrawingProps<TreeBoard>) {
   const treeRoom = { ...room, height: strip?.top ?? height };
   const leftOut = strip
     ? strip.fit.leftOut && `Log: ${strip.fit.leftOut}.`
-    : logs && 'The logs need a larger board.';
+    : logs && 'Enlarge this panel to see the logs.';
   const notes = leftOut ? [leftOut, ...board.notes] : board.notes;
   return (
     <Sheet
@@ -212,7 +212,11 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   const hasBrackets = footLines > 1 || !board.outlook || board.compact !== undefined;
   // A compact log needs its key, so in a low board the outlook moves up to the brackets.
   const raised = board.compact && footLines === 1 ? board.outlook : undefined;
-  const foot = footerText(board, fit, before && showsChange(before, board, fit));
+  const legend = footerText(board, fit, before && showsChange(before, board, fit));
+  // A long log always leaves something out, so saying so must not cost its title.
+  const isAsideBelow =
+    board.compact && fit.leftOut !== '' && !fitsTitle(board.title, fit.leftOut, size, room);
+  const foot = isAsideBelow ? { ...legend, marks: [...(legend.marks ?? []), { text: fit.leftOut }] } : legend;
   const brackets = hasBrackets ? board.brackets.filter(({ isCount }) => !(isCount && hidesCounts)) : [];
   const height =
     (HEAD + (hasBrackets ? BRACKETS : 0)) * room.font + board.rows.length * computeRowHeight(board, room);
@@ -220,7 +224,7 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   return (
     <Sheet
       title={board.title}
-      aside={fit.leftOut}
+      aside={isAsideBelow ? '' : fit.leftOut}
       foot={raised ? { ...foot, outlook: '' } : foot}
       size={size}
       room={room}
@@ -268,19 +272,33 @@ interface SheetProps {
   readonly children: ReactNode;
 }
 
+function asideFont({ isLarge }: ZoomedSize, font: number): number {
+  return smallFont(isLarge ? 0.8 * font : font);
+}
+
+function titleWidth(title: string, font: number): number {
+  return textWidth(title, font, true) + 0.6 * font;
+}
+
+function fitsTitle(title: string, aside: string, size: ZoomedSize, { font, width }: Room): boolean {
+  const asideWidth = aside ? textWidth(aside, asideFont(size, font)) + CORNER : 0;
+  return titleWidth(title, font) + asideWidth <= width;
+}
+
 function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...props }: SheetProps) {
   const named = useNamed();
   const { font, width, height: room } = props.room;
-  const small = smallFont(size.isLarge ? 0.8 * font : font);
+  const small = asideFont(size, font);
   const top = props.isUntitled ? 0 : TITLE * font;
   const bottom = top + height;
   const whole = Math.floor(size.height + Math.max(0, height - room));
   const lineHeight = LEGEND_LINE_HEIGHT * small;
-  const placed = layOutLegend(foot, width, small, Math.floor((whole + 2 - bottom) / lineHeight));
+  // A lesson's large text has little room, and its caption says who pays.
+  const key = size.isLarge ? foot.key.map(({ withPayer: _withPayer, ...value }) => value) : foot.key;
+  const placed = layOutLegend({ ...foot, key }, width, small, Math.floor((whole + 2 - bottom) / lineHeight));
   const belowLegend = whole - bottom - countLines(placed) * lineHeight;
   const toMiddle = Math.max(0, Math.min((room - height) / 2, belowLegend));
-  const afterTitle = textWidth(title, font, true) + 0.6 * font;
-  const hasTitle = top > 0 && afterTitle + (aside ? textWidth(aside, small) + CORNER : 0) <= width;
+  const hasTitle = top > 0 && fitsTitle(title, aside, size, props.room);
   return (
     // biome-ignore lint/a11y/useSemanticElements: it is a drawing with controls inside, not a form.
     <svg
@@ -298,7 +316,7 @@ function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...
         )}
         {aside !== '' && (
           <text
-            x={hasTitle ? afterTitle : 0}
+            x={hasTitle ? titleWidth(title, font) : 0}
             y={inset + 0.75 * font}
             fontSize={small}
             className="board-muted"

@@ -49,7 +49,8 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
   const variables = variableColumns(
     spec?.values ? lines.toSorted((a, b) => b.variables.length - a.variables.length) : lines,
   );
-  const lastSlot = Math.max(0, ...lines.map(({ entries, executed }) => entries.at(-1)?.slot ?? executed));
+  const logEnds = lines.map(({ entries, executed }) => entries.at(-1)?.slot ?? executed);
+  const lastSlot = Math.max(0, ...logEnds);
   const title = board?.title ?? `What each replica holds${isPlain ? ` for slot ${onlySlot}` : ''}`;
   // Another protocol has another title, and puts the same payment into another slot.
   const beside = source.beside?.kind === 'logs' && source.beside.title === title ? source.beside : undefined;
@@ -62,8 +63,9 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
       held && { stable: held.glyph.stableSlot, windowEnd: board?.windowEnd?.(held.protocol, ctx) },
   );
   const windowEnd = Math.max(0, ...logs.map((log) => log?.windowEnd ?? 0));
+  const shortest = Math.min(...logEnds.map((end) => end || lastSlot));
   const own = isCompact
-    ? compactSlots(lastSlot, [focus, difference, windowEnd])
+    ? compactSlots(lastSlot, [focus, difference, windowEnd, shortest])
     : visibleSlots(focus, lastSlot);
   const slots = kind === 'logs' ? (shared ?? own) : [];
   const decisions = slots.map((slot) => decisionsIn(source, slot));

@@ -5,7 +5,7 @@ import { letterOfNumber } from '../../core/text/letters.ts';
 import { shortDigest } from '../../core/text/names.ts';
 import { INVENTED } from '../choices/invented.ts';
 import type { BoardValue } from '../frames/board.ts';
-import { valuesInWords } from '../history/text/values.ts';
+import { valuesInWords, valuesWithPayers } from '../history/text/values.ts';
 import type { Named } from '../history/value-names.ts';
 import { limits } from '../limits.ts';
 import type { BoardSource } from './source.ts';
@@ -79,10 +79,11 @@ export function buildKey(source: BoardSource, digests: Iterable<Digest>): readon
   });
   if (frame.viewer === undefined) values.sort((a, b) => a.number - b.number);
   const words = valuesInWords(values, run.assembly.application.readOperation);
-  return values.map(({ letter, digest }, index) => ({
-    letter,
-    words: words[index] ?? describeUnknown(digest, frame),
-  }));
+  const sentences = valuesWithPayers(values, run.assembly.application.readOperation);
+  return values.map(({ letter, digest }, index) => {
+    const withPayer = sentences[index];
+    return { letter, words: words[index] ?? describeUnknown(digest, frame), ...(withPayer && { withPayer }) };
+  });
 }
 
 function describeUnknown(digest: Digest, { viewer }: BoardSource['frame']): string {

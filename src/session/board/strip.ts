@@ -3,7 +3,7 @@
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { type Board, type BoardCell, EMPTY_BLOCK, type GridBoard } from '../frames/board.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
-import { letterOfDecision } from './key.ts';
+import { buildKey, letterOfDecision } from './key.ts';
 import { findRefusals, withRefusal } from './refusals.ts';
 import { buildRows } from './rows.ts';
 import type { BoardSource } from './source.ts';
@@ -32,7 +32,8 @@ export function buildStrip(source: BoardSource, board: Board): GridBoard | undef
   const lastSlot = Math.max(0, ...lines.map(({ executed }) => executed));
   if (!isLogless || frame.task !== undefined || lastSlot < COMPACT_FROM) return undefined;
   const difference = findDifference(source, lines);
-  const slots = compactSlots(lastSlot, [difference]);
+  const shortest = Math.min(...lines.map(({ executed }) => executed || lastSlot));
+  const slots = compactSlots(lastSlot, [difference, shortest]);
   const decisions = slots.map((slot) => decisionsIn(source, slot));
   const nameOf = (digest: Digest | null): string =>
     (digest && letterOfDecision(source, digest)) ?? EMPTY_BLOCK;
@@ -53,6 +54,7 @@ export function buildStrip(source: BoardSource, board: Board): GridBoard | undef
     );
   };
   const { rows, account, holdings } = buildRows({ ...source, beside: board });
+  const executed = decisions.flat().flatMap(({ digest }) => digest ?? []);
   return {
     kind: 'logs',
     title: 'What each replica has executed',
@@ -68,7 +70,8 @@ export function buildStrip(source: BoardSource, board: Board): GridBoard | undef
     difference,
     compact: { viewWord: manifest.viewWord ?? 'view' },
     brackets: [],
-    key: [],
+    // A tree says below each block what it pays.
+    key: board.kind === 'tree' ? [] : buildKey(source, executed),
     notes: [],
   };
 }

@@ -78,6 +78,8 @@ export interface BoardValue {
   readonly letter: string;
   /** "25 USD to account 2". No two values have the same words. */
   readonly words: string;
+  /** "account 1 pays 25 USD to account 2". Only among several payers, or many equal payments. */
+  readonly withPayer?: string;
   /** A replica has given it up, and none holds it any more. */
   readonly isLost?: true;
   /**

@@ -1,7 +1,7 @@
 /** From the third slot on, the board shows whole logs, their marks, and where they part. */
 import { createElement } from 'react';
 import { expect, it } from 'vitest';
-import { fitGrid } from '../../../src/app/board/grid/fit.ts';
+import { fitGrid, footerText } from '../../../src/app/board/grid/fit.ts';
 import { GridView } from '../../../src/app/board/grid/grid-view.tsx';
 import { listLogMarks } from '../../../src/app/board/grid/log-marks.tsx';
 import { placeStrip, withEqualLogsJoined, withStripInRows } from '../../../src/app/board/grid/strip.ts';
@@ -122,6 +122,41 @@ it('an old difference stays in sight, and a frame reads no more of a log that is
   });
   expect(reads[1].count).toBeLessThan(1.1 * reads[0].count);
   expect(reads[1].columns).toBe(reads[0].columns);
+});
+
+it('a small board keeps the term, and the end of a log that is far behind', async () => {
+  const start = await paying('raft', 3, 3);
+  const leader = start.recording.log.work.executions.last.replica;
+  const behind = (leader + 1) % 3;
+  const atMs = Math.ceil(start.frame(start.length).at / 1000);
+  const commands = [{ atMs, do: 'partition', groups: [[behind], [leader, (leader + 2) % 3]] }];
+  const run = await runUpTo(40, { protocol: { id: 'raft', replicas: 3 }, workload: payments(40), commands });
+  const board = gridAt(run, run.length);
+  const end = run.frame(run.length).replicas[behind].glyph.slots.at(-1).slot;
+  expect(end).toBeLessThan(10);
+  const fit = fitGrid(board, PHONE);
+  expect(slotsOf(fit)).toContain(end);
+  expect(fit.columns.map(({ name }) => name)).toContain('term');
+});
+
+it('the key names the payers, and explains only the entries that are not deleted', async () => {
+  const accounts = [1, 2, 3];
+  const workload = {
+    ...payments(0),
+    opening: accounts.map((account) => ({ account, asset: 'USD', amount: '100' })),
+    commands: Array.from({ length: 6 }, (_, index) => ({
+      ...payments(1).commands[0],
+      account: accounts[index % 3],
+      to: 4,
+    })),
+  };
+  const run = await runUpTo(6, { protocol: { id: 'pbft', replicas: 4 }, workload });
+  const board = gridAt(run, run.length);
+  const { key } = footerText(board, fitGrid(board, LAPTOP));
+  expect(key.map(({ letter, withPayer }) => [letter, withPayer.match(/\d+/g).map(Number)])).toEqual([
+    ['E', [2, 1, 4]],
+    ['F', [3, 1, 4]],
+  ]);
 });
 
 it('an executed fork stays in sight after its entries are deleted', async () => {

@@ -1,5 +1,6 @@
 /** The run on Home with the real engine: what follows a lie or a crash, and when it draws no frames. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { byFocus } from '../../../src/app/stage/messages/in-focus.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { Demo, homeRun } from '../../../src/features/course/home/ui/demo.ts';
 import { describeStatus, nameReplica } from '../../../src/features/course/home/ui/demo-words.ts';
@@ -47,6 +48,16 @@ async function openHome(deliveries = 0) {
     );
   return { store, demo, countFrames, playOut, outcome, ledgers };
 }
+
+it('only the proposals for the slot that the caption names stand out', async () => {
+  const { store, demo } = await openHome();
+  await demo.chooseLiars(1);
+  await store.getState().actions.move({ kind: 'round' });
+  const { frame } = store.getState();
+  const { pale, strong } = byFocus(frame.inFlight, { frame });
+  const slotsOf = (marks) => [...new Set(marks.map(({ summary }) => summary.slot))];
+  expect([slotsOf(strong), slotsOf(pale)]).toEqual([[1], [2]]);
+});
 
 it('one liar misleads R3, but all replicas end with the same ledger', async () => {
   const { store, demo, playOut, outcome, ledgers } = await openHome(7);

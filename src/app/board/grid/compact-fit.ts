@@ -21,7 +21,7 @@ import { cellLetter } from './compact-cell.tsx';
 
 /** The balances and then the variables give way until this many slots fit. */
 const SLOTS_WISHED = 10;
-/** The first variable, and those that a lesson names, give way only for this many. */
+/** The first major variable, and those that a lesson names, give way only for this many. */
 const SLOTS_NEEDED = 4;
 /** With room for so many slots, one of them goes to the end of the window, although it is empty. */
 const WINDOW_FROM = 8;
@@ -43,9 +43,13 @@ export function fitCompact(board: GridBoard, room: Room, named: readonly string[
   const looks = listLooks(board, room, row);
   const look = looks.find((style) => choose(style).length >= wished) ?? (looks.at(-1) as GridStyle);
   const gone: Column[] = [];
+  const first = kept.find(({ isMinor }) => !isMinor);
   while (kept.length > 0) {
-    const next = minNeeded(board, kept, named);
-    const isNeeded = kept.length === 1 || named.includes(kept[next]?.name ?? '');
+    const least = minNeeded(board, kept, named);
+    const isNeeded = kept.length === 1 || kept[least] === first || named.includes(kept[least]?.name ?? '');
+    // A vote says little without its term, so it goes first even during an election.
+    const minor = kept.findIndex(({ isMinor, name }) => isMinor && !named.includes(name));
+    const next = minor >= 0 && kept[least] === first ? minor : least;
     if (choose(look).length >= Math.min(isNeeded ? SLOTS_NEEDED : wished, board.lastSlot)) break;
     gone.push(...kept.splice(next, 1));
   }
@@ -121,7 +125,7 @@ function chooseFitting(
   return chooseSlots(board, slots, named, 1);
 }
 
-/** The first difference, the slots that matter, the end of the logs, and then empty slots. */
+/** The first difference, the slots that matter, the end of each log, and then empty slots. */
 function chooseSlots(
   board: GridBoard,
   slots: readonly Column[],
@@ -137,6 +141,8 @@ function chooseSlots(
     lastSlot,
     // The slot before the difference shows that the logs agree up to there.
     difference && difference - 1,
+    // Without its last entry, a log that is far behind would look empty.
+    ...board.rows.map(({ cells }) => slots.findLast(({ index }) => cells[index]?.form !== 'empty')?.slot),
     count >= WINDOW_FROM && windowEnd,
   ];
   const ranked = new Set([

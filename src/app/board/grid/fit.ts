@@ -204,7 +204,8 @@ function lettersIn(cells: readonly BoardCell[]): ReadonlySet<string | undefined>
 export function footerText(board: GridBoard, fit: Fit, hasDots = false): LegendContent {
   const { columns, isTall } = fit;
   const cells = columns.flatMap(({ index }) => columnCells(board, index));
-  const letters = lettersIn(cells);
+  // A deleted entry is grey, and matters only if it is part of a fork.
+  const letters = lettersIn(cells.filter(({ past, isBroken }) => past === undefined || isBroken));
   // A value that no row has is still on its way from a liar.
   const held = lettersIn(board.rows.flatMap((row) => row.cells));
   const notes = [

@@ -22,7 +22,9 @@ export function withStripInRows(table: GridBoard): GridBoard {
   });
   const columns = [...table.columns.filter((_, index) => isKept[index]), ...strip.columns];
   const { focus, lastSlot, difference, compact } = strip;
-  return { ...table, columns, rows, focus, lastSlot, difference, compact };
+  const open = table.key.filter(({ letter }) => !strip.key.some((value) => value.letter === letter));
+  const key = [...strip.key, ...open];
+  return { ...table, columns, rows, key, focus, lastSlot, difference, compact };
 }
 
 /** A tree needs the height and says who leads, so replicas with the same log share a row. */

@@ -52,7 +52,7 @@ export function layOutLegend(
   const first: readonly Piece[] = outlook ? [{ text: outlook, isOutlook: true }, ...samples] : samples;
   for (let omitted = 0; omitted < notes.length + values.length; omitted++) {
     const omittedValues = Math.max(0, omitted - notes.length);
-    const more: readonly Piece[] = omittedValues > 0 ? [{ text: `and ${omittedValues} more` }] : [];
+    const more: readonly Piece[] = omittedValues > 0 ? [{ text: `(${omittedValues} not listed)` }] : [];
     const pieces = [
       ...values.slice(omittedValues),
       ...more,

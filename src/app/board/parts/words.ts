@@ -76,7 +76,9 @@ export function describeDifference({ difference }: GridBoard): readonly string[]
 }
 
 /** "25 USD to account 2, now lost" */
-export function describeValue({ words, isLost, skipped, refused, refusedAt }: BoardValue): string {
+export function describeValue(value: BoardValue): string {
+  const { isLost, skipped, refused, refusedAt } = value;
+  const words = value.withPayer ?? value.words;
   if (refusedAt !== undefined) return `${words}, refused only by ${endpointNames(refusedAt)}`;
   if (refused !== undefined) return `${words}, refused: ${refused}`;
   if (skipped === 'repeated') return `${words}, executed only once`;

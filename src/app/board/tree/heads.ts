@@ -14,6 +14,8 @@ export interface ColumnHead extends PlaceSpan, Pick<PlacedColumn, 'left' | 'righ
   readonly isCurrent: boolean;
 }
 
+type Stretch = Pick<PlacedColumn, 'left' | 'right'>;
+
 /** The longest first: "Views 3–4", "3–4". */
 function nameSpan({ first, last }: PlaceSpan, axis: string): readonly [string, string] {
   const numbers = [...new Set([first, last])].map((place) => asCellText(axis, place)).join('–');
@@ -32,22 +34,35 @@ export function layoutHeads(
       isDummy || form === 'held' || form === 'empty' ? [] : place,
     ),
   );
-  return columns.flatMap(({ span, left, right, isFold }) => {
-    if (span === undefined || span.last === 0) return [];
+  const fitting = ({ left, right }: Stretch, texts: readonly string[], isBold: boolean): string =>
+    texts.find((text) => textWidth(text, font, isBold) <= right - left + 0.6 * gap) ?? '';
+  const heads = columns.flatMap((column): readonly ColumnHead[] => {
+    const { span, left, right, isFold } = column;
+    if (span === undefined) return [];
     const { first, last, kind } = span;
-    const fitting = (texts: readonly string[], isBold: boolean): string =>
-      texts.find((text) => textWidth(text, font, isBold) <= right - left + 0.6 * gap) ?? '';
-    const leader = findLeader(span, leaders);
+    const leader = last === 0 ? undefined : findLeader(span, leaders);
     const names = [
-      fitting(first === 0 ? [] : nameSpan(span, axis), true),
-      fitting(leader === undefined ? [] : [`led by R${leader}`, `R${leader}`], false),
+      fitting(column, first === 0 ? [] : nameSpan(span, axis), true),
+      fitting(column, leader === undefined ? [] : [`led by R${leader}`, `R${leader}`], false),
     ];
-    const isPast = leaders !== undefined && !isFold && last < current && !voted.has(first);
-    const isCurrent = leaders !== undefined && first <= current && current <= last;
+    const isPast = leaders !== undefined && !isFold && last > 0 && last < current && !voted.has(first);
+    const isCurrent = leaders !== undefined && last > 0 && first <= current && current <= last;
     return [
       { ...span, left, right, texts: names.slice(0, lines), hasFailed: kind === 'gap' || isPast, isCurrent },
     ];
   });
+  const [start, ...others] = heads;
+  if (start?.first !== 0) return heads;
+  // The first column has no view of its own, so it says what the bare numbers and names beside it are.
+  const texts = [fitting(start, [sentenceCase(axis)], true), fitting(start, ['Leader', 'led by'], false)];
+  const hasBare = others.some((head) => head.texts.some((text) => /^R?\d/.test(text)));
+  if (!hasBare || texts[0] === '') return start.last === 0 ? others : heads;
+  const bare = others.map((head) => ({ ...head, texts: head.texts.map(lastWord) }));
+  return [{ ...start, texts: texts.slice(0, lines) }, ...bare];
+}
+
+function lastWord(text: string): string {
+  return text.slice(text.lastIndexOf(' ') + 1);
 }
 
 /** Undefined unless one replica leads all its views. */

@@ -81,7 +81,12 @@ export function layoutTree(request: TreeBoard & ColumnRequest, room: Room): Tree
   const needed = Math.max(1, Math.min(2, important.length), new Set([...inCaption, ...main, ...told]).size);
   const ways = (board.places ? listCardWays : listWays)(room, Math.min(MAX_BRANCHES, all.length), needed);
   for (const way of ways) {
-    const layout = laidOut(board, withStems(all, ranked.slice(0, way.branches)), room.width, way);
+    const withBranches = (count: number): TreeLayout =>
+      laidOut(board, withStems(all, ranked.slice(0, count)), room.width, way);
+    const wide = withBranches(way.branches);
+    // The arrow of a minor branch must not squeeze the names below a block into a tower.
+    const narrow = board.places && hasTower(wide) ? withBranches(needed) : wide;
+    const layout = hasTower(narrow) ? wide : narrow;
     const mayShrink =
       board.places !== undefined && way.font > Math.max(FOLDING_FONT, 0.79 * (ways[0]?.font ?? 0));
     if (mayShrink && !isWhole(layout)) continue;
@@ -91,6 +96,13 @@ export function layoutTree(request: TreeBoard & ColumnRequest, room: Room): Tree
     if (layout.height <= room.height) return spread(layout, room.height);
   }
   return null;
+}
+
+/** True if the names at a lock or a tip take three lines or more. */
+function hasTower({ lines }: TreeLayout): boolean {
+  const continuesNames = (line?: NoteRow): boolean =>
+    (line?.look === 'tip' || line?.look === 'lock') && !line.hasSign;
+  return lines.some((line, index) => continuesNames(line) && continuesNames(lines[index + 1]));
 }
 
 function listWays(room: Room, most: number, needed: number): readonly Way[] {
@@ -190,7 +202,9 @@ function laidOut(
     tops.push(y);
     y += cardHeight(style);
     const isBare = board.places !== undefined && style.isBare === true;
-    const own = layoutNotes(lane, items, { width, gap, font: small, top: y + 0.2 * small, isBare }, notesOf);
+    const failed = heads.filter(({ hasFailed }) => hasFailed);
+    const band = { width, gap, font: small, top: y + 0.2 * small, isBare, failed };
+    const own = layoutNotes(lane, items, band, notesOf);
     lines.push(...own);
     y = Math.max(y, ...own.map((line) => line.y + (LINE * small) / 2)) + BETWEEN_LANES * font;
   }
@@ -221,13 +235,15 @@ interface Band {
   readonly top: number;
   /** The blocks are only as wide as their numbers. */
   readonly isBare: boolean;
+  /** The grey columns of failed views. */
+  readonly failed: readonly ColumnHead[];
 }
 
 /** The notes of a block may spread below its neighbours, up to their notes or to the arrow of a branch. */
 function layoutNotes(
   lane: number,
   items: readonly TreeItem[],
-  { width, gap, font, top, isBare }: Band,
+  { width, gap, font, top, isBare, failed }: Band,
   notesOf: (block: BoardBlock) => readonly BlockNote[],
 ) {
   const noted = items
@@ -250,9 +266,12 @@ function layoutNotes(
       before ? (before.right + item.left) / 2 : -margin,
       after ? (item.right + after.left) / 2 : width + margin,
     ];
-    const from = Math.max(...walls.filter((x) => x < item.left)) + margin;
-    const to = Math.min(...walls.filter((x) => x > item.right)) - margin;
     const own = notes.flatMap((note) => {
+      // A payment that reached into a failed view would seem to belong to it.
+      const isFenced = note.look === 'payment' && !isBare;
+      const limits = isFenced ? [...walls, ...failed.flatMap(({ left, right }) => [left, right])] : walls;
+      const from = Math.max(...limits.filter((x) => x < item.left)) + margin;
+      const to = Math.min(...limits.filter((x) => x > item.right)) - margin;
       const sign = note.look === 'tip' || note.look === 'lock' ? SIGN * font : 0;
       const texts = wrapNote(note, to - from - sign, font);
       // Between two narrow blocks, a word that is too wide would lie on its neighbour's.

@@ -49,6 +49,8 @@ export type RowsBoard = TreeBoard & {
 
 /** Three phrases fit into a line of this many font sizes. */
 const PHRASES_WIDTH = 62;
+/** The most that is added between two phrases, in font sizes. */
+const PHRASES_GAP = 3;
 /** The headings and two rows, whatever the room. */
 const MIN_LINES = 3;
 /** In units of the font. */
@@ -113,7 +115,17 @@ function layoutPhrases({ rows, accounts }: RowsBoard, room: Room): RowsLayout | 
   }
   if (line >= MIN_LINES) return null;
   const pitch = PITCH.phrases * font;
-  return { font, pitch, height: (line + 1) * pitch, rows, others: 0, balances: [], end, phrases };
+  const spaced = spreadPhrases(phrases, Math.min(PHRASES_GAP * font, (room.width - end) / rows.length));
+  return { font, pitch, height: (line + 1) * pitch, rows, others: 0, balances: [], end, phrases: spaced };
+}
+
+/** Moves the phrases of a line apart, so that the end of one is not read with the names of the next. */
+function spreadPhrases(phrases: readonly RowPhrase[], gap: number): readonly RowPhrase[] {
+  return phrases.map((phrase, index) => {
+    const shift = gap * (index - phrases.findIndex(({ line }) => line === phrase.line));
+    const [names, balances, word, hash] = phrase.lefts;
+    return { ...phrase, lefts: [names + shift, balances + shift, word + shift, hash + shift] };
+  });
 }
 
 function layoutInOneLine(rows: readonly TreeRow[], font: number): RowsLayout {

@@ -65,8 +65,27 @@ function byBubble(marks: readonly MessageMark[], { inFlight }: Frame, bubble: Op
     ({ from, to }) => to === bubble.replica || (typeof from === 'number' && sharesBubble(from, bubble)),
   );
   const ids = new Set(related.map(({ id }) => id));
+  return splitMarks(marks, (id) => ids.has(id));
+}
+
+/**
+ * A liar may swap two values between two slots, so that everybody gets both. While the caption tells of its
+ * lie in one slot, its messages for the other slots are pale.
+ */
+function byLie(marks: readonly MessageMark[], { inFlight, narration }: Frame) {
+  const [headline] = narration?.facts ?? [];
+  const slot = headline?.kind === 'equivocation' ? headline.message?.slot : undefined;
+  if (!slot) return { pale: [], strong: marks };
+  const aside = inFlight.filter(
+    ({ from, summary }) => headline?.who.includes(from) && summary.slot && summary.slot !== slot,
+  );
+  const ids = new Set(aside.map(({ id }) => id));
+  return splitMarks(marks, (id) => !ids.has(id));
+}
+
+function splitMarks(marks: readonly MessageMark[], isTold: (id: string) => boolean) {
   const standsOut = ({ id, members = [id], selected, next }: MessageMark): boolean =>
-    selected || next || members.some((member) => ids.has(member));
+    selected || next || members.some(isTold);
   const pale = marks.filter((mark) => !standsOut(mark)).map((mark) => ({ ...mark, name: null, count: 1 }));
   return { pale, strong: marks.filter(standsOut) };
 }
@@ -75,8 +94,8 @@ function byBubble(marks: readonly MessageMark[], { inFlight }: Frame, bubble: Op
 export function byFocus(marks: readonly MessageMark[], scene: FocusScene) {
   const { frame, stepFocus, pointed = [], bubble } = scene;
   if (bubble && !stepFocus) return byBubble(marks, frame, bubble);
+  if (!stepFocus) return byLie(marks, frame);
   const [pale, strong]: [MessageMark[], MessageMark[]] = [[], []];
-  if (!stepFocus) return { pale, strong: marks };
   // A message is pale only beside one that is in focus.
   const hasSubject = Object.entries(stepFocus.marks).some(
     ([key, isIn]) => isIn && key.startsWith(markKey.message('')),

@@ -52,7 +52,8 @@ export function listKey(scene: KeyScene, letters: readonly string[], isPrinted =
 
 function listValues(letters: readonly string[], known: readonly BoardValue[]): readonly KeyEntry[] {
   const explained = known.filter(({ letter }) => letters.includes(letter));
-  if (explained.length === letters.length && letters.length <= MAX_VALUES)
+  // Among many values, the example may have scrolled out of sight, so its payment would only puzzle.
+  if (explained.length === letters.length && known.length <= MAX_VALUES)
     return explained.map(({ letter, words }) => ({ letter, words: `is sent (${words})` }));
   return letters.slice(0, 1).map((letter) => ({ letter, words: 'the value that is sent' }));
 }

@@ -108,7 +108,8 @@ async function printSlide(page: PageServices, studio: Studio, slide: Slide): Pro
   if (problem !== null) return { slide, headline: 'This slide is broken.', rest: problem };
   const state = { ...page.store.getState(), offersChoices: true };
   const { selection, reasonChoice, offersChoices, info } = state;
-  await studio.show(pictureFor(state), { selection, reasonChoice, offersChoices, hidesFuture: !!slide.hide });
+  const view = { selection, reasonChoice, offersChoices, hidesFuture: !!slide.hide, captioned: true };
+  await studio.show(pictureFor(state), view);
   return { slide, protocol: info?.protocol.title, ...readCaption(state), figure: createPrint(studio) };
 }
 

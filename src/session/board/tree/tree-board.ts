@@ -90,6 +90,7 @@ function collectNotes(trees: readonly HeldTree[], blocks: readonly BoardBlock[])
   return [
     ...keys.slice(0, 1),
     '▲ shows who builds on a block.',
+    ...(blocks.some(({ name }) => name.includes('′')) ? ['A prime (′) marks the rival block.'] : []),
     ...(final ? [`Filled blocks are ${final.state}.`] : []),
   ];
 }

@@ -38,7 +38,8 @@ export function buildLeaderTags(
   const isOpen = fate === 'undecided' && leader.blocks.length > 0;
   if (count(against) >= needed || (votes.flat().length === 0 && against.length > 0)) {
     const has = count(against);
-    const text = `${has < needed ? `${has} of ${needed}` : has} without a vote`;
+    const who = has < needed ? `${has} of ${needed}` : has;
+    const text = `${who} ${has === 1 ? 'leaves' : 'leave'} R${leader.author} out`;
     tags.push({ round: round + 1, text, look: 'against' });
   } else if (votes.flat().length > 0 || isOpen) {
     const most = fill(Math.max(0, ...votes.map(count)), 'vote');

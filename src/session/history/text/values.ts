@@ -42,12 +42,36 @@ export function valuesInWords(
   read: ReadOperation,
 ): readonly (string | null)[] {
   const all = values.map((value) => describeValue(value, read));
+  return all.map((said) => said && tellApart(said, all));
+}
+
+/**
+ * "account 1 pays 25 USD to account 2", for a list in which letters tell repeated payments apart. Empty if
+ * the short words will do, because one account pays them all and hardly repeats itself.
+ */
+export function valuesWithPayers(
+  values: readonly RequestBatch[],
+  read: ReadOperation,
+): readonly (string | null)[] {
+  const readWithPayer: ReadOperation = (operation) => {
+    const reading = read(operation);
+    return reading && { ...reading, short: reading.text.replace(/\.00(?= )/, '') };
+  };
+  const all = values.map((value) => describeValue(value, readWithPayer));
+  const payers = new Set(all.flatMap((said) => said?.read?.account ?? []));
+  const sentences = all.flatMap((said) => (said?.read ? said.short : []));
+  const repeats = sentences.length - new Set(sentences).size;
+  if (payers.size < 2 && repeats < 2) return [];
   return all.map((said) => {
-    if (said === null) return null;
-    const alike = all.filter((other): other is ValueText => other?.short === said.short);
-    const detail = details.find((words) => new Set(alike.map(words)).size === alike.length);
-    return detail?.(said) ?? `${said.short}, hash ${shortDigest(said.digest)}`;
+    const sameNonce = all.filter((other) => other?.read?.nonce === said?.read?.nonce);
+    return said && tellApart(said, sameNonce);
   });
+}
+
+function tellApart(said: ValueText, all: readonly (ValueText | null)[]): string {
+  const alike = all.filter((other): other is ValueText => other?.short === said.short);
+  const detail = details.find((words) => new Set(alike.map(words)).size === alike.length);
+  return detail?.(said) ?? `${said.short}, hash ${shortDigest(said.digest)}`;
 }
 
 function emptyWords(digest: Digest): string {

@@ -54,7 +54,7 @@ export function NotesSpeaker({ hall: name }: { readonly hall: string }) {
       <p>{still?.caption}</p>
       <div className="speaker-picture" aria-live="off">
         {still && (
-          <StillRun {...still} focus={null}>
+          <StillRun {...still} focus={null} captioned>
             <WithNames>
               <Shown name="both" />
             </WithNames>

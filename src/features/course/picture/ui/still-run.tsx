@@ -11,6 +11,8 @@ import type { Frame } from '../../../../session/frames/frame.ts';
 
 interface StillRunProps extends Pick<UiState, 'info' | 'focus'> {
   readonly frame: Frame;
+  /** True if the narrator's caption stands with it, so that the picture keeps what the caption names. */
+  readonly captioned?: boolean;
   readonly children: ReactNode;
 }
 
@@ -23,17 +25,17 @@ const CALM = {
   mode: 'paused',
 } as const;
 
-export function StillRun({ info, frame, focus, children }: StillRunProps) {
+export function StillRun({ info, frame, focus, captioned = false, children }: StillRunProps) {
   const page = usePage();
   const theme = useUi((state) => state.theme);
   const isPresenting = useUi((state) => state.isPresenting);
   const still = useMemo(() => {
     const clock = createClock();
     clock.set(frame.at);
-    const moment = { info, frame, focus, landed: frame, displayTime: frame.at };
+    const moment = { info, frame, focus, captioned, landed: frame, displayTime: frame.at };
     const state = { ...page.store.getState(), ...CALM, ...moment, theme, isPresenting };
     return { ...page, clock, store: createStore(() => state) };
-  }, [page, info, frame, focus, theme, isPresenting]);
+  }, [page, info, frame, focus, captioned, theme, isPresenting]);
   return (
     <div className="still-run" inert>
       <PageContext.Provider value={still}>{children}</PageContext.Provider>
