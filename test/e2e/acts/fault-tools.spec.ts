@@ -208,7 +208,7 @@ test(
       await button(page, 'Close the choice').click();
       await round(page);
       await button(page, 'Choose your reply').click();
-      await page.getByRole('button', { name: 'a lie' }).click();
+      await page.getByRole('button', { name: '(a lie)' }).click();
       await pollFrame(page, 'inFlight').toContainEqual(expect.objectContaining({ from: 0, says: 'refused' }));
       await page.keyboard.press('Escape');
     },
