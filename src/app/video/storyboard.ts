@@ -57,7 +57,10 @@ export async function buildStoryboard(
   signal: AbortSignal,
   maxSeconds = MAX_SECONDS,
 ): Promise<Storyboard> {
-  const first = await engine.frame(from);
+  // Only a move brings the closing caption.
+  const showAt = async (cursor: number): Promise<Frame> =>
+    (await engine.move(cursor, { kind: 'event', target: cursor })).frame;
+  const first = await showAt(from);
   const stills = [...resting(first, known)];
   let [here, info] = [first, known];
   // A promise that was broken before the video does not end it.
@@ -66,7 +69,7 @@ export async function buildStoryboard(
   do {
     signal.throwIfAborted();
     const moved = await engine.move(here.cursor, { kind: 'round', toCaption: true });
-    const next = to !== undefined && moved.frame.cursor > to ? await engine.frame(to) : moved.frame;
+    const next = to !== undefined && moved.frame.cursor > to ? await showAt(to) : moved.frame;
     info = moved.info;
     if (next.cursor <= here.cursor) break;
     const way = await moving(engine, here, next.cursor);

@@ -4,7 +4,6 @@
  */
 
 import { broken } from '../../core/kernel/assert.ts';
-import { hasFaults } from '../../core/sim/plan.ts';
 import { isAllDone } from '../frames/all-done.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { StopReason } from '../frames/stop.ts';
@@ -61,8 +60,8 @@ export async function shownAt(
   const info = runInfo(run, branches);
   const moved = { frame, info, stopped };
   if (view === null) {
-    if (!isNarrated || !hasFaults(run.assembly.plan) || !mayRest(moved)) return moved;
-    // If this file cannot be loaded, the caption is only shorter.
+    if (!isNarrated || !mayRest(moved)) return moved;
+    // If this file cannot be loaded, the caption tells only the last step.
     const closing = await import('../outcome/closing.ts').catch(() => null);
     return { ...moved, frame: closing?.withClosing(run, frame) ?? frame };
   }
@@ -75,7 +74,8 @@ export async function shownAt(
 function mayRest({ frame, info, stopped }: Moved): boolean {
   const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
   if (isWaiting || frame.broken !== undefined) return false;
-  return stopped !== null || info.ended !== null || isAllDone(frame, info);
+  const isAtEnd = info.ended !== null && frame.cursor === info.length;
+  return stopped !== null || isAtEnd || isAllDone(frame, info);
 }
 
 function requireLocalView(code: OpenSession['localView']): NonNullable<OpenSession['localView']> {

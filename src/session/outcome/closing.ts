@@ -1,8 +1,9 @@
-/** What the closing caption tells of the record, as it stands at the playhead. */
+/** The record of the open run as it stands at the playhead, and what the closing caption tells of it. */
 import { type Assembly, assembleAgain } from '../../assembly/assemble.ts';
-import { wholeSentence } from '../../core/text/names.ts';
+import { groupDigits, wholeSentence } from '../../core/text/names.ts';
 import type { Frame } from '../frames/frame.ts';
-import type { Outcome } from '../frames/outcome.ts';
+import { findHarm, listBehind, listUnanswered, type Outcome } from '../frames/outcome.ts';
+import { describeDecisions } from '../frames/text/decisions.ts';
 import { takeTurn } from '../history/simulate-again.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type Aspect, listConsequences } from './model/aspects.ts';
@@ -10,11 +11,16 @@ import { nameRecord } from './read-outcome.ts';
 import { readRecord } from './record.ts';
 import { describeAspect } from './text/outcome.ts';
 
-/** The caption has its own words for the answers, the decisions and the verdicts. */
+/** The result and the violation tell these. */
 const TOLD_OTHERWISE: readonly Aspect[] = ['harm', 'unanswered', 'invariant'];
 
+/** It takes the run to be over, so that every aspect is judged. */
+export function readOutcomeAt(run: PageRun, cursor: number): Outcome {
+  return nameRecord(run, readRecord(replayTo(run, cursor), 'finished'));
+}
+
 export function withClosing(run: PageRun, frame: Frame): Frame {
-  const outcome = nameRecord(run, readRecord(replayTo(run, frame.cursor), 'finished'));
+  const outcome = readOutcomeAt(run, frame.cursor);
   const aspects = listConsequences(outcome).filter(
     (aspect) => !TOLD_OTHERWISE.includes(aspect) && (aspect !== 'behind' || outcome.did === null),
   );
@@ -22,7 +28,31 @@ export function withClosing(run: PageRun, frame: Frame): Frame {
     aspect,
     text: describeConsequence(aspect, outcome),
   }));
-  return { ...frame, closing: { consequences, next: outcome.next.kind } };
+  const answers = outcome.requests.length - listUnanswered(outcome).length;
+  const result = describeResultSoFar(outcome, answers);
+  const violation = describeViolation(outcome);
+  return { ...frame, closing: { result, answers, violation, consequences, next: outcome.next.kind } };
+}
+
+function describeResultSoFar(outcome: Outcome, answers: number): string {
+  const { did, replicas, requests } = outcome;
+  if (did !== null) {
+    const decisions = replicas.flatMap(({ id, isHonest, decision }) =>
+      isHonest && decision ? { id, value: decision.value } : [],
+    );
+    return wholeSentence(describeDecisions(decisions, listBehind(outcome), did));
+  }
+  if (answers === 0) return '';
+  if (answers === 1) return 'The client has its answer.';
+  if (answers < requests.length) return `So far, ${groupDigits(answers)} requests are answered.`;
+  return `${answers === 2 ? 'Both' : `All ${groupDigits(answers)}`} requests are answered.`;
+}
+
+/** Most harm raises an alarm, which has its own caption. */
+function describeViolation(outcome: Outcome): string | null {
+  if (outcome.violations.length === 0) return null;
+  if (findHarm(outcome) !== null) return wholeSentence(describeAspect('harm', outcome));
+  return 'Agreement holds, but a step of its proof has failed. The Verdicts tab shows which one.';
 }
 
 function describeConsequence(aspect: Aspect, outcome: Outcome): string {

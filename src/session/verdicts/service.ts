@@ -1,6 +1,7 @@
 /** The calls that judge the open run. A single replica cannot judge the whole cluster. */
 
 import type { SessionFile } from '../../core/scenario/types.ts';
+import type { Outcome } from '../frames/outcome.ts';
 import { defineCall } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { verdictsAt } from './verdicts-at.ts';
@@ -16,6 +17,12 @@ export const verdictService = (session: OpenSession) => ({
       return judge?.markMistake(assembly, verdicts) ?? verdicts;
     },
     local: () => [],
+  }),
+  /** What has come of the open run up to a cursor. */
+  outcomeAt: defineCall({
+    full: async (cursor: number): Promise<Outcome | null> =>
+      (await import('../outcome/closing.ts')).readOutcomeAt(session.run, session.within(cursor)),
+    local: () => null,
   }),
   reproduction: defineCall({
     full: async (property: string): Promise<SessionFile | null> =>

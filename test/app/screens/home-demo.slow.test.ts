@@ -3,15 +3,19 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { byFocus } from '../../../src/app/stage/messages/in-focus.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { Demo, homeRun } from '../../../src/features/course/home/ui/demo.ts';
-import { describeStatus, nameReplica } from '../../../src/features/course/home/ui/demo-words.ts';
+import { findStatus, nameReplica } from '../../../src/features/course/home/ui/demo-words.ts';
 import { latestSlots } from '../../../src/features/course/home/ui/latest-slots.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
+import { goldenWords } from '../../support/golden-words.ts';
+
+const says = goldenWords();
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));
 afterEach(() => void vi.useRealTimers());
 
 async function openHome(deliveries = 0) {
-  const { store, actions, loop, pass } = pageOnFake({ engine: createEngine() });
+  const engine = createEngine();
+  const { store, actions, loop, pass } = pageOnFake({ engine });
   await actions.open(homeRun(0));
   for (let done = 0; done < deliveries; done++) await actions.move({ kind: 'round' });
   const demo = new Demo(store);
@@ -38,7 +42,8 @@ async function openHome(deliveries = 0) {
       unanswered: clients[0].submitted - clients[0].accepted,
     };
   };
-  const outcome = () => describeStatus(store.getState().frame, store.getState().info).outcome;
+  const status = () => findStatus(engine, store.getState().landed, store.getState().info);
+  const outcome = async () => (await status()).outcome;
   /** Executed payments are in capitals. */
   const ledgers = () =>
     [0, 1, 2, 3].map((id) =>
@@ -46,7 +51,7 @@ async function openHome(deliveries = 0) {
         .map(({ letter = '', isExecuted }) => (isExecuted ? letter : letter.toLowerCase()))
         .join(''),
     );
-  return { store, demo, countFrames, playOut, outcome, ledgers };
+  return { store, demo, countFrames, playOut, status, outcome, ledgers };
 }
 
 it('only the proposals for the slot that the caption names stand out', async () => {
@@ -64,9 +69,9 @@ it('one liar misleads R3, but all replicas end with the same ledger', async () =
   await demo.chooseLiars(1);
   await store.getState().actions.move({ kind: 'round' });
   await store.getState().actions.move({ kind: 'round' });
-  expect([outcome(), ...ledgers()]).toEqual(['lying', 'ab', 'ab', 'ab', 'ba']);
+  expect([await outcome(), ...ledgers()]).toEqual(['lying', 'ab', 'ab', 'ab', 'ba']);
   expect(await playOut()).toEqual({ view: 0, ledgers: 1, unanswered: 0 });
-  expect([outcome(), ...ledgers()]).toEqual(['lie-failed', 'AB', 'AB', 'AB', 'AB']);
+  expect([await outcome(), ...ledgers()]).toEqual(['lie-failed', 'AB', 'AB', 'AB', 'AB']);
 });
 
 it('a misled replica that crashes keeps the order that it has executed', async () => {
@@ -79,24 +84,24 @@ it('a misled replica that crashes keeps the order that it has executed', async (
 });
 
 it('a liar that crashes at once is down, and neither lies nor fails', async () => {
-  const { store, demo, playOut, outcome } = await openHome();
+  const { demo, playOut, status, outcome } = await openHome();
   await demo.chooseLiars(1);
   await demo.toggle(0);
-  expect(outcome()).toBe('working');
+  expect(await outcome()).toBe('working');
   await playOut();
-  expect(outcome()).toBe('working');
-  expect(describeStatus(store.getState().frame, store.getState().info).text).toContain('R0');
+  expect(await outcome()).toBe('working');
+  expect((await status()).text).toContain('R0');
 });
 
 it('two liars fork the ledger, and the run rests there until Play starts it again', async () => {
   const { store, demo, countFrames, playOut, outcome, ledgers } = await openHome();
   await demo.chooseLiars(2);
   expect(await playOut()).toMatchObject({ view: 0, ledgers: 2 });
-  expect([outcome(), ...ledgers().slice(2)]).toEqual(['forked', 'A', 'B']);
+  expect([await outcome(), ...ledgers().slice(2)]).toEqual(['forked', 'A', 'B']);
   const { cursor } = store.getState().frame;
   demo.setOn(true);
   await countFrames(1);
-  expect(outcome()).toBe('lying');
+  expect(await outcome()).toBe('lying');
   await playOut();
   expect(store.getState().frame.cursor).toBe(cursor);
   await demo.chooseLiars(0);
@@ -108,7 +113,7 @@ it('two liars fail if one of them crashes before it has lied', async () => {
   await demo.chooseLiars(2);
   await demo.toggle(1);
   expect(await playOut()).toMatchObject({ ledgers: 1, unanswered: 0 });
-  expect(outcome()).toBe('lie-failed');
+  expect(await outcome()).toBe('lie-failed');
 });
 
 it('a crashed replica keeps the payments that it has executed, and its name stays short', async () => {
@@ -142,6 +147,19 @@ it.each([0, 2, 4, 5, 7, 9, 10])('crashes after %i deliveries have their conseque
   expect(await two.playOut()).toMatchObject({ unanswered: 1 });
   await two.demo.toggle(3);
   expect(await two.playOut()).toMatchObject({ ledgers: 1, unanswered: 0 });
+});
+
+it('tells from the record that a leader or a quorum is missing, while a payment waits', async () => {
+  const { demo, playOut, status } = await openHome(7);
+  const told = [];
+  for (const replica of [0, 3, 3]) {
+    await demo.toggle(replica);
+    told.push(await status());
+    await playOut();
+  }
+  told.push(await status());
+  says(told.map(({ text }) => text).join(' | '));
+  expect(told.map(({ outcome }) => outcome)).toEqual(['working', 'stuck', 'working', 'working']);
 });
 
 it('recovers after all replicas have crashed', async () => {

@@ -12,9 +12,9 @@ import {
   wholeSentence,
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
+import type { Closing } from '../../../session/frames/closing.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { Fact } from '../../../session/frames/narration.ts';
-import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
 import { faultWords, needsElection } from '../../../session/narration/text/replicas.ts';
@@ -55,6 +55,7 @@ export function markedWords(said: CaptionContent, frame: Frame, info: RunInfo): 
 }
 
 function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): readonly string[] {
+  const { closing } = frame;
   const narrated = frame.narration?.sentences ?? [];
   // A key event, a checkpoint or a state transfer is told even if the run ends with it.
   const isKept = ({ isKey, kind, weight }: Fact): boolean =>
@@ -86,15 +87,17 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
     case 'start':
       return startWords(frame, info);
     case 'done':
+      if (closing === undefined) return narrated;
       return [
         ...keyEvent,
-        ...doneWords(frame),
+        ...resultWords(closing, frame),
         ...faultWords(frame),
         ...consequenceWords(frame),
-        verdictWords(frame),
+        verdictWords(closing, frame),
       ];
     case 'rests':
-      return [...keyEvent, ...restWords(said, frame)];
+      if (closing === undefined) return [...narrated, reasonWords(said.rest, frame)];
+      return [...keyEvent, ...restWords(said, closing, frame)];
     case 'narrated':
       return narrated;
   }
@@ -162,16 +165,15 @@ function taskWords({ sender, values, inputs }: NonNullable<RunInfo['task']>): st
   return `${all} begin with ${joinWithAnd(begun)}, and must decide one value`;
 }
 
-function doneWords(frame: Frame): readonly string[] {
-  const { clients, task } = frame;
-  if (task) return isDecisionTold(frame) ? [] : [wholeSentence(decisionWords(frame))];
-  if (frame.rivals) return split(frame.rivals.text);
-  const answers = clients.reduce((sum, { accepted }) => sum + accepted, 0);
-  if (answers > 1)
-    return [`${answers === 2 ? 'Both' : `All ${groupDigits(answers)}`} requests are answered.`];
-  if (frame.narration?.facts[0]?.kind === 'answer') return frame.narration.sentences;
-  const result = clients.find(({ accepted }) => accepted > 0)?.request?.result;
-  return ['The client has its answer.', result === undefined ? '' : `The result is “${result}”.`];
+/** The record's result, unless the narrator has just told it in more detail. */
+function resultWords({ result, answers }: Closing, frame: Frame): readonly string[] {
+  const { clients, task, rivals, narration } = frame;
+  if (task) return isDecisionTold(frame) ? [] : [result];
+  if (rivals) return split(rivals.text);
+  if (answers !== 1) return [result];
+  if (narration?.facts[0]?.kind === 'answer') return narration.sentences;
+  const reply = clients.find(({ accepted }) => accepted > 0)?.request?.result;
+  return [result, reply === undefined ? '' : `The result is “${reply}”.`];
 }
 
 /** The caption has room for this many. "How does it end?" offers the rest. */
@@ -190,18 +192,17 @@ function isDecisionTold({ narration, replicas }: Frame): boolean {
   return replicas.every(({ id, behaviour }) => behaviour !== 'honest' || decided.includes(id));
 }
 
-/** A violation that a user of the system would notice has an alarm, and never gets here. */
-function verdictWords({ violated, task, faulty }: Frame): string {
-  if (violated !== undefined)
-    return 'Agreement holds, but a step of its proof has failed. The Verdicts tab shows which one.';
+/** Without a violation, it says whether that was guaranteed. */
+function verdictWords({ violation }: Closing, { task, faulty }: Frame): string {
+  if (violation !== null) return violation;
   if (task !== undefined && hasUntoleratedLiar(faulty))
     return `No guarantee is violated in this run, but ${faulty.protocol} tolerates only crashes.`;
   if (task === undefined || faulty.now.length <= faulty.limit) return 'No guarantee is violated.';
   return 'No guarantee is violated, but none applies with more than f faults.';
 }
 
-function restWords({ rest, act }: SaidOfKind<'rests'>, frame: Frame): readonly string[] {
-  const [outcome = ''] = doneWords(frame);
+function restWords({ rest, act }: SaidOfKind<'rests'>, closing: Closing, frame: Frame): readonly string[] {
+  const [outcome = ''] = resultWords(closing, frame);
   // The reason for the rest already says what a further request would meet.
   const told: Aspect[] = rest.kind === 'led' ? ['leader'] : [];
   if (rest.kind === 'no-quorum' || rest.kind === 'leader-not-missed') told.push('next');
@@ -214,9 +215,9 @@ function restWords({ rest, act }: SaidOfKind<'rests'>, frame: Frame): readonly s
       ...faultWords(frame),
       ...consequences,
       reason,
-      verdictWords(frame),
+      verdictWords(closing, frame),
     ];
-  return [...happened, reason, verdictWords(frame)];
+  return [...happened, reason, verdictWords(closing, frame)];
 }
 
 function reasonWords(rest: IdleReason, { task }: Frame): string {

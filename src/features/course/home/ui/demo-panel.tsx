@@ -4,12 +4,15 @@ import { Pause, Play, RotateCcw } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import { NoticeFor } from '../../../../app/parts/notice-for.tsx';
 import { Caption } from '../../../../app/picture/caption.tsx';
+import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { useReducedMotion } from '../../../../app/store/hooks/use-theme.ts';
 import { IconButton } from '../../../../app/widgets/button.tsx';
 import { LIVE_TEXT } from '../../../../app/widgets/live-text.ts';
+import type { Frame } from '../../../../session/frames/frame.ts';
+import type { RunInfo } from '../../../../session/open/run-info.ts';
 import { Demo } from './demo.ts';
-import { describeStatus } from './demo-words.ts';
+import { describeCalm, findStatus } from './demo-words.ts';
 import { Ledgers } from './ledgers.tsx';
 import './demo-panel.css';
 
@@ -52,10 +55,10 @@ export function DemoPanel({ demo, onStart }: DemoPanelProps): ReactNode {
 
 function DemoControls({ demo }: { readonly demo: Demo }): ReactNode {
   const frame = useUi((state) => state.frame);
+  const landed = useUi((state) => state.landed);
   const info = useUi((state) => state.info);
   const { isOn, liars, beforeCrash } = useSyncExternalStore(demo.state.subscribe, demo.state.getState);
   if (frame === null || info === null) return null;
-  const status = describeStatus(frame, info);
   return (
     <>
       <header>
@@ -75,9 +78,7 @@ function DemoControls({ demo }: { readonly demo: Demo }): ReactNode {
         </div>
       </header>
       <Ledgers frame={frame} beforeCrash={beforeCrash} onToggle={(replica) => void demo.toggle(replica)} />
-      <p {...LIVE_TEXT} data-outcome={status.outcome}>
-        {status.text}
-      </p>
+      <StatusLine frame={landed ?? frame} info={info} />
       <NoticeFor control="faults" />
       <footer className="flex-line">
         <span className="hint flex-fill">This is a real run of {info.protocol.title}.</span>
@@ -94,6 +95,19 @@ function DemoControls({ demo }: { readonly demo: Demo }): ReactNode {
         />
       </footer>
     </>
+  );
+}
+
+function StatusLine({ frame, info }: { readonly frame: Frame; readonly info: RunInfo }): ReactNode {
+  // The three runs of Home differ only in their liars.
+  const liars = frame.replicas.map(({ behaviour }) => behaviour);
+  const key = [useRunKey(), liars, frame.cursor, frame.closing !== undefined].join();
+  const { value } = useAsk(key, (engine) => findStatus(engine, frame, info));
+  const { outcome, text } = value ?? describeCalm(info);
+  return (
+    <p {...LIVE_TEXT} data-outcome={outcome}>
+      {text}
+    </p>
   );
 }
 

@@ -19,11 +19,11 @@ const READING_MS = { touch: 1200, end: 3000 };
 /** The most deliveries after a touch. A run is stuck without a quorum, and after a fork. */
 const DELIVERIES = { working: 60, stuck: 6 };
 
-export function countRunning({ replicas }: Frame): number {
+function countRunning({ replicas }: Frame): number {
   return replicas.filter(({ status }) => status === 'up').length;
 }
 
-export function hasForked({ broken }: Frame): boolean {
+function hasForked({ broken }: Frame): boolean {
   return broken?.property === 'agreement';
 }
 
