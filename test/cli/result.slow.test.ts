@@ -2,9 +2,10 @@
 import { expect, it } from 'vitest';
 import { findSource } from '../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../src/assembly/known.ts';
+import { reportAsText } from '../../src/cli/run/format.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { goldenWords } from '../support/golden-words.ts';
-import { printResult } from '../support/summaries/check.ts';
+import { printResult, runWithRecords } from '../support/summaries/check.ts';
 
 const says = goldenWords();
 
@@ -13,20 +14,18 @@ const lie = (replica, as, more = {}) => ({ atMs: 0, do: 'behave', replica, as, .
 const pay = { do: 'submit', row: { kind: 'transfer', account: 1, to: 2, asset: 'USD', amount: '1' } };
 const sides = { a: [2], b: [3] };
 const raft = { id: 'raft', replicas: 3 };
+const lateFork = {
+  workload: { count: 2, clients: 2, everyMs: 0 },
+  commands: [lie(0, 'collude', { with: [1], ...sides }), lie(1, 'collude', { with: [0], ...sides })],
+  until: { violated: 'pbft/prepared-unique' },
+};
 
 it.each([
   ['all crash after the answer', { commands: at(200, 'crash', [0, 1, 2, 3]) }],
   ['all lie', { commands: [0, 1, 2, 3].map((replica) => lie(replica, 'silent')), until: { ms: 100 } }],
   ['a corrupted state', { commands: [{ atMs: 200, do: 'corrupt', replica: 2, account: 1, delta: 7 }] }],
   ['a failed invariant', { commands: [1, 3].map((id) => lie(id, 'equivocate', { a: [0], b: [2] })) }],
-  [
-    'a fork after the invariant at which the run stops',
-    {
-      workload: { count: 2, clients: 2, everyMs: 0 },
-      commands: [lie(0, 'collude', { with: [1], ...sides }), lie(1, 'collude', { with: [0], ...sides })],
-      until: { violated: 'pbft/prepared-unique' },
-    },
-  ],
+  ['a fork after the invariant at which the run stops', lateFork],
   [
     'an invariant at which a long run stops',
     {
@@ -75,4 +74,12 @@ it.each([
   const scenario = validateScenario({ ...usual, version: 1, id: 'own', ...changes }, known);
   expect(scenario.problem).toBeUndefined();
   says(await printResult(scenario.value));
+});
+
+it('does not list as holding what its first line calls violated', async () => {
+  const source = { version: 1, id: 'own', protocol: { id: 'pbft', replicas: 4 }, ...lateFork };
+  const { report, records } = await runWithRecords(validateScenario(source, known).value);
+  const holding = [...reportAsText(report, 0, records).matchAll(/^holds +(\S+)/gm)].map(([, name]) => name);
+  expect([holding.includes('agreement'), holding.includes('validity')]).toEqual([false, true]);
+  expect(report.verdicts.find(({ property }) => property === 'agreement').verdict).toBe('holds');
 });

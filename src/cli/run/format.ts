@@ -13,6 +13,7 @@ import { percentWords } from '../../core/text/member-changes.ts';
 import { describeCopies, describeMined } from '../../core/text/mining.ts';
 import { endpointNames, groupDigits } from '../../core/text/names.ts';
 import { describeThreshold } from '../../core/text/thresholds.ts';
+import { formatTime } from '../../session/outcome/text/outcome.ts';
 import { formatColumns } from '../columns.ts';
 import type { Report } from './public-types.ts';
 import { describeResult, type RunRecords } from './result.ts';
@@ -76,7 +77,7 @@ export function reportAsText(report: RunReport, wallMs: number, records?: RunRec
     '',
     ...(values ? formatColumns(decisionRows(report, values)) : logLines(report)),
     '',
-    ...formatColumns(verdictRows(report)),
+    ...formatColumns(verdictRows(report, records)),
     '',
     ...guaranteeLines(report),
     ...(report.probableMistake ? [] : faultyLines(report)),
@@ -224,9 +225,16 @@ function replicaLogLines({ logs = [], viewWord = 'view' }: RunReport): readonly 
   return logs.length > maxLogs ? [...lines, `and ${logs.length - maxLogs} more, which --json lists`] : lines;
 }
 
-function verdictRows({ verdicts, notPromised = {}, protocol }: RunReport): readonly (readonly string[])[] {
+/** A verdict that is violated after the run has stopped must not seem to hold. */
+function verdictRows(report: RunReport, records?: RunRecords): readonly (readonly string[])[] {
+  const { verdicts, notPromised = {}, protocol } = report;
+  const rows = verdicts.map(({ property, verdict, because }) => {
+    const later = records?.final.violations.find((violation) => violation.property === property);
+    if (verdict === 'violated' || later === undefined) return [verdict, property, because];
+    return ['will fail', property, `If the run goes on, this is violated at ${formatTime(later.at)}.`];
+  });
   return [
-    ...verdicts.map(({ property, verdict, because }) => [verdict, property, because]),
+    ...rows,
     ...Object.entries(notPromised).map(([property, because]) => [
       'none',
       property,
