@@ -33,7 +33,7 @@ export interface Choice extends Statement {
   readonly stands?: boolean;
   /** The page has made this choice, so that both values are sent. The user has not changed it. */
   readonly preselected?: boolean;
-  /** The values that get their letters before an edited version does. They change nothing in the run. */
+  /** These values get their letters first, in this order. They change nothing in the run. */
   readonly values?: readonly Digest[];
 }
 

@@ -50,6 +50,8 @@ export const limits = {
   /** Most protocols need more replicas. */
   minReplicas: 1,
   maxReplicas: 128,
+  /** The values whose letters one choice of a liar can keep. */
+  maxLettersKept: 32,
   /** Voting weight of one replica, and of all together. Larger sums would not be exact. */
   weight: Number.MAX_SAFE_INTEGER,
   /** Longest delay of one message, timeout, or time between requests, in ms. */

@@ -1,7 +1,8 @@
 /** Turns the selection in an open choice into what the command `choose` carries. */
 import type { Choice } from '../../core/kernel/choice.ts';
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
-import { type ChoiceAnswer, type ChoiceOption, isSide } from '../frames/liar-choice.ts';
+import { limits } from '../../core/scenario/limits.ts';
+import { type ChoiceAnswer, isSide } from '../frames/liar-choice.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Problem } from '../run/problem.ts';
 import { createEditedOption, findUnedited, type OpenChoice } from './open-choices.ts';
@@ -30,17 +31,29 @@ export function toChoice(
     selected.flatMap((receiver) => (receiver.id === id ? receiver.replica : []));
   const versions = options.flatMap(({ id, version }) => (version ? { to: hearersOf(id), ...version } : []));
   const nothing = hearersOf('silence');
-  const isEdited = hearersOf('edited').length > 0;
+  const values = listKeptValues(run, open, hearersOf('edited').length > 0);
   return {
     ...open.spoken.about,
     versions: versions.filter(({ to }) => to.length > 0),
     ...(nothing.length > 0 && { nothing }),
-    ...(isEdited && { values: listNamedValues(run, plain.filter(isSide)) }),
+    ...(values.length > 0 && { values }),
   };
 }
 
-/** An edited version may leave before the second value does, and must not take that value's letter. */
-function listNamedValues({ recording }: PageRun, options: readonly ChoiceOption[]): readonly Digest[] {
-  const named = options.flatMap(({ value }) => (value && recording.log.values.names.find(value)) || []);
-  return named.sort((one, other) => one.number - other.number).map(({ digest }) => digest);
+/**
+ * The values whose letters the answer could change, in the order of their letters. An edited version may
+ * leave before the second value does. So may the second value, if the liar has named another one in between.
+ */
+function listKeptValues({ recording }: PageRun, open: OpenChoice, isEdited: boolean): readonly Digest[] {
+  const { values, index } = recording.log;
+  const sides = open.options.filter(isSide).flatMap(({ value }) => (value && values.names.find(value)) || []);
+  const numbers = sides.map(({ number }) => number);
+  const start = index.instantStart(open.spoken.event.index);
+  const between = values.names
+    .recentAt(recording.length)
+    .filter(({ cursor }) => cursor > start)
+    .filter(({ number }) => Math.min(...numbers) < number && number < Math.max(...numbers));
+  if (!isEdited && between.length === 0) return [];
+  const kept = [...sides, ...between].sort((one, other) => one.number - other.number);
+  return kept.slice(0, limits.maxLettersKept).map(({ digest }) => digest);
 }

@@ -1,6 +1,5 @@
 /** Plays one answer to a liar's choice to its end, with the commands that `choose` would add. */
 
-import { shareLetters } from '../branches/shared-letters.ts';
 import { insertCommands } from '../choices/insert.ts';
 import type { Option } from '../choices/options.ts';
 import { planAnswer } from '../choices/service.ts';
@@ -26,8 +25,6 @@ export async function tryLie(
   if ('problem' in changed) return changed;
   const start = run.recording.log.index.instantStart(event.index);
   const played = await playToEnd(session, changed.session, { run, cursor: start });
-  // A proposal that nobody hears takes no letter, but a tile must use the letters of its table.
-  shareLetters(run, played.run);
   const outcome = readOutcome(played);
   return { outcome, contested: listContested(played.run, outcome, plan.answered.options.filter(isSide)) };
 }

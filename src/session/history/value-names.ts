@@ -112,7 +112,8 @@ export class ValueNames {
   /** The latest values that have a letter at this cursor. */
   recentAt(cursor: number): readonly Named[] {
     const count = this.countAt(cursor);
-    return this.named.slice(Math.max(0, count - RECENT), count);
+    const recent = this.named.slice(Math.max(0, count - RECENT), count);
+    return recent.map((value) => (value.requests === null && this.findOwn(value.digest, cursor)) || value);
   }
 
   /** The letters of the later values that have the same requests as the value with this number. */

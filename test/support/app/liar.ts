@@ -65,15 +65,8 @@ export function heardFrom(page: Sandbox, liar: number, type: string): Record<num
   return heard;
 }
 
-/**
- * From the trace of the open run: which of the two offered values each honest replica executes first.
- * @param lettered the run whose letters name the requests
- */
-export function readWinners(
-  page: Sandbox,
-  { choices: [choice], letters, cursor },
-  lettered = page.session.run,
-): string[] {
+/** From the trace of the open run: which of the two offered values each honest replica executes first. */
+export function readWinners(page: Sandbox, { choices: [choice], letters, cursor }): string[] {
   const offered = choice.options.filter(isSide).map(({ value }) => letters[value]);
   const { run } = page.session;
   const firsts = choice.receivers.flatMap(({ replica }) => {
@@ -86,9 +79,7 @@ export function readWinners(
     );
     const seen = skip < 0 ? steps : steps.slice(0, skip);
     const executed = seen.flatMap(commitsIn).flatMap(({ execute }) => execute);
-    const names = executed.map(({ client, timestamp }) =>
-      lettered.letterOfRequest(client, timestamp, lettered.length),
-    );
+    const names = executed.map(({ client, timestamp }) => run.letterOfRequest(client, timestamp, run.length));
     return names.find((name) => offered.includes(name)) ?? [];
   });
   return [...new Set(firsts)];

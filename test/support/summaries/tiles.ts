@@ -3,6 +3,7 @@ import { actsAsLeader } from '../../../src/app/stage/glyphs/roles.ts';
 import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
 import type { Scenario } from '../../../src/core/scenario/types.ts';
 import { type LieResult, listLies } from '../../../src/session/every-lie/model/lies.ts';
+import { isSide } from '../../../src/session/frames/liar-choice.ts';
 import { findHarm } from '../../../src/session/frames/outcome.ts';
 import { readWinners, takeLiar } from '../app/liar.ts';
 import { type Sandbox, sandbox } from '../app/sandbox.ts';
@@ -15,6 +16,8 @@ export interface OpenedTile {
   readonly scenario: Scenario;
   /** The letters of the proposals that honest replicas execute first in that run. */
   readonly winners: readonly string[];
+  /** For each proposal: its letter in the table, and in that run. Null if that run never names it. */
+  readonly letters: readonly (readonly (string | null)[])[];
   /** True if a client was waiting for its answer when the lie began. */
   readonly isUnderWay: boolean;
 }
@@ -43,7 +46,6 @@ export async function* openTiles({ rng, scenario, with: withFaults }: DrawnRun):
   if (choice === null) return;
 
   const { frame } = page.now();
-  const runOfTable = page.session.run;
   const { answers } = listLies(choice, 1);
   for (const index of rng.shuffled('tiles', answers.length).slice(0, TILES)) {
     const lie = good(await page.engine.tryLie(frame.cursor, answers[index]));
@@ -52,8 +54,14 @@ export async function* openTiles({ rng, scenario, with: withFaults }: DrawnRun):
     const { scenario: calm, interventions } = page.session.run.session;
     // A planned fault may turn a receiver into a liar.
     const receivers = choice.receivers.filter(({ replica }) => lie.outcome.replicas[replica].isHonest);
-    const winners = readWinners(page, { ...frame, choices: [{ ...choice, receivers }] }, runOfTable);
-    yield { lie, scenario: { ...calm, commands: interventions }, winners, isUnderWay };
+    const winners = readWinners(page, { ...frame, choices: [{ ...choice, receivers }] });
+    const { recording, length } = page.session.run;
+    const offered = choice.options.filter(isSide).flatMap(({ value }) => (frame.letters[value] ? value : []));
+    const letters = offered.map((value) => [
+      frame.letters[value],
+      recording.log.values.letterAt(value, length),
+    ]);
+    yield { lie, scenario: { ...calm, commands: interventions }, winners, letters, isUnderWay };
     await page.press(page.engine.undo());
   }
 }
