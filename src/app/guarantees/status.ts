@@ -1,5 +1,6 @@
 /** Sums up the faults, safety and liveness of one moment in a few words each. */
 import { isSafety } from '../../core/kernel/verdicts/assumptions.ts';
+import { isHarm } from '../../core/kernel/verdicts/harm.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import { type Beyond, endangersOnlyClients, listCounted } from '../../core/kernel/verdicts/tolerance.ts';
 import { tooFewReplicas } from '../../core/text/small-cluster.ts';
@@ -39,9 +40,6 @@ const TOO_MANY: readonly Beyond['kind'][] = [
   'lost-disk',
   'damage',
 ];
-
-/** Like a protocol's own properties, these are steps of its proof. They can fail before any decision does. */
-const SHARED_LEMMAS: readonly string[] = ['certificates', 'no-equivocation', 'monotone'];
 
 const prefix = 'Liveness: ';
 
@@ -148,11 +146,7 @@ export function safetyStatus({ frame, info, verdicts }: JudgedMoment): Guarantee
     return info.cluster.byWork
       ? { state: 'holds', text: 'Safe so far' }
       : { state: 'holds', text: 'Safety holds', word: 'Safe' };
-  const areLemmas =
-    frame.broken === undefined &&
-    violated.every(
-      ({ property }) => SHARED_LEMMAS.includes(property) || property.startsWith(`${info.protocol.id}/`),
-    );
+  const areLemmas = frame.broken === undefined && !violated.some(({ property }) => isHarm(property));
   return areLemmas
     ? { state: 'warning', text: 'Invariant violated' }
     : { state: 'violated', text: 'Safety violated' };

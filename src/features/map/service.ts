@@ -11,6 +11,7 @@ import { isAnswer } from '../../core/sim/event-predicates.ts';
 import { buildNeighbours } from '../../core/sim/network/graph.ts';
 import { connectedGroups } from '../../core/sim/world/connected.ts';
 import { defineCall, type Problem } from '../../session/open/call.ts';
+import { readRecord } from '../../session/outcome/record.ts';
 import { readSession } from '../../session/run/page-session.ts';
 import { sessionFile } from '../../session/run/session-data.ts';
 import { paymentCost } from './model/cost.ts';
@@ -55,7 +56,7 @@ export async function mapRun(placement: Placement): Promise<MapRun | Problem> {
   const quorum = manifest.cluster.quorum(plan.replicas, plan.faults);
   const groups = connectedGroups(engine.state.monitor.world, [...placement.replicas.keys()], 'c0');
   return {
-    ...paymentCost(tuned.events, manifest.idleTypes),
+    ...paymentCost(readRecord(tuned.assembly), tuned.events, manifest.idleTypes),
     placement,
     quorum,
     delta,

@@ -4,6 +4,7 @@ import { sizeOf } from '../../../core/kernel/crypto/hash.ts';
 import type { Endpoint, ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Envelope, TraceEvent } from '../../../core/kernel/trace.ts';
 import { isAnswer } from '../../../core/sim/event-predicates.ts';
+import type { Outcome } from '../../../session/frames/outcome.ts';
 
 /** A message that the answer had to wait for. */
 export interface AwaitedMessage {
@@ -35,10 +36,14 @@ export interface PaymentLatency {
   readonly bytes: number;
 }
 
-export function paymentCost(events: readonly TraceEvent[], idleTypes: readonly string[]): PaymentLatency {
+export function paymentCost(
+  { requests }: Outcome,
+  events: readonly TraceEvent[],
+  idleTypes: readonly string[],
+): PaymentLatency {
   const { index = 0, at: start = 0 } = events.find(({ kind }) => kind === 'client') ?? {};
   const answer = events.find(isAnswer);
-  const latency = answer === undefined ? null : answer.at - start;
+  const { wait: latency = null, slot = null } = requests[0] ?? {};
   const steps: AwaitedMessage[] = [];
   for (
     let envelope = getReceived(answer);
@@ -62,7 +67,7 @@ export function paymentCost(events: readonly TraceEvent[], idleTypes: readonly s
     cursor: index + 1,
     endCursor: answer === undefined ? null : events.length,
     start,
-    slot: findSlot(events),
+    slot,
     latency,
     steps,
     timerWait: steps.reduce((left, { time }) => left - time, latency ?? 0),
@@ -70,15 +75,6 @@ export function paymentCost(events: readonly TraceEvent[], idleTypes: readonly s
     messages: sent.reduce((sum, envelope) => sum + countTransmissions(envelope), 0),
     bytes: sent.reduce((sum, envelope) => sum + countTransmissions(envelope) * sizeOf(envelope.message), 0),
   };
-}
-
-function findSlot(events: readonly TraceEvent[]): Slot | null {
-  const effects = events.flatMap((event) => (event.kind === 'replica' ? event.effects : []));
-  return (
-    effects.flatMap((effect) =>
-      effect.kind === 'commit' && effect.execute.length > 0 ? effect.slot : [],
-    )[0] ?? null
-  );
 }
 
 /** The replica on the path that took longest to hear from a replica and to reach the next one. */
