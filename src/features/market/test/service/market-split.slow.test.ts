@@ -1,7 +1,11 @@
 /** Why the ledgers of a market went apart, computed from the run. */
 import { expect, it } from 'vitest';
+import { sandbox } from '../../../../../test/support/app/sandbox.ts';
 import { pageSession, runTo } from '../../../../../test/support/pages.ts';
 import { catalogueSessions } from '../../../../../test/support/runs/sessions.ts';
+import { printResult } from '../../../../../test/support/summaries/check.ts';
+import { findScenario } from '../../../../assembly/catalogue/catalogue.ts';
+import { known } from '../../../../assembly/known.ts';
 import type { PageRun } from '../../../../session/run/page-run.ts';
 import { splitAt } from '../../service/split.ts';
 
@@ -46,4 +50,11 @@ it('leaves the alarm about a wrong ledger that has enough votes', async () => {
 it('is over when the outvoted replica has the ledger of the others', async () => {
   const run = await runOf('ledger-old-price');
   expect(splitAt(run, run.length)).toBeNull();
+});
+
+it('has the same main violation on the page and in the report, although the ledgers also differ', async () => {
+  const { outcome } = await (await sandbox('ledger-old-price')).engine.outcome();
+  const [main] = outcome.violations;
+  expect(main.property).toBe('ledger/margin-kept');
+  expect(await printResult(findScenario('ledger-old-price', known))).toContain(main.property);
 });

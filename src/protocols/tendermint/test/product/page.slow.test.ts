@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { eraNames } from '../../../../../test/support/app/eras.ts';
+import { sandbox } from '../../../../../test/support/app/sandbox.ts';
 import { good, openScenario } from '../../../../../test/support/pages.ts';
 import { runSource } from '../../../../../test/support/runs/lie-runs.ts';
 import { captionWords } from '../../../../app/picture/caption/words.ts';
@@ -75,4 +76,11 @@ it('a link opens at its moment, also after minutes of simulated time', async () 
 it('a session without an edition names no correction, because the first release lacked it', async () => {
   const value = { version: 1, session: { scenario: 'tendermint-first', commands: [] } };
   expect(good(await createEngine().open({ kind: 'json', value }, 'inline', 50)).corrected).toBeUndefined();
+});
+
+it('calls nobody the leader of a round that only a liar has reached', async () => {
+  const page = await sandbox('tendermint-hidden-lock');
+  await page.play(9);
+  expect(page.now().frame.replicas.map(({ glyph }) => glyph.view)).toEqual([0, 0, 0, 1]);
+  expect(page.caption().words).not.toMatch(/R1 (now )?leads/);
 });
