@@ -19,7 +19,7 @@ export interface RunRecords {
 }
 
 /** These are no harm, so the verdicts come first. */
-const HARMLESS: readonly Aspect[] = ['leader', 'convicted', 'repaired', 'next'];
+const HARMLESS: readonly Aspect[] = ['leader', 'convicted', 'repaired', 'next', 'stranded'];
 
 /** Plays a copy on, and leaves the run as it is. */
 export async function readRecords(run: Assembly, commands: readonly ScenarioCommand[]): Promise<RunRecords> {

@@ -79,6 +79,8 @@ export interface ReplicaOutcome {
   readonly state: 'sound' | 'corrupted' | 'repaired';
   /** True if it runs, and others have a quorum that it cannot reach. */
   readonly isCutOff: boolean;
+  /** True if it is honest and not behind, but asks for a new leader while a quorum keeps the present one. */
+  readonly isStranded: boolean;
 }
 
 export interface Violation {
@@ -129,6 +131,10 @@ export function listDecided({ replicas }: Outcome): readonly string[] {
 
 export function listBehind({ replicas }: Outcome): readonly ReplicaId[] {
   return replicas.filter(({ isBehind }) => isBehind).map(({ id }) => id);
+}
+
+export function listStranded({ replicas }: Outcome): readonly ReplicaId[] {
+  return replicas.filter(({ isStranded }) => isStranded).map(({ id }) => id);
 }
 
 export function listInState({ replicas }: Outcome, wanted: ReplicaOutcome['state']): readonly ReplicaId[] {

@@ -8,6 +8,7 @@ import { isHarm } from '../../core/kernel/verdicts/harm.ts';
 import { nameOfValue } from '../../core/kernel/verdicts/values.ts';
 import { isBusy } from '../../core/sim/clients.ts';
 import { isEnvelope } from '../../core/sim/instant.ts';
+import { everyone } from '../../core/sim/world/connected.ts';
 import { isHeldBack } from '../frames/holding.ts';
 import type { Ending, Outcome, ReplicaOutcome, Violation } from '../frames/outcome.ts';
 import { taskOf } from '../frames/task.ts';
@@ -27,6 +28,7 @@ export function readRecord(assembly: Assembly, ending: Ending = judgeRest(assemb
   const executed = requests.filter(({ slot, isLost }) => slot !== null && !isLost).length;
   const undecided = listUndecided(assembly);
   const quorum = findQuorum(world);
+  const dissenters = listDissenters(assembly);
   const damaged = world.faultsNow().ever?.damaged ?? [];
   const [client, ...others] = new Set(requests.map((request) => request.client));
   return {
@@ -37,15 +39,17 @@ export function readRecord(assembly: Assembly, ending: Ending = judgeRest(assemb
       const isHonest = !world.hasLied(id);
       const isJudged = isHonest && status !== 'crashed';
       const log = logs[id] ?? [];
+      const isBehind = isJudged && (log.length < executed || undecided.includes(id));
       return {
         id,
         status,
         isHonest,
         log,
         decision: readDecision(assembly, id),
-        isBehind: isJudged && (log.length < executed || undecided.includes(id)),
+        isBehind,
         state: isJudged && damaged.includes(id) ? judgeDamagedState(assembly, id) : 'sound',
         isCutOff: status === 'up' && quorum !== null && !quorum.includes(id),
+        isStranded: isJudged && !isBehind && dissenters.includes(id),
       };
     }),
     leaders: leadership.leaders,
@@ -101,6 +105,14 @@ function listUndecided({ engine, manifest }: Assembly): readonly ReplicaId[] {
   return [...replicas.keys()].filter(
     (id) => world.isUp(id) && !world.hasLied(id) && id !== task.sender && !counts.firstDecisionOf(id),
   );
+}
+
+/** Those that ask for a new leader, if a quorum does not. Empty where leaders take turns anyway. */
+function listDissenters({ engine: { state, setup } }: Assembly): readonly ReplicaId[] {
+  if (setup.placeOf === undefined) return [];
+  const { world } = state.monitor;
+  const dissenters = everyone(world).filter((id) => world.isUp(id) && setup.glyphOf?.(id)?.change);
+  return findQuorum(world, (id) => !dissenters.includes(id)) === null ? [] : dissenters;
 }
 
 /** The times at which a leader took office after the last command and the last answer. */

@@ -1,10 +1,11 @@
 /** Collects what the diagram draws of a run that has been played to its end. */
-import type { TimeUs } from '../../core/kernel/ids.ts';
+import type { Endpoint, ReplicaId, Slot, TimeUs } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import { listMessageStyles } from '../../core/kernel/present.ts';
 import { parseEnvelopeId } from '../../core/kernel/trace.ts';
 import { waitingLabel } from '../../core/text/waiting.ts';
 import type { Frame } from '../frames/frame.ts';
+import { listBehind, listStranded, type Outcome } from '../frames/outcome.ts';
 import type { Arrows } from '../history/arrows.ts';
 import { describeRounds } from '../open/run-info-of.ts';
 import type { PlayedCopy } from '../outcome/play-to-end.ts';
@@ -24,16 +25,18 @@ export function describeRun(played: PlayedCopy, sideEffects: string): RunPicture
   const { run } = played;
   const { log } = run.recording;
   const arrows = log.arrowsSince(0);
+  const outcome = readOutcome(played);
   return {
-    outcome: readOutcome(played),
+    outcome,
     frame: run.withBoard(run.frame(run.length)),
     arrows,
     laneMarks: log.laneMarksSince(0),
     story: log.marks,
     ...describeRounds(run),
     dropped: listDropped(run),
-    waits: listPauses(run, arrows).flatMap((at) => describeWaits(run.frame(cursorAt(run, at)), at)),
+    waits: listWaits(run, arrows, outcome),
     decisions: listDecisions(run),
+    transfers: listTransfers(run),
     sideEffects,
   };
 }
@@ -52,6 +55,16 @@ function listDropped({ recording }: PageRun): readonly DroppedMessage[] {
       return { from, to, sentAt: flights.get(id)?.sentAt ?? at, cursor: index + 1 };
     });
   });
+}
+
+/** The last pause looks as if it never ends, so there a replica waits only if the record says so too. */
+function listWaits(run: PageRun, arrows: Arrows, outcome: Outcome): readonly LaneLabel[] {
+  const pauses = listPauses(run, arrows);
+  const waits = pauses.flatMap((at) => describeWaits(run.frame(cursorAt(run, at)), at));
+  if (outcome.ending !== 'finished' || outcome.next.kind !== 'ready' || outcome.isLeaderUnstable)
+    return waits;
+  const left: readonly Endpoint[] = [...listBehind(outcome), ...listStranded(outcome)];
+  return waits.filter(({ lane, at }) => at !== pauses.at(-1) || left.includes(lane));
 }
 
 /** A moment in each long stretch without a new message, and in the one after the last message. */
@@ -91,4 +104,17 @@ function listDecisions({ recording: { log }, length }: PageRun): readonly LaneLa
       const text = worn ? log.values.letterAt(worn, length) : null;
       return text ? { lane: replica, at: log.index.timeOf(cursor - 1), text } : [];
     });
+}
+
+/** A state from the replica's own disk, or one to which it goes back, brings it no further. */
+function listTransfers({ recording: { log } }: PageRun): readonly LaneLabel[] {
+  const reached = new Map<ReplicaId, Slot>();
+  const transfers: LaneLabel[] = [];
+  for (const { cursor, replica, slot, digest } of log.work.executions.slice(0, MAX_DECISIONS)) {
+    if (slot <= (reached.get(replica) ?? 0)) continue;
+    reached.set(replica, slot);
+    if (digest === undefined)
+      transfers.push({ lane: replica, at: log.index.timeOf(cursor - 1), text: 'catches up' });
+  }
+  return transfers;
 }

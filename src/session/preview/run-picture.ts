@@ -22,6 +22,8 @@ export interface RunPicture {
   readonly waits: readonly LaneLabel[];
   /** The values that the replicas decide. */
   readonly decisions: readonly LaneLabel[];
+  /** Where a replica takes over the state of another, in place of the decisions that it has missed. */
+  readonly transfers: readonly LaneLabel[];
   /** What a gesture would do to the other faults, in sentences. Empty if it leaves them alone. */
   readonly sideEffects: string;
 }

@@ -27,6 +27,7 @@ import {
   listOpen,
   type Subject,
 } from './claims.ts';
+import { checkDiagram } from './diagram.ts';
 import type { DrawnRun } from './draw.ts';
 import { openTiles } from './tiles.ts';
 import { readTruth, type Truth } from './truth.ts';
@@ -68,7 +69,7 @@ export async function checkSummaries(drawn: DrawnRun, audit: Audit): Promise<voi
   };
 
   const engine = createEngine();
-  good(await engine.open({ kind: 'json', value: scenario }, 'inline'));
+  const { info } = good(await engine.open({ kind: 'json', value: scenario }, 'inline'));
   const report = await engine.outcome();
   const { result, told, rest } = summariseReport(report);
   const answer = [result, ...told, ...rest].join(' ');
@@ -113,6 +114,8 @@ export async function checkSummaries(drawn: DrawnRun, audit: Audit): Promise<voi
     const text = describeLie(tile.lie);
     const claims = await judge('tile', text, createSubject(tile.scenario, opened, opened));
     audit.count(tile.isUnderWay ? 'tiles while a payment is under way' : 'tiles at rest');
+    for (const [inTable, inRun] of tile.letters)
+      audit.claim('tile: letters', inTable === (inRun ?? inTable), `${inTable} against ${inRun}`);
     if (!hasKnownEnd(tile.lie.outcome)) continue;
     const [main] = listHappened(opened);
     const isNamed = claims.some(({ topic }) => topic === main);
@@ -122,7 +125,9 @@ export async function checkSummaries(drawn: DrawnRun, audit: Audit): Promise<voi
       audit.claim('tile: winners', winners === `${tile.winners}`, `${winners} against ${tile.winners}`);
   }
 
-  await checkClosing(drawn, audit);
+  checkDiagram(await engine.wholeRun(), info, report.outcome, audit);
+  await checkClosing(drawn, drawn.scenario, audit);
+  await checkClosing(drawn, drawn.with([]), audit);
   audit.count('runs');
   audit.count(`runs of ${scenario.protocol.id}`);
   audit.count(`runs with ${truth.requests.length} payments`);
@@ -130,8 +135,7 @@ export async function checkSummaries(drawn: DrawnRun, audit: Audit): Promise<voi
 }
 
 /** The closing caption tells the run as it stands. What it takes from the narrator has a sweep of its own. */
-async function checkClosing(drawn: DrawnRun, audit: Audit): Promise<void> {
-  const { scenario } = drawn;
+async function checkClosing(drawn: DrawnRun, scenario: Scenario, audit: Audit): Promise<void> {
   const engine = createEngine();
   const session = { scenario: drawn.with([]), commands: scenario.commands };
   let now = good(await engine.open({ kind: 'json', value: { version: 1, session } }, 'inline'));
@@ -143,6 +147,7 @@ async function checkClosing(drawn: DrawnRun, audit: Audit): Promise<void> {
   if (said.kind !== 'done' && !(said.kind === 'rests' && said.act === null)) return;
 
   audit.count('closing captions');
+  audit.claim('caption has the record', frame.closing !== undefined, `“${text}”`);
   const truth = await readTruth(scenario, frame.cursor);
   const subject = createSubject(scenario, truth, truth);
   const narrated = frame.narration?.sentences.map(withoutMarks) ?? [];
@@ -203,12 +208,17 @@ const VERDICTS = /(?:Every verdict holds|No verdict is violated|The run violates
 
 /** The first lines of the report, as `run` prints them. */
 export async function printResult(scenario: Scenario): Promise<string> {
+  const { report, records } = await runWithRecords(scenario);
+  return requireFilled(describeResult(report, records).join(' '));
+}
+
+export async function runWithRecords(scenario: Scenario) {
   let ended: Assembly | undefined;
   const onEnd = (assembly) => {
     ended = assembly;
   };
   const report = await runScenario(scenario, workloadRows(scenario, null).value, { hashes: false, onEnd });
-  return requireFilled(describeResult(report, await readRecords(ended, scenario.commands)).join(' '));
+  return { report, records: await readRecords(ended, scenario.commands) };
 }
 
 function judgeViolation(printed: string, { harms, invariants }: Truth, audit: Audit): readonly Claim[] {

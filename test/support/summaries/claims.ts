@@ -280,6 +280,28 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
       return hasNewLeader || !isAnswered;
     },
   ],
+  [
+    'stranded',
+    `${WHO} (?:is|are) left asking for a new leader, but the others do not join in`,
+    ({ own }, who) =>
+      isTrueOfEach(who, own, ({ isUp, asksForView }) => isUp && asksForView >= own.lastLeader.view),
+  ],
+  [
+    'no change',
+    'nobody is left asking for a new leader',
+    ({ own }) =>
+      own.replicas.every(
+        (one) => !one.isUp || one.lied || one.isBehind || one.asksForView <= own.lastLeader.view,
+      ),
+  ],
+  [
+    'answer',
+    String.raw`${WHO} de(?:cid|liver)ed ${VALUE}`,
+    ({ own }, who, value) =>
+      isTrueOfEach(who, own, ({ lied, decision }) => !lied && decision?.value === value),
+  ],
+  ['unanswered', 'no honest replica has de(?:cid|liver)ed', ({ own }) => own.decisions.length === 0],
+  ['behind', `(?<=; )${WHO} ha(?:s|ve) not`, ({ own }, who) => namesExactly(who, listBehind(own))],
   ['status', `${WHO} (?:is|are) down`, ({ own }, who) => isTrueOfEach(who, own, ({ isUp }) => !isUp)],
   ['status', `${WHO} lies?`, ({ own }, who) => isTrueOfEach(who, own, ({ lied }) => lied)],
 ];

@@ -118,6 +118,7 @@ function readReplicas({ manifest, plan, host, application }: Assembly, events) {
   for (const id of honest.filter((other) => !has(other, 'corrupt')))
     for (const { slot, root } of steps[id].flatMap(({ applied }) => applied)) soundRoots.set(slot, root);
 
+  const callTypes = manifest.messages.filter(({ hue }) => hue === 'change').map(({ type }) => type);
   const lastSent = events.flatMap(({ sent }) => sent).slice(-50);
 
   return ids.map((id) => {
@@ -131,6 +132,9 @@ function readReplicas({ manifest, plan, host, application }: Assembly, events) {
     const first = values && steps[id].find(({ effects }) => effects.some(({ kind }) => kind === 'commit'));
     const decision = first ? { value: nameOfValue(values, commitsOf(id)[0].digest), at: first.at } : null;
     const isSender = manifest.spec?.solves !== 'decision' && id === manifest.spec?.sender;
+    const calls = steps[id]
+      .flatMap(({ sent }) => sent)
+      .filter(({ message }) => callTypes.includes(message.type));
     const soundRoot = soundRoots.get(executedSlot);
     const isCorrupted = soundRoot && application.root(memory.application) !== soundRoot;
     return {
@@ -143,6 +147,8 @@ function readReplicas({ manifest, plan, host, application }: Assembly, events) {
       losesMessages: lastSent.some(
         ({ from, to, lost, rules }) => (from === id || to === id) && (lost || rules),
       ),
+      /** The last view for which it has sent a message of an election; -1 if there is none. */
+      asksForView: calls.length === 0 ? -1 : manifest.summary(calls.at(-1).message).view,
       wasCorrupted: has(id, 'corrupt'),
       /** Undefined if no sound replica has executed the same slot. */
       isCorrupted: isJudged && has(id, 'corrupt') && isCorrupted,

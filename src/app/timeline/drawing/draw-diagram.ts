@@ -12,7 +12,7 @@ import { drawArrows } from './draw-arrows.ts';
 import { drawFoot, drawGround, drawGst, drawRepeats, drawViewNames } from './draw-background.ts';
 import { drawPartitions, drawWholeFaults } from './draw-edges.ts';
 import { drawFaults } from './draw-faults.ts';
-import { drawAnswers, drawDecisions, drawWaits } from './draw-labels.ts';
+import { drawAnswers, drawDecisions, drawTransfers, drawWaits } from './draw-labels.ts';
 import { drawMarks, drawStateNames, drawViolations, visibleMarks } from './draw-marks.ts';
 import { drawPhases } from './draw-phases.ts';
 import { FONT, type Ink } from './ink.ts';
@@ -41,6 +41,7 @@ export function drawDiagram(
   if (whole) {
     drawWholeFaults(ink, scene, whole, faults);
     drawDecisions(ink, scene, whole.decisions);
+    drawTransfers(ink, scene, whole.transfers);
     drawWaits(ink, scene, whole.waits);
     drawAnswers(ink, scene);
   } else drawFaults(ink, scene, faults);

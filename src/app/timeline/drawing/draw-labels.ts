@@ -22,6 +22,11 @@ export function drawDecisions(ink: Ink, scene: Scene, decisions: readonly LaneLa
   }
 }
 
+export function drawTransfers(ink: Ink, scene: Scene, transfers: readonly LaneLabel[]): void {
+  for (const { lane, at, text } of transfers)
+    drawLabel(ink, scene, lane, scene.view.applyX(scene.axis.map?.position(at) ?? 0), text);
+}
+
 /** Of several moments in one wait, the first that has something to say is written. */
 export function drawWaits(ink: Ink, scene: Scene, waits: readonly LaneLabel[]): void {
   for (const { lane, at, text } of waits) {

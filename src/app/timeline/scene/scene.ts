@@ -88,7 +88,7 @@ export interface DiagramFigure {
   readonly focusOf: (key: string) => 'pointed' | 'in' | 'out' | undefined;
 }
 
-export interface WholeFigure extends Pick<RunPicture, 'waits' | 'decisions' | 'dropped'> {
+export interface WholeFigure extends Pick<RunPicture, 'waits' | 'decisions' | 'transfers' | 'dropped'> {
   /** The length of the axis that fills the figure. */
   readonly units: number;
   readonly edges: readonly FaultEdge[];

@@ -18,7 +18,8 @@ export interface RunLayout {
 export function layOutRun(picture: RunPicture, info: RunInfo): RunLayout {
   const data = createDiagramData(picture.arrows, picture.laneMarks, info);
   const delay = axisDelay(info);
-  const lastActive = data.active.to.at(-1) ?? 0;
+  // A state may arrive in a resent message, which does not count as activity.
+  const lastActive = Math.max(data.active.to.at(-1) ?? 0, picture.transfers.at(-1)?.at ?? 0);
   // A run that ends in a wait shows it, and any other ends with its last message.
   const isCutShort = picture.outcome.ending === 'violated' || picture.outcome.ending === 'limit';
   const endsInWait = !isCutShort && picture.waits.some(({ at }) => at > lastActive);

@@ -46,7 +46,7 @@ export function useWholeScene(info: RunInfo, preview: Preview, size: Size | null
   if (size === null) return { input, scene: null, zoom: 1, edges, cutAt: null };
 
   const { picture, data, axis } = shown;
-  const { frame, story, waits, decisions, dropped } = picture;
+  const { frame, story, waits, decisions, transfers, dropped } = picture;
   const zoom = Math.max(1, Math.min(size.width / DESIGN.width, size.height / DESIGN.height));
   const lanes = nameLanes(createLanes(frame.task ? 0 : frame.clients.length, info.replicas), frame);
   const turned = size.width < UPRIGHT_BELOW;
@@ -65,7 +65,11 @@ export function useWholeScene(info: RunInfo, preview: Preview, size: Size | null
     axis,
     lanes,
     geometry,
-    figure: { from: 0, focusOf: () => undefined, whole: { units, edges, waits, decisions, dropped } },
+    figure: {
+      from: 0,
+      focusOf: () => undefined,
+      whole: { units, edges, waits, decisions, transfers, dropped },
+    },
     arrowFilter: createArrowFilter(filter, info.protocol.messages, info.protocol.idleTypes),
     styles: info.protocol.messages,
     inputs: info.task?.values,

@@ -3,7 +3,7 @@ import { Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { describeResult, formatTime } from '../../../session/outcome/text/outcome.ts';
+import { describeResult } from '../../../session/outcome/text/outcome.ts';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectHasFaults, type UiState } from '../../store/state/state.ts';
@@ -17,7 +17,7 @@ import { listKey } from '../drawing/key.ts';
 import { Filters } from '../tools.tsx';
 import { TOOL_HINTS } from './aim.ts';
 import { WholeFigure } from './figure.tsx';
-import { explainRun } from './reason.ts';
+import { explainCut, explainRun } from './reason.ts';
 import { type Preview, usePreview } from './use-preview.ts';
 import '../timeline.css';
 import './whole-run.css';
@@ -44,7 +44,7 @@ function WholeRun({ info, children }: { readonly info: RunInfo; readonly childre
             <div className="whole-run-faults">{children}</div>
             <div className="whole-run-actions">
               <p className="hint">
-                {cutAt !== null && `The run is too long to draw beyond ${formatTime(cutAt)}. `}
+                {cutAt !== null && `${named(explainCut(preview.rest.picture, cutAt))} `}
                 {named(note)} {hint}
               </p>
               <DropDown button={{ label: KEY, face: KEY }} look="quiet" label={KEY} className="whole-run-key">

@@ -24,7 +24,11 @@ export function decisionWords(frame: Frame): string {
     .flatMap(({ id, decided }) => (decided === undefined ? [] : { id, value: decided }));
   if (decisions.length === 0 && viewer !== undefined) return `R${viewer} has not ${task?.did}`;
   const open = listUndecided(frame).filter(isKnown);
-  return describeDecisions(decisions, open.map(({ id }) => id), task?.did ?? 'decided');
+  return describeDecisions(
+    decisions,
+    open.map(({ id }) => id),
+    task?.did ?? 'decided',
+  );
 }
 
 /** "R1 delivered A; R2 and R3 have not" */

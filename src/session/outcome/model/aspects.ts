@@ -7,6 +7,7 @@ import {
   listBehind,
   listDecided,
   listInState,
+  listStranded,
   listUnanswered,
   type Outcome,
   type RequestOutcome,
@@ -29,6 +30,7 @@ const ASPECTS = [
   'order',
   'election',
   'next',
+  'stranded',
 ] as const;
 
 export type Aspect = (typeof ASPECTS)[number];
@@ -117,6 +119,9 @@ function listFacts(aspect: Aspect, own: Outcome, other: Outcome): readonly (stri
     }
     case 'next':
       return own.next.kind === 'ready' ? [] : Object.values(own.next);
+    case 'stranded':
+      // Among endless elections, it is chance who is a candidate at the end.
+      return own.isLeaderUnstable || other.isLeaderUnstable ? [] : listStranded(own);
   }
 }
 

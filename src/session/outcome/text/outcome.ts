@@ -8,6 +8,7 @@ import {
   listBehind,
   listDecided,
   listInState,
+  listStranded,
   listUnanswered,
   type Outcome,
   type RequestOutcome,
@@ -78,6 +79,8 @@ export function describeAspect(aspect: Aspect, own: Outcome, other: Outcome | nu
       return describeElection(own, other);
     case 'next':
       return describeNextRequest(own);
+    case 'stranded':
+      return describeStranded(own);
   }
 }
 
@@ -297,6 +300,12 @@ function describeNextRequest({ next, replicas }: Outcome): string {
       return `R${next.leader} ${trouble}, so the next request needs a new leader`;
     }
   }
+}
+
+function describeStranded(outcome: Outcome): string {
+  const stranded = listStranded(outcome);
+  if (stranded.length === 0) return 'nobody is left asking for a new leader';
+  return `${about(stranded, 'is', 'are')} left asking for a new leader, but the others do not join in`;
 }
 
 function verbOf({ did }: Outcome): string {
