@@ -4,7 +4,7 @@ import { actsAsLeader, isLiar } from '../../../../app/stage/glyphs/roles.ts';
 import { endpointNames } from '../../../../core/text/names.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import type { Frame, ReplicaFrame } from '../../../../session/frames/frame.ts';
-import { listBehind, listInState, type Outcome } from '../../../../session/frames/outcome.ts';
+import type { Outcome } from '../../../../session/frames/outcome.ts';
 import type { RunInfo } from '../../../../session/open/run-info.ts';
 
 export interface DemoStatus {
@@ -44,7 +44,7 @@ function describeRecord(record: Outcome, frame: Frame, { cluster }: RunInfo): De
     return { outcome: 'working', text: `${isDown}The others ${others}.` };
   }
   const isResting = frame.closing !== undefined;
-  if (isResting && listBehind(record).length === 0 && listInState(record, 'corrupted').length === 0) {
+  if (isResting && replicas.every(({ isBehind, state }) => !isBehind && state !== 'corrupted')) {
     const who = down.length > 0 ? 'others' : 'honest replicas';
     return { outcome: 'lie-failed', text: `${isDown}The lie has failed. The ${who} have the same ledger.` };
   }
