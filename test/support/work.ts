@@ -1,5 +1,7 @@
-/** Counts the work that code does on text. A test must not measure time, which depends on the machine. */
+/** Counts the work that code does. A test must not measure time, which depends on the machine. */
 import { vi } from 'vitest';
+import { Recording } from '../../src/session/history/recording.ts';
+import { PageRun } from '../../src/session/run/page-run.ts';
 
 /** A pattern such as `/\s+$/` begins again at each character, so its work grows with the length squared. */
 function searchesForEnd(pattern: unknown): boolean {
@@ -25,4 +27,17 @@ export function countLineSearches(action: () => unknown): number {
   const count = spies.flatMap(({ mock }) => mock.calls).filter(([sought]) => sought === '\n').length;
   for (const spy of spies) spy.mockRestore();
   return count;
+}
+
+/** How many runs an action begins in the page's engine, and how many events it simulates in them. */
+export async function countSimulation(action: () => unknown): Promise<{ runs: number; events: number }> {
+  const begin = vi.spyOn(PageRun, 'begin');
+  const add = vi.spyOn(Recording.prototype, 'add');
+  try {
+    await action();
+    return { runs: begin.mock.calls.length, events: add.mock.calls.length };
+  } finally {
+    begin.mockRestore();
+    add.mockRestore();
+  }
 }

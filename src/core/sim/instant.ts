@@ -18,6 +18,9 @@ import { roundTimer } from '../kernel/spec.ts';
 import type { Envelope } from '../kernel/trace.ts';
 import type { HostInput } from './host.ts';
 
+/** As `after`, it makes a command the last of its instant. The trace has the number that this came to. */
+export const AFTER_ALL = Number.POSITIVE_INFINITY;
+
 export interface TimerItem {
   readonly kind: 'timer';
   readonly replica: ReplicaId;
@@ -161,7 +164,10 @@ export class Instant {
     if (this.commands.length === 0) return undefined;
     const left = this.replicas.size + this.clients.size + this.relays.length + this.unsent.length > 0;
     const index = this.commands.findIndex((command) => !left || (command.after ?? 0) <= this.done);
-    return index < 0 ? undefined : this.commands.splice(index, 1)[0];
+    const [command] = index < 0 ? [] : this.commands.splice(index, 1);
+    if (command?.after !== AFTER_ALL) return command;
+    const { after: _after, ...unplaced } = command;
+    return this.done > 0 ? { ...unplaced, after: this.done } : unplaced;
   }
 
   /** Adds an item that a command caused, at its place in the order. */

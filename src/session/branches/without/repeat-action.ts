@@ -95,8 +95,7 @@ export function findSamePlace(place: Place, original: PageRun, other: PageRun): 
   if (place.after === undefined) return start;
   const cursor = cursorOfPlace(original, place);
   const end = cursorAt(other, at);
-  const later = original.recording.slice(cursor, cursorAt(original, at));
-  const next = later.find((event) => wasWaiting(event, cursor));
+  const next = findNextWaiting(place, original);
   if (next === undefined) return end;
   const turn = turnOf(next);
   const earlier = original.recording.slice(cursorAt(original, at - 1), cursor);
@@ -106,6 +105,13 @@ export function findSamePlace(place: Place, original: PageRun, other: PageRun): 
   const following = sameTurn[done] ?? events.find((event) => turnOf(event) > turn);
   const lastCommand = events.findLast(({ kind }) => kind === 'command');
   return Math.max(following?.index ?? end, (lastCommand?.index ?? -1) + 1);
+}
+
+/** The first event of the instant that was still to come at this place. */
+export function findNextWaiting(place: Place, run: PageRun): TraceEvent | undefined {
+  const cursor = cursorOfPlace(run, place);
+  const later = run.recording.slice(cursor, cursorAt(run, toMicroseconds(place.atMs)));
+  return later.find((event) => wasWaiting(event, cursor));
 }
 
 /** False for a command, and for an event that the commands at the cursor have brought about. */

@@ -4,9 +4,12 @@
  */
 import { affects } from '../../../core/kernel/commands/traits.ts';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import type { CommandEvent } from '../../../core/kernel/trace.ts';
+import type { SingleCommand } from '../../../core/scenario/operators.ts';
 import { type Scenario, type ScenarioCommand, toMicroseconds } from '../../../core/scenario/types.ts';
+import { AFTER_ALL } from '../../../core/sim/instant.ts';
 import { limits } from '../../limits.ts';
 import type { OpenSession } from '../../open/open-session.ts';
 import { cursorAt } from '../../playback/moves.ts';
@@ -18,6 +21,7 @@ import { type Intervention, type Place, placeCommand } from '../intervention.ts'
 import {
   type Action,
   dependsOnRun,
+  findNextWaiting,
   findSamePlace,
   type RepeatedAction,
   repeatAction,
@@ -85,15 +89,29 @@ export async function repeatSteps(
 ): Promise<Replay> {
   const { run: open } = session;
   const commands: (readonly ScenarioCommand[])[] = [];
-  const begin = (from: PageRun, at: TimeUs): Promise<PageRun> => {
+  const begin = (from: PageRun, at: TimeUs, tried: readonly ScenarioCommand[] = []): Promise<PageRun> => {
     const shared = isSameRun(from.session, base) ? { run: from, cursor: cursorAt(from, at - 1) } : null;
-    return session.begin({ ...base, interventions: [...base.interventions, ...commands.flat()] }, shared);
+    const interventions = [...base.interventions, ...commands.flat(), ...tried];
+    return session.begin({ ...base, interventions }, shared);
   };
   const unmatched: string[] = [];
   let run = await begin(open, changedAt);
   let lastAt = open.recording.log.commands.slice().at(-1)?.at ?? 0;
-  for (const step of steps) {
-    const at = toMicroseconds(placeOf(step).atMs);
+  while (commands.length < steps.length) {
+    const step = steps[commands.length] as Step;
+    const at = timeOf(step);
+    const payments = await listLeadingPayments(steps.slice(commands.length), open);
+    if (payments.length > 0) {
+      // A long log has hundreds of them in a row, and one trial finds all their places.
+      const last = toMicroseconds(payments.at(-1)?.atMs ?? 0);
+      const trial = await begin(run, at, payments.map(toEndOfInstant));
+      await trial.checkpointAt(last, open.length + limits.eventsToCompare);
+      await reach(trial, last, open);
+      commands.push(...placeAsTried(payments, trial).map((payment) => [payment]));
+      lastAt = Math.max(lastAt, last);
+      run = await begin(trial, last);
+      continue;
+    }
     const repeated = await takeStep(step, open, run);
     unmatched.push(...repeated.missing.map((message) => describeMissing(open, at, message)));
     commands.push(repeated.commands);
@@ -108,9 +126,50 @@ export async function repeatSteps(
   return { run, commands, unmatched, refused: refused.map((event) => commandWords(run, event)) };
 }
 
+function timeOf(step: Step): TimeUs {
+  return toMicroseconds(placeOf(step).atMs);
+}
+
+/** The payments with which these steps begin, as long as each stands at one end of its instant. */
+async function listLeadingPayments(steps: readonly Step[], open: PageRun): Promise<readonly SingleCommand[]> {
+  const payments: SingleCommand[] = [];
+  for (const step of steps) {
+    if ('place' in step || step.length > 1 || step[0].do !== 'submit') break;
+    const [payment] = step;
+    if (payment.after !== undefined) {
+      const isReached = await reach(open, timeOf(step), open);
+      if (!isReached || findNextWaiting(payment, open) !== undefined) break;
+    }
+    payments.push(payment);
+  }
+  return payments;
+}
+
+function toEndOfInstant(payment: SingleCommand): SingleCommand {
+  return payment.after === undefined ? payment : { ...payment, after: AFTER_ALL };
+}
+
+/** A payment that the trial has not reached keeps its place. */
+function placeAsTried(
+  payments: readonly SingleCommand[],
+  { recording }: PageRun,
+): readonly ScenarioCommand[] {
+  const submitted = recording.log.commands.slice().filter(({ command }) => command.do === 'submit');
+  const eventsAt = groupBy(submitted, ({ at }) => at);
+  return [...groupBy(payments, ({ atMs }) => toMicroseconds(atMs))].flatMap(([at, together]) => {
+    const events = eventsAt.get(at)?.slice(-together.length) ?? [];
+    return together.map((payment, number) => {
+      const event = events[number];
+      const { after, ...unplaced } = payment;
+      if (event === undefined || after === undefined) return payment;
+      return placeCommand(recording, event.index, unplaced, at);
+    });
+  });
+}
+
 async function takeStep(step: Step, open: PageRun, run: PageRun): Promise<RepeatedAction> {
   if (!('place' in step) && !dependsOnRun(step)) return { commands: step, missing: [] };
-  const at = toMicroseconds(placeOf(step).atMs);
+  const at = timeOf(step);
   await run.checkpointAt(at, open.length + limits.eventsToCompare);
   const isReached = (await reach(open, at, open)) && (await reach(run, at, open));
   if ('place' in step) {

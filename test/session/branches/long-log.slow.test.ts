@@ -1,0 +1,52 @@
+/** What an act or a what-if costs when the log is long. */
+import { expect, it } from 'vitest';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { streamUntil } from '../../support/app/stream.ts';
+import { good, runTo } from '../../support/pages.ts';
+import { countSimulation } from '../../support/work.ts';
+
+const EARLY_CRASH = { kind: 'lane', tool: 'crash', replica: 0, at: 10_000 };
+
+async function openLog(id: string, payments: number): Promise<Sandbox> {
+  const page = await sandbox(id);
+  await page.press(streamUntil(page.engine, page.now(), payments));
+  return page;
+}
+
+it('Pay replays no earlier payment, and keeps few checkpoints', async () => {
+  const page = await openLog('pbft-log', 12);
+  const { events } = await countSimulation(() => page.act([{ do: 'pay' }]));
+  expect(events).toBeLessThan(60);
+  const { recording, length } = page.session.run;
+  const checkpoints = new Set(Array.from({ length }, (_, cursor) => recording.checkpointBefore(cursor)));
+  expect(checkpoints.size).toBeLessThanOrEqual(3);
+});
+
+it('a dragged crash begins as many runs with 30 payments as with 3, and simulates the log once', async () => {
+  const runs = [];
+  for (const payments of [3, 30]) {
+    const page = await openLog('pbft-log', payments);
+    await page.press(page.engine.applyGesture(page.now().frame.cursor, EARLY_CRASH));
+    const move = { kind: 'move', id: '1', index: 0, at: 15_000 };
+    const drag = async () => good(await page.engine.previewGesture(page.now().frame.cursor, move));
+    const { frame } = await drag();
+    const work = await countSimulation(drag);
+    expect(work.events).toBeLessThan(frame.cursor + 100);
+    runs.push(work.runs);
+  }
+  expect(runs[1]).toBe(runs[0]);
+});
+
+it.each(['pbft-log', 'raft-log'])('in %s, repeated payments have their exact places', async (id) => {
+  const page = await openLog(id, 8);
+  await page.act([{ do: 'pay' }]);
+  await page.press(page.engine.applyGesture(page.now().frame.cursor, EARLY_CRASH));
+  await page.press(page.engine.leaveOutFault(page.now().frame.cursor, '1'));
+  for (const run of [page.session.run, page.session.branches.without.run]) {
+    const { commands, index } = run.recording.log;
+    const places = commands.slice().map((event) => event.index - index.instantStart(event.index));
+    expect(run.session.interventions.map(({ after = 0 }) => after)).toEqual(places);
+    const fresh = await runTo(run.session, run.length);
+    expect(run.traceHashAt(run.length)).toBe(fresh.traceHashAt(run.length));
+  }
+});
