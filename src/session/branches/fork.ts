@@ -11,10 +11,12 @@ import { commandCursor } from './carried.ts';
 /** Simulates up to `cursor`. If only the acts differ, it takes over the open run's events before that. */
 export async function forkRun(session: OpenSession, changed: PageSession, cursor: number): Promise<PageRun> {
   const { run } = session;
+  const now = run.recording.log.index.timeOf(cursor - 1);
   // An act at the start may be placed before all events.
-  const isAtStart = run.recording.log.index.timeOf(cursor - 1) === 0;
-  const common = isAtStart ? 0 : Math.min(cursor, cursorBeforeOtherActs(run, changed));
+  const common = now === 0 ? 0 : Math.min(cursor, cursorBeforeOtherActs(run, changed));
   const next = await session.begin(changed, isSameRun(run.session, changed) ? { run, cursor: common } : null);
+  // The next act, and each copy that is played to its end, then replay one instant at most.
+  await next.checkpointAt(now, cursor);
   await moveFrom(next, 0, { kind: 'event', target: cursor });
   return next;
 }

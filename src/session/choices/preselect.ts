@@ -18,6 +18,7 @@ import { runWithCommands } from './insert.ts';
 import { findChosen, listOpenChoices, type OpenChoice } from './open-choices.ts';
 import { isForNoValue, type Option } from './options.ts';
 import { rehearse } from './rehearse.ts';
+import { listSpokenAt } from './statements.ts';
 import { optionLabels } from './text/options.ts';
 
 /** Changes the open run, unless the user has seen or planned what follows. Returns the same moment in it. */
@@ -25,7 +26,8 @@ export async function preselect(session: OpenSession, playhead: number): Promise
   const { branches } = session;
   if (playhead < branches.current.seen || listLaterActs(session.run, playhead).length > 0) return playhead;
   let cursor = playhead;
-  for (let index = 0; index < listOpenChoices(session.run, cursor).length; index++) {
+  // Each choice is about a statement, and those are far cheaper to count.
+  for (let index = 0; index < listSpokenAt(session.run, cursor).length; index++) {
     const { run } = session;
     const open = listOpenChoices(run, cursor)[index];
     const hears = open ? chooseHears(run, cursor, open) : null;

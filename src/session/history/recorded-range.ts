@@ -58,6 +58,13 @@ export class RecordedRange {
     return isCheckpointDue(this.end - this.lastCheckpoint.cursor, min, this.edge);
   }
 
+  /** Each act brings one, so the last one goes if that leaves no gap of more than `distance` events. */
+  addCheckpoint(checkpoint: Checkpoint, distance: number): void {
+    const before = this.checkpoints.at(-2);
+    if (before !== undefined && checkpoint.cursor - before.cursor <= distance) this.checkpoints.pop();
+    this.checkpoints.push(checkpoint);
+  }
+
   add(event: TraceEvent): void {
     this.events.push(event);
     applyEvent(this.edge, event, this.reading);

@@ -109,7 +109,7 @@ export class Recording {
     const { growing } = this;
     if (this.isOver(growing.end)) this.beginRange(take());
     else if (growing instanceof LightRange) growing.skipCheckpoint();
-    else growing.checkpoints.push(take());
+    else growing.addCheckpoint(take(), this.keeping.eventsPerCheckpoint);
   }
 
   private beginRange(start: Checkpoint): void {
