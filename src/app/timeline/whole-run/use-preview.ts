@@ -1,5 +1,5 @@
 /** Keeps the picture of the whole run, and that of the run under a gesture while the gesture lasts. */
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import type { FaultEdge, Gesture } from '../../../session/frames/gesture.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
@@ -50,7 +50,6 @@ export function usePreview(info: RunInfo): Preview | null {
   const [result, setResult] = useState<{ readonly drag: Drag; readonly layout: RunLayout } | null>(null);
   const latest = useRef<Drag | null>(null);
   const isAsking = useRef(false);
-  const [answers, setAnswers] = useState(0);
   const drag = held?.of === whole ? held : null;
   const hold = (next: Drag | null): void => {
     latest.current = next;
@@ -62,22 +61,22 @@ export function usePreview(info: RunInfo): Preview | null {
   };
 
   // Only one request is outstanding, so a slow replay skips places and never holds the hand back.
-  const isMoved = drag !== null && drag.at !== drag.edge.at;
   const asked = useRef<Drag | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each answer makes room for the next request.
-  useEffect(() => {
-    if (!isMoved || isAsking.current || loading || isSamePlace(asked.current, drag)) return;
+  const ask = (wanted: Drag | null): void => {
+    if (wanted === null || wanted.at === wanted.edge.at) return;
+    if (isAsking.current || isSamePlace(asked.current, wanted)) return;
     isAsking.current = true;
-    asked.current = drag;
-    void play(drag)
-      .then((layout) => layout && setResult({ drag, layout }))
+    asked.current = wanted;
+    void play(wanted)
+      .then((layout) => layout && setResult({ drag: wanted, layout }))
       .finally(() => {
         isAsking.current = false;
-        setAnswers((count) => count + 1);
+        ask(latest.current);
       });
-  }, [drag, answers]);
+  };
 
   if (whole === null || rest === null) return null;
+  const isMoved = drag !== null && drag.at !== drag.edge.at;
   const dragged = isMoved && result?.drag.edge === drag.edge ? result : null;
   return {
     whole,
@@ -96,7 +95,10 @@ export function usePreview(info: RunInfo): Preview | null {
     moveTo(at, position) {
       const now = latest.current;
       const isAllowed = now !== null && at >= now.edge.min && at <= (now.edge.max ?? at);
-      if (isAllowed) hold({ ...now, at, position });
+      if (!isAllowed) return;
+      hold({ ...now, at, position });
+      // The engine replays while the page draws the handle at its new place.
+      ask(latest.current);
     },
     release() {
       const last = latest.current;
