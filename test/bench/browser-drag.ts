@@ -1,6 +1,6 @@
 /**
  * How soon the diagram of the whole run follows a dragged crash, beside a bare replay of the same run, and
- * whether many edits leave anything behind. `node scripts/run-ts.mjs test/bench/drag.ts` runs only this.
+ * whether many edits leave anything behind. `node scripts/run-ts.mjs test/bench/drag.ts` runs only the first.
  */
 import type { Page } from '@playwright/test';
 import { collectGarbage, rendererMemory } from './browser-measures.ts';
@@ -11,34 +11,51 @@ type Note = (name: string, value: number | string, unit: string, aim: string) =>
 const MOVES = 21;
 const EDITS = 250;
 
+const RUNS = [
+  { replicas: 4, payments: 1, aim: '<= 40' },
+  { replicas: 4, payments: 30, aim: '<= 100' },
+  { replicas: 16, payments: 1, aim: '<= 100' },
+] as const;
+
 export async function measureDrag(ground: Ground, note: Note): Promise<void> {
-  for (const [replicas, aim] of [
-    [4, '<= 50'],
-    [16, '<= 100'],
-  ] as const) {
+  for (const { replicas, payments, aim } of RUNS) {
     const { page, close } = await openFresh(ground, '#/pbft/first-light');
-    await drawCrash(page, replicas);
+    await drawCrash(page, replicas, payments);
     const { drag, bare } = await timeDrag(page);
-    note(`n = ${replicas}: from the pointer to the picture of the whole run`, drag, 'ms', aim);
-    note(`n = ${replicas}: a bare replay of the longer of the two runs`, bare, 'ms', '');
-    for (let round = 1; replicas === 4 && round <= 3; round++) {
-      await editOften(page);
-      await collectGarbage(page);
-      note(`memory after ${round * EDITS} edits`, rendererMemory(MARKER).footprint, 'MB', 'stops growing');
-      note(`workers after ${round * EDITS} edits`, page.workers().length, '', 'stops growing');
-    }
+    const name = `n = ${replicas}, ${payments} payments`;
+    note(`${name}: from the pointer to the picture of the whole run`, drag, 'ms', aim);
+    note(`${name}: a bare replay of the longer of the two runs`, bare, 'ms', '');
     await close();
   }
 }
 
-async function drawCrash(page: Page, replicas: number): Promise<void> {
-  await page.evaluate(async (count) => {
-    const { actions } = quorumscope.store.getState();
-    await actions.restart({ replicas: count });
-    await actions.applyGesture({ kind: 'lane', tool: 'crash', replica: 0, at: 10_000 });
-    actions.setSwapped(true);
-    actions.setShowsEnd(true);
-  }, replicas);
+export async function measureEdits(ground: Ground, note: Note): Promise<void> {
+  const { page, close } = await openFresh(ground, '#/pbft/first-light');
+  await drawCrash(page, 4, 1);
+  for (let round = 1; round <= 3; round++) {
+    await editOften(page);
+    await collectGarbage(page);
+    note(`memory after ${round * EDITS} edits`, rendererMemory(MARKER).footprint, 'MB', 'stops growing');
+    note(`workers after ${round * EDITS} edits`, page.workers().length, '', 'stops growing');
+  }
+  await close();
+}
+
+async function drawCrash(page: Page, replicas: number, payments: number): Promise<void> {
+  await page.evaluate(
+    async (wanted) => {
+      const { actions } = quorumscope.store.getState();
+      await actions.restart({ replicas: wanted.replicas });
+      for (let paid = 1; paid < wanted.payments; paid++) {
+        await actions.move({ kind: 'answer' });
+        await actions.intervene({ do: 'submit' });
+      }
+      await actions.applyGesture({ kind: 'lane', tool: 'crash', replica: 0, at: 10_000 });
+      actions.setSwapped(true);
+      actions.setShowsEnd(true);
+    },
+    { replicas, payments },
+  );
   await page.locator('.fault-effect').waitFor();
 }
 
@@ -53,13 +70,17 @@ async function timeDrag(page: Page): Promise<{ drag: number; bare: number }> {
   const drag = await page.evaluate(
     async ({ xs, y, moves }) => {
       const handle = document.querySelector('.fault-handle');
-      const headline = document.querySelector('.whole-run-headline strong');
+      const headline = document.querySelector('.whole-run-headline');
       const times = [];
       for (let move = 0; move < moves; move++) {
         await new Promise(requestAnimationFrame);
+        const before = handle.ariaValueNow;
         const changed = new Promise((resolve) => {
-          const observer = new MutationObserver(() => resolve(observer.disconnect()));
-          observer.observe(headline, { subtree: true, characterData: true, childList: true });
+          const observer = new MutationObserver(() => {
+            if (handle.ariaValueNow !== before && headline.ariaBusy === 'false')
+              resolve(observer.disconnect());
+          });
+          for (const element of [handle, headline]) observer.observe(element, { attributes: true });
         });
         const begun = performance.now();
         const at = { clientX: xs[move % 2], clientY: y, buttons: 1, bubbles: true };

@@ -5,7 +5,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { measureDrag } from './browser-drag.ts';
+import { measureDrag, measureEdits } from './browser-drag.ts';
 import {
   baseline,
   collectGarbage,
@@ -65,6 +65,7 @@ export async function measureBrowser(root: string, isQuick: boolean): Promise<re
         '<= 200',
       );
     await measureDrag(ground, note);
+    await measureEdits(ground, note);
     for (const clients of [1, 11, 40]) {
       const { interval, scriptPerFrame, flown } = await flying(ground, clients);
       const name = `n = 10, ${clients} clients: ${flown.mean} messages in flight on average, ${flown.most} at most`;

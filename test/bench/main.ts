@@ -16,13 +16,14 @@ import { measureMemory } from './memory.ts';
 import { measureThresholdRuns } from './threshold-runs.ts';
 import { measureThroughput } from './throughput.ts';
 
-const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--beside DIR [--only NAME]] [--json FILE]
+const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--features NAME] [--beside DIR [--only NAME]] [--json FILE]
     Measures speed and memory, and prints a table.
     --quick              small sizes only
     --browser            measures the built page too
     --growth             only the growth of each protocol with a log, from one to ten times the size
+    --features NAME      only what a user waits for: outcome, long-outcome, log, commands or page
     --beside DIR         in place of all that: compares speed with another checkout, after npm ci there
-    --only NAME          one comparison: decisions, large-runs, memory, swarm or easy-bugs
+    --only NAME          one comparison: decisions, large-runs, memory, swarm, easy-bugs or outcome
     --first-visits DIR   in place of all that: times first visits of dist beside another built page
     --json FILE          writes the figures
     --part, --protocol, --replicas   one part alone, as the program calls itself`;
@@ -34,6 +35,7 @@ const { values } = readFlags(HELP, {
     replicas: { type: 'string', default: '4' },
     beside: { type: 'string' },
     'first-visits': { type: 'string' },
+    features: { type: 'string' },
     only: { type: 'string' },
     json: { type: 'string' },
     quick: { type: 'boolean', default: false },
@@ -45,6 +47,7 @@ const { values } = readFlags(HELP, {
 const sizes = values.quick ? [4, 16] : [4, 16, 64, 128];
 if (values.beside !== undefined) await beside(values.beside);
 else if (values['first-visits'] !== undefined) await firstVisits(values['first-visits']);
+else if (values.features !== undefined) report(featureFigures(values.features));
 else if (values.growth) report(growthFigures());
 else if (values.part === undefined) whole();
 else process.stdout.write(JSON.stringify(await part(values.part, Number(values.replicas))));
@@ -61,6 +64,16 @@ async function part(name: string, replicas: number): Promise<unknown> {
       return (await import('./every-lie.ts')).measureEveryLie();
     case 'stream':
       return (await import('./stream.ts')).measureStream(values.protocol, values.quick ? 300 : 1000);
+    case 'outcome':
+      return collect((await import('./features/sandbox.ts')).timeOutcome(values.protocol, 1));
+    case 'long-outcome':
+      return collect((await import('./features/sandbox.ts')).timeOutcome(values.protocol, 100));
+    case 'page':
+      return collect((await import('./features/page.ts')).timePage());
+    case 'log':
+      return collect((await import('./features/sandbox.ts')).timeLog(values.protocol));
+    case 'commands':
+      return collect((await import('./features/commands.ts')).timeCommands());
     case 'memory':
       return measureMemory(replicas, values.quick ? 10 : 100);
     case 'history':
@@ -70,6 +83,17 @@ async function part(name: string, replicas: number): Promise<unknown> {
     default:
       throw new Error(`a part of the bench expected, found ${name}`);
   }
+}
+
+async function collect(figures: AsyncIterable<Figure>): Promise<readonly Figure[]> {
+  const all: Figure[] = [];
+  for await (const figure of figures) all.push(figure);
+  return all;
+}
+
+function featureFigures(name: string): readonly Figure[] {
+  const ids = { outcome: Object.keys(protocols), 'long-outcome': logIds }[name] ?? [values.protocol];
+  return ids.flatMap((id) => inProcess<readonly Figure[]>(name, 4, id));
 }
 
 function growthFigures(): readonly Figure[] {

@@ -19,7 +19,14 @@ type Pair<T> = readonly [here: T, there: T];
 
 const delayMs = { min: 20, max: 20 };
 
-export const comparisons = { decisions, 'large-runs': largeRuns, memory, swarm, 'easy-bugs': easyBugs };
+export const comparisons = {
+  decisions,
+  'large-runs': largeRuns,
+  memory,
+  swarm,
+  'easy-bugs': easyBugs,
+  outcome,
+};
 
 export function checkoutsOf(other: string): Pair<Checkout> {
   return [new Checkout(fromRoot('.')), new Checkout(other)];
@@ -112,6 +119,16 @@ async function* memory(pair: Pair<Checkout>): AsyncIterable<Figure> {
       protocol === 'gasper' ? '>= 1.33' : '',
     );
   }
+}
+
+/** By the clock, so the checkouts take turns. */
+async function* outcome([here, there]: Pair<Checkout>): AsyncIterable<Figure> {
+  for (const payments of [1, 100])
+    for (const tool of ['crash', 'lie'] as const) {
+      const task = { tool, payments };
+      const waits = [await here.measure<number>(task), await there.measure<number>(task)] as const;
+      yield figureOf(`ms for the outcome of a ${tool}, ${payments} payments`, waits, waits[1] / waits[0], '');
+    }
 }
 
 /** Every planted bug that both have gets the same time. Miners get no liars, and their bug needs one. */

@@ -49,7 +49,13 @@ export interface Findings {
   readonly seconds: number;
 }
 
-export type Task = DecisionTask | SingleTask | SwarmTask;
+/** The first "How does it end?" of a visit, after PBFT's first leader has got this fault. */
+export interface OutcomeTask {
+  readonly tool: 'crash' | 'lie';
+  readonly payments: number;
+}
+
+export type Task = DecisionTask | SingleTask | SwarmTask | OutcomeTask;
 
 /** Some bugs make a run go on for minutes. A run that is cut here is no finding. */
 const maxEvents = 50_000;
@@ -57,9 +63,29 @@ const maxEvents = 50_000;
 const seedsEach = 10_000;
 
 const task: Task = JSON.parse(readFileSync(0, 'utf8'));
-process.stdout.write(
-  JSON.stringify(await ('bugs' in task ? swarms(task) : 'rows' in task ? single(task) : decisions(task))),
-);
+process.stdout.write(JSON.stringify(await perform(task)));
+
+function perform(task: Task): Promise<unknown> {
+  if ('bugs' in task) return swarms(task);
+  if ('tool' in task) return outcome(task);
+  return 'rows' in task ? single(task) : decisions(task);
+}
+
+/** Milliseconds by the clock. */
+async function outcome({ tool, payments }: OutcomeTask): Promise<number> {
+  const engine = (await import('../../../src/engine/engine.ts')).createEngine();
+  let moved = await engine.open({ kind: 'catalogue', id: 'first-light' }, 'inline');
+  for (let paid = 1; paid < payments; paid++) {
+    moved = await engine.move(moved.frame.cursor, { kind: 'answer' });
+    moved = await engine.intervene(moved.frame.cursor, { do: 'submit' });
+  }
+  const fault = { tool, target: { kind: 'replica', replica: 0 }, byHand: true };
+  moved = await engine.applyFault(moved.frame.cursor, fault);
+  if ('problem' in moved) throw new Error(moved.problem);
+  const start = performance.now();
+  await engine.outcome();
+  return performance.now() - start;
+}
 
 function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
