@@ -6,6 +6,7 @@ import { AnchoredPopover } from '../../../../app/widgets/popover.tsx';
 import { useMedia } from '../../../../app/widgets/use-media.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
+import { isSecondClick } from '../../frame/ui/double-click.ts';
 import type { Offer, PlayerTurn } from '../model/challenge-state.ts';
 
 interface OffersProps {
@@ -65,7 +66,7 @@ export function Offers({ offers, language, onTurn }: OffersProps) {
       aria-label={choice === null || language ? undefined : named(`${label} ${choice}`)}
       title={named(refused ?? undefined)}
       disabled={refused !== null}
-      onClick={({ detail }) => detail < 2 && onTurn(turn)}
+      onClick={(click) => isSecondClick(click) || onTurn(turn)}
     >
       {/* The tooltip is English, so a translated name cannot be an attribute of the same element. */}
       {language ? (

@@ -100,7 +100,13 @@ export function OpenedChallenge({ read: challenge, course, seed, isHomework }: O
   );
   if (play.state === null) return <NotOpen navPage="challenges" what="challenge" problem={play.problem} />;
   return (
-    <Played game={play.state} course={course} isHomework={isHomework} busy={play.busy} change={play.change} />
+    <Played
+      game={play.state}
+      course={course}
+      isHomework={isHomework}
+      busy={play.busy}
+      change={play.enqueue}
+    />
   );
 }
 
@@ -126,9 +132,12 @@ function Played({ game: played, course, isHomework, busy, change }: PlayedProps)
   const press = (turn: PlayerTurn) => {
     setMenu(null);
     audit.showRules(false);
-    // A faster player first sees that the try is over.
-    if (isJudged(played)) void player.finish();
-    else change((page, now) => takeTurn(page, now, turn));
+    change(async (page, now) => {
+      if (!isJudged(now)) return takeTurn(page, now, turn);
+      // A faster player first sees that the try is over.
+      await player.finish();
+      return now;
+    });
   };
   // An act happens at the end of the last turn, so its menu belongs to that picture.
   const openMenu = (opened: OpenFaultMenu | null) => {
@@ -139,10 +148,10 @@ function Played({ game: played, course, isHomework, busy, change }: PlayedProps)
   const openReplica = (opened: OpenFaultMenu) => {
     const isLiar = services.store.getState().frame?.replicas[opened.replica]?.behaviour !== 'honest';
     if (standing.evidence !== null || (challenge.budget.liars === 0 && !isLiar)) return openMenu(opened);
-    if (lying?.liar === opened.replica) return;
     setMenu(null);
     change(async (page, now) => {
       await player.finish();
+      if (isJudged(now) || now.lying?.liar === opened.replica) return now;
       const next = await openLies(page, now, opened.replica);
       if (next.lying === undefined) setMenu(opened);
       return next;

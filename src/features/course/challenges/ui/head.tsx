@@ -4,6 +4,7 @@ import { Check, X } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { abouts } from '../../../../app/routes/protocols.ts';
 import { useNamed } from '../../../../app/widgets/names.ts';
+import { useSize } from '../../../../app/widgets/use-size.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
 import { Feedback } from '../../frame/ui/answers.tsx';
 import { Prose } from '../../lessons/ui/prose.tsx';
@@ -39,15 +40,18 @@ export function Head({ game, scores, news: ownNews, children }: HeadProps): Reac
   const box = useRef<HTMLElement>(null);
   const news = useRef<HTMLDivElement>(null);
   const [played, aside] = [game.turns.length, game.aside];
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the end of a turn brings new text.
+  const height = useSize(box)?.height;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a turn brings new text, and a form takes room.
   useLayoutEffect(() => {
     if (!box.current || !task.current || !news.current) return;
     const hasRoom = box.current.clientHeight - task.current.offsetHeight >= MIN_NEWS_HEIGHT;
     const isPinned = hasRoom && verdict !== 'solved';
     task.current.toggleAttribute('data-pinned', isPinned);
-    const top = news.current.offsetTop - (isPinned ? task.current.offsetHeight : 0);
-    box.current.scrollTo({ top: played > 0 || aside ? top : 0 });
-  }, [played, aside, verdict, ms, checklist]);
+    news.current.style.paddingBottom = '';
+    if (played > 0 || aside)
+      scrollToNews(box.current, news.current, isPinned ? task.current.offsetHeight : 0);
+    else box.current.scrollTo({ top: 0 });
+  }, [played, aside, verdict, ms, checklist, height]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
     <section className="challenge-head flex-column scroll-shade" aria-label="Goal" tabIndex={0} ref={box}>
@@ -86,6 +90,21 @@ export function Head({ game, scores, news: ownNews, children }: HeadProps): Reac
       </div>
     </section>
   );
+}
+
+/**
+ * Short news cannot scroll to the top, and would leave half a line of the checklist in sight. So they get the
+ * padding that hides the whole line.
+ * @param covered the height of the pinned task
+ */
+function scrollToNews(box: HTMLElement, news: HTMLElement, covered: number): void {
+  const newsTop = news.offsetTop - covered;
+  const needed = Math.min(newsTop, box.scrollHeight - box.clientHeight);
+  const lines = [...box.querySelectorAll<HTMLElement>('.challenge-goal :is(li, p)')];
+  const stops = [0, ...lines.map(({ offsetTop }) => offsetTop - covered)];
+  const top = stops.find((stop) => stop >= needed) ?? newsTop;
+  news.style.paddingBottom = `${top - needed}px`;
+  box.scrollTo({ top });
 }
 
 function Subject({ protocol, lesson: id }: Challenge): ReactNode {

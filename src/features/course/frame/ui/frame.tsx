@@ -19,6 +19,7 @@ import { Loading } from '../../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import type { CourseLink } from '../../path/ui/linked.ts';
 import { ClipControls, useClip } from '../../picture/ui/clip-controls.tsx';
+import { isSecondClick } from './double-click.ts';
 import './frame.css';
 import './small-frame.css';
 
@@ -77,7 +78,7 @@ export function Frame(props: FrameProps) {
   // An attribute has only one language, so it cannot hold a translated title.
   const exit = up?.language ? 'the course' : (up?.label ?? NAV_PAGES[navPage]);
   const dropSecondClick = (click: MouseEvent): void => {
-    if (props.ignoresDoubleClick && click.detail > 1) click.stopPropagation();
+    if (props.ignoresDoubleClick && isSecondClick(click)) click.stopPropagation();
   };
   return (
     <main className={`course course-${navPage}${presenting ? ' is-lecture' : ''}`} data-busy={busy}>

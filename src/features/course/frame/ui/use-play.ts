@@ -22,6 +22,8 @@ export interface PlayState<State> {
   readonly busy: boolean;
   /** Does nothing while another change runs. A clip that plays is no obstacle. */
   readonly change: (change: Change<State, State>) => void;
+  /** Waits for the changes before it, and then starts from their result. */
+  readonly enqueue: (change: Change<State, State>) => void;
 }
 
 const NOT_LOADED = 'a file that it needs did not arrive';
@@ -47,14 +49,17 @@ export function usePlay<State extends object>(
   place = 'lesson',
 ): PlayState<State> {
   const page = usePage();
-  const [shown, show] = useState<Omit<PlayState<State>, 'change'>>({
+  const [shown, show] = useState<Omit<PlayState<State>, 'change' | 'enqueue'>>({
     state: null,
     problem: null,
     busy: true,
   });
   const visit = useRef(new AbortController());
+  const latest = useRef<State | null>(null);
+  const lastRequest = useRef(0);
   const run = (change: (left: AbortSignal) => Promise<State | Problem>): void => {
     const { signal } = visit.current;
+    const request = ++lastRequest.current;
     show((before) => ({ ...before, busy: true }));
     running = running.then(async () => {
       if (signal.aborted) return;
@@ -66,7 +71,8 @@ export function usePlay<State extends object>(
         return show({ state: null, problem: next.problem, busy: false });
       }
       kept.set(place, { key, state: next });
-      show({ state: next, problem: null, busy: false });
+      latest.current = next;
+      show({ state: next, problem: null, busy: request !== lastRequest.current });
     });
   };
   usePreparedWorkers();
@@ -84,10 +90,14 @@ export function usePlay<State extends object>(
     return () => now.abort();
   }, [key, page]);
   const { state, busy } = shown;
+  const enqueue = (change: Change<State, State>): void => {
+    if (state !== null) run((left) => change(page, latest.current ?? state, left));
+  };
   return {
     ...shown,
     busy: busy || isPlaying,
-    change: (change) => state !== null && !busy && run((left) => change(page, state, left)),
+    change: (change) => busy || enqueue(change),
+    enqueue,
   };
 }
 

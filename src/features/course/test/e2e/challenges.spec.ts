@@ -81,7 +81,11 @@ test(
       await waitUntilIdle(page);
     },
     'a try fails, and the next one is solved with a hint, handed in and shown on its card': async (page) => {
-      await pressTurns(page, ['Wait', 'Wait']);
+      // The second press comes before the engine has answered the first, and must count too.
+      await page.getByRole('button', { name: /^Wait \d/ }).evaluate((wait: HTMLElement) => {
+        wait.click();
+        wait.click();
+      });
       await expectOutcome(page, 'failed');
       await pressTurns(page, ['Start again']);
       await button(page, 'Hint (+1 move)').dblclick({ delay: 50 });
