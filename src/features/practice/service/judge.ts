@@ -31,7 +31,8 @@ export async function judgeRound(file: HandIn, assigned: AssignedRound): Promise
     return refuse('expected the situations that this release draws, found others, at /handIn/rules');
   const answers = readAnswers(round, turns);
   const played = answers.length;
-  if (played < turns.length) return fail(`answer ${played + 1}, ${show(turns[played])}, was not offered`);
+  if (played < turns.length)
+    return fail(`answer ${played + 1}, ${show(turns[played])}, is not one of the choices`);
   const [right, { length }] = [countRight(round, answers), round.decisions];
   const asked = listAskedRules(round, answers);
   const missed = asked.filter(({ isFailed }) => isFailed).map(({ title }) => `“${title}”`);

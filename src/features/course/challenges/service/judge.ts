@@ -66,7 +66,7 @@ function brokenRule({ challenge, scene, events, turns: played }: GameState, hand
     return failure(`its tries met the limit of ${groupDigits(max)} events`);
   return refused === undefined
     ? null
-    : failure(`turn ${played.length + 1}, ${show(refused)}, was not offered`);
+    : failure(`the replay stops at turn ${played.length + 1}, where ${show(refused)} is not possible`);
 }
 
 async function judgeOutcome(game: GameState, hints: number): Promise<Judgement> {

@@ -73,7 +73,10 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
 function claimRemark({ row, graded: { file } }: GradedEntry): string | false {
   if (!file.ok || row.claimed === null) return false;
   const isFalse = row.claimed === 'solved' && !row.solved && !row.playedInstead;
-  return file.value.claimRemark ?? (isFalse && 'claims to be solved');
+  return (
+    file.value.claimRemark ??
+    (isFalse && 'the file claims to be solved, so it was edited or the task has changed')
+  );
 }
 
 /** Nothing shows who copied code from whom, so all who have it wait for the teacher's decision. */

@@ -1,13 +1,11 @@
 /** How a teacher gives a stage to a class, and grades what comes back. */
 
-import { useState } from 'react';
-import { Button } from '../../../../app/widgets/button.tsx';
-import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
 import { parseStage } from '../../../workshop/model/parse-stage.ts';
 import type { WorkshopStage } from '../../../workshop/model/stage.ts';
 import { builtInStages, stageHash, stageName } from '../../../workshop/ui/stages.ts';
 import { ToolCard, ToolCommand } from '../../tools/ui/tool-screen.tsx';
+import { StudentLink } from './student-link.tsx';
 
 export interface AssignedStage {
   readonly kind: 'stage';
@@ -33,9 +31,6 @@ export function AssignStage({ stage }: { readonly stage: WorkshopStage }) {
   const { id, text, solution } = stage;
   const isBuiltIn = builtInStages.includes(stage);
   const hash = stageHash(stage);
-  const [said, say] = useState(hash.ok ? '' : wholeSentence(hash.problem));
-  const copy = async (link: string) =>
-    say((await copyText(link)) ? 'The link has been copied.' : COPY_REFUSED);
   return (
     <>
       <ToolCard figure="link" title="As a link">
@@ -48,15 +43,10 @@ export function AssignStage({ stage }: { readonly stage: WorkshopStage }) {
               'The link leaves out your solution.'
             ))}
         </p>
-        {hash.ok && (
-          <div className="actions">
-            <Button look="primary" onClick={() => copy(new URL(hash.value, location.href).href)}>
-              Copy the link
-            </Button>
-            <a className="button" href={hash.value}>
-              Open it as a student
-            </a>
-          </div>
+        {hash.ok ? (
+          <StudentLink key={hash.value} hash={hash.value} />
+        ) : (
+          <p role="status">{wholeSentence(hash.problem)}</p>
         )}
         <a
           className="link"
@@ -65,7 +55,6 @@ export function AssignStage({ stage }: { readonly stage: WorkshopStage }) {
         >
           Download its file to edit it
         </a>
-        <p role="status">{said}</p>
       </ToolCard>
       <ToolCard figure="grades" title="Grade the files">
         <p>

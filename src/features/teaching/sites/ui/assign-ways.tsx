@@ -4,7 +4,6 @@ import { type ReactElement, useId, useState } from 'react';
 import * as v from 'valibot';
 import { useEntryState } from '../../../../app/routes/kept.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
-import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
 import { NumberEntry } from '../../../../app/widgets/fields/number-entry.tsx';
 import { reachesServer } from '../../../../app/widgets/load-failure.ts';
@@ -22,19 +21,17 @@ import { ToolCard, ToolCommand } from '../../tools/ui/tool-screen.tsx';
 import type { Material } from '../model/material.ts';
 import { isInScorm, LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
 import { listSiteSettings } from '../model/settings.ts';
+import { StudentLink } from './student-link.tsx';
 
 const SEEDS = { min: 0, max: 2 ** 32 - 1, decimals: 0 };
 
 export function AsLink({ material }: { readonly material: Material }) {
   const { id, kind, text } = material;
   const [seed, setSeed] = useEntryState(`seed of ${id}`, v.nullable(v.number()), 42);
-  const [said, say] = useState('');
   const field = useId();
   const hasSeeds = challenges.some((challenge) => challenge.id === id && challenge.seed === 'any');
   const hash = materialHash(material, hasSeeds ? (seed ?? undefined) : undefined);
   const editable = findEditableText(material);
-  const copy = async (link: string) =>
-    say((await copyText(link)) ? 'The link has been copied.' : COPY_REFUSED);
   return (
     <ToolCard figure="link" title="As a link">
       <p>
@@ -55,16 +52,7 @@ export function AsLink({ material }: { readonly material: Material }) {
           <NumberEntry id={field} range={SEEDS} value={seed} size={10} onChange={setSeed} />
         </div>
       )}
-      {hash !== null && (
-        <div className="actions">
-          <Button look="primary" onClick={() => copy(new URL(hash, location.href).href)}>
-            Copy the link
-          </Button>
-          <a className="button" href={hash}>
-            Open it as a student
-          </a>
-        </div>
-      )}
+      {hash !== null && <StudentLink key={hash} hash={hash} />}
       {kind === 'homework' && (
         <p>
           <strong>Keep the link or its file, because you need it for grading.</strong> To try a student’s
@@ -89,7 +77,6 @@ export function AsLink({ material }: { readonly material: Material }) {
           Download the students’ copy, without solutions or notes
         </a>
       )}
-      <p role="status">{said}</p>
     </ToolCard>
   );
 }
