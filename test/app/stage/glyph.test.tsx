@@ -117,6 +117,16 @@ describe('votes', () => {
     ).toEqual(['3 VOTEs for A', 'quorum for A']);
   });
 
+  it('name the slot of a violation once the replica has gone on to a later one', () => {
+    const [first] = VOTING.replicas[1].glyph.slots;
+    const slotsNamed = (slots: ReplicaGlyph['slots']) => {
+      const broken = { kind: 'always', slot: 1, replicas: [1, 2] };
+      const frame = { ...changeReplica(1, {}, { slots }), broken };
+      return shownVotes(frame.replicas[1], { ...tellingOf(frame), slot: 1 })?.earlierSlot;
+    };
+    expect([slotsNamed([first]), slotsNamed([first, { ...first, slot: 2 }])]).toEqual([undefined, 1]);
+  });
+
   it('are not drawn before the first one, nor when their slot is over unless it is pinned', async () => {
     expect(await drawn(scriptedFrame(1), 1)).not.toContain('vote-seat');
     const over = { ...changeReplica(1, {}, { executedSlot: 1 }), inFlight: [] };

@@ -247,7 +247,7 @@ describe('lanes', () => {
   it('have clients above replicas, and one lane for all clients past the second', () => {
     expect(createLanes(1, 4).all.map(({ label }) => label)).toEqual(['c0', 'R0', 'R1', 'R2', 'R3']);
     const many = createLanes(12, 4);
-    expect(many.all.map(({ label }) => label)).toEqual(['c0', 'c1', 'c2 …', 'R0', 'R1', 'R2', 'R3']);
+    expect(many.all.map(({ label }) => label)).toEqual(['c0', 'c1', 'others', 'R0', 'R1', 'R2', 'R3']);
     expect([many.of('c0'), many.of('c11'), many.of(0)]).toEqual([0, 2, 3]);
   });
 

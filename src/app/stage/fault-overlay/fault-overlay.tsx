@@ -18,13 +18,13 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectCanChoose } from '../../store/state/choosing.ts';
 import { Button } from '../../widgets/button.tsx';
 import { CURE_ICONS } from '../../widgets/fault-icons.ts';
-import { type Box, boxAround, gapTo } from '../../widgets/geometry/boxes.ts';
-import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
+import { type Box, gapTo } from '../../widgets/geometry/boxes.ts';
+import type { Curve, Point } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
-import { computeFences, computeSides } from '../links/sides.ts';
+import { computeFences, computeSides, scissorBoxes } from '../links/sides.ts';
 import { fateMarks } from '../messages/fates.ts';
 import type { MessageLayer } from '../messages/message-layer.ts';
 import type { StageScene } from '../messages/use-message-layer.ts';
@@ -110,7 +110,7 @@ function usePlaces(
   cures: readonly Cure[],
 ): readonly ButtonPlace[] {
   const [fence] = onPlaced ? computeFences(computeSides(frame, layout), layout) : [];
-  const scissors = fence === undefined ? [] : [boxAround(pointAt(fence, 0.3), BUTTON / 2)];
+  const scissors = onPlaced ? scissorBoxes(frame, layout) : [];
   const wanted: WantedPlace[] = cures.map((cure) => ({
     near: faultPosition(cure, frame, layout, fence),
     width: BUTTON + shortName(cure).length * CHARACTER,

@@ -1,6 +1,7 @@
 /** The clients: a figure for each, and beside them what they ask for and how many replies they have. */
 
 import { weightOf } from '../../../core/kernel/members.ts';
+import { clientName } from '../../../core/text/display-names.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { endpointNames, formatCount, plural, repliesWords } from '../../../core/text/names.ts';
 import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
@@ -51,13 +52,12 @@ export function Clients(props: ClientsProps) {
         if (client === undefined) return null;
         const isAlone = frame.clients.length === 1;
         const isGroup = hidden > 0 && index === layout.clients.length - 1;
-        const isInCrowd = layout.showsReplies ? isGroup : hidden > 0;
-        const hasIcon = isAlone || (isPerson(client, frame) && !isInCrowd);
+        const hasIcon = isAlone || (isPerson(client, frame) && !isGroup);
         // Equal icons are told apart by the letters of their requests.
         const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
         const letter = letters?.[client.id] ?? ownLetter;
-        const name =
-          hasNameInside(layout, index) && client.request ? frame.names?.clients?.[client.id] : undefined;
+        const isNamed = hasNameInside(layout, index) || (hidden > 0 && !hasClientColumn);
+        const name = isNamed && client.request ? clientName(client.onlyAccount, frame.names) : null;
         const face = name ? (
           <text y={4}>{[...name].slice(0, 3).join('')}</text>
         ) : (
@@ -65,7 +65,7 @@ export function Clients(props: ClientsProps) {
         );
         const isInRow = !layout.clientRows && layout.clients.some((other) => other.y === y && other.x !== x);
         const isTagOnly = hasIcon && letter !== undefined && isInRow && hasClientColumn;
-        const tag = placeTag(layout, isInRow, x, name !== undefined);
+        const tag = placeTag(layout, isInRow, x, name !== null);
         const more = isGroup ? ` and ${hidden} more` : '';
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
@@ -91,7 +91,7 @@ export function Clients(props: ClientsProps) {
               height={2 * half}
               rx={hasClientColumn || hasPeople ? half / 2 : half}
             />
-            {hasIcon ? !isTagOnly && face : <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>}
+            {hasIcon ? !isTagOnly && face : <text y={4}>{isGroup ? `+${hidden + 1}` : client.id}</text>}
             {letter && <ValueTag letter={letter} colour={valueColour(frame, letter)} {...tag} />}
           </g>
         );
@@ -160,7 +160,7 @@ function ownLines(client: ClientFrame, frame: Frame): LabelLine[] {
 function groupLines(clients: readonly ClientFrame[]): LabelLine[] {
   const waiting = clients.filter(({ request }) => request?.state === 'waiting').length;
   return [
-    { forms: [formatCount(clients.length, 'client')], tone: 'strong' },
+    { forms: [`${clients.length} others`], tone: 'strong' },
     { forms: waiting === 0 ? [] : [`${waiting} waiting`], tone: 'muted' },
   ];
 }

@@ -13,7 +13,7 @@ import { valueColour } from '../../format/value-colours.ts';
 import { type Letters, letterOfValue, valueKey } from '../../format/values.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
 import type { LabelLine } from './lines.ts';
-import { isLiar } from './roles.ts';
+import { isLiar, shownBroken } from './roles.ts';
 
 /** A larger quorum is drawn as a bar. */
 export const MAX_SEATS = 7;
@@ -42,6 +42,8 @@ export interface ShownVotes {
   readonly name: string | null;
   /** "epoch 3", if the votes are from another view than the replica's own. */
   readonly view: string | null;
+  /** The slot of a violation, if the replica has gone on to later ones. */
+  readonly earlierSlot?: Slot;
   /** True if a full row is always called a quorum, because no board says so. */
   readonly saysQuorum?: boolean;
   /** The value of each seated vote, if the votes need not match. */
@@ -75,8 +77,11 @@ export function shownVotes(replica: ReplicaFrame, telling: VoteContext): ShownVo
     const name = said ? letterOfValue(frame, letters, slot, said) : null;
     return { name: name ?? '?', colour: valueColour(frame, name) };
   };
+  const hasGoneOn = glyph.slots.some((later) => later.slot > telling.slot && later.level > 0);
+  const isEarlier = hasGoneOn && glyph.phasesOf !== 'block' && slot === shownBroken(frame)?.slot;
   return {
     ring,
+    ...(isEarlier && slot !== null && { earlierSlot: slot }),
     ...(values && { seatValues: seatedVoters(ring).map(seatValue) }),
     colour: valueColour(frame, letter),
     name: ring.answer ?? (rival || (replacesBoard ? letter : null)),
@@ -123,7 +128,8 @@ export function seatedVoters(ring: Ring): readonly ReplicaId[] {
 }
 
 /** "2 of 3 COMMITs for B", "quorum of COMMITs", "3 PRECOMMITs for nil", "REPORTs: A, B" */
-export function votesLine({ ring, name, view, saysQuorum, seatValues }: ShownVotes): LabelLine {
+export function votesLine(votes: ShownVotes): LabelLine {
+  const { ring, name, view, earlierSlot, saysQuorum, seatValues } = votes;
   // A proposal that counts as a vote is not a message of the type in the label.
   const hasProposal = typeof ring.proposer === 'number' && ring.hue !== 'change';
   const { count, threshold, label, counted = hasProposal ? 'votes' : pluralOf(label) } = ring;
@@ -131,7 +137,7 @@ export function votesLine({ ring, name, view, saysQuorum, seatValues }: ShownVot
     const said = seatValues.map((value) => value.name).join(', ');
     return { forms: [`${counted}: ${said}`, said], tone: 'muted' };
   }
-  const [held, needed] = [count, threshold].map((votes) => shareOfVotes(votes, ring) ?? votes);
+  const [held, needed] = [count, threshold].map((number) => shareOfVotes(number, ring) ?? number);
   const rest = `${name === null ? '' : ` for ${name}`}${view === null ? '' : ` in ${view}`}`;
   const tally = `${held} of ${needed}`;
   // A message that gives up on a view is not called a vote.
@@ -142,10 +148,10 @@ export function votesLine({ ring, name, view, saysQuorum, seatValues }: ShownVot
     'quorum',
   ];
   const forms = count < threshold ? open : full.slice(rest === '' || saysQuorum ? 0 : 1);
-  return {
-    forms: [...forms.map((form) => `${form}${rest}`), ...(saysQuorum ? forms.slice(-1) : [])],
-    tone: 'muted',
-  };
+  const named = [...forms.map((form) => `${form}${rest}`), ...(saysQuorum ? forms.slice(-1) : [])];
+  if (earlierSlot === undefined) return { forms: named, tone: 'muted' };
+  const withSlot = [...named, `${held}${rest}`].map((form) => `slot ${earlierSlot}: ${form}`);
+  return { forms: [...withSlot, ...named], tone: 'muted' };
 }
 
 /** The colour of the value that a replica has decided, or that it backs in the slot on display. */

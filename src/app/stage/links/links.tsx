@@ -5,11 +5,11 @@
  */
 import type { ReactNode } from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
-import { type Point, pointAt, toSvgPath } from '../../widgets/geometry/curve.ts';
+import { type Point, toSvgPath } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { curveForLink } from '../../widgets/geometry/link-curves.ts';
 import { type LinkEnds, linkExists, linkKey } from '../../widgets/geometry/link-words.ts';
-import { computeFences, computeSides } from './sides.ts';
+import { computeFences, computeSides, placeScissors } from './sides.ts';
 
 interface LinksProps {
   readonly frame: Frame;
@@ -73,7 +73,7 @@ export function Links({ frame, layout, hovered, showsDirections }: LinksProps) {
         computeFences(sides, layout).map((fence, index) => (
           <g key={toSvgPath(fence)}>
             <path className="fence" d={toSvgPath(fence)} />
-            {index === 0 && <Scissors {...pointAt(fence, 0.3)} />}
+            {index === 0 && <Scissors {...placeScissors(fence)} />}
           </g>
         ))}
     </g>

@@ -1,9 +1,12 @@
 /** The sides into which cuts and partitions divide the replicas, and the fences between them. Pure. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import type { Curve, Point } from '../../widgets/geometry/curve.ts';
+import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
+import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { type Layout, onRing, replicaAngle } from '../../widgets/geometry/geometry.ts';
 import { linkExists, linkKey } from '../../widgets/geometry/link-words.ts';
+
+const SCISSORS_REACH = 12;
 
 /** For each replica, the lowest one that it is joined to by links that work in both directions. */
 export function computeSides({ cuts }: Pick<Frame, 'cuts'>, layout: Layout): readonly ReplicaId[] {
@@ -35,6 +38,18 @@ export function computeFences(sides: readonly ReplicaId[], layout: Layout): Curv
     const next = starts[index + 1] ?? (starts[0] ?? 0) + count;
     return sides[first] === largest ? [] : fenceBefore(first, next - first, layout);
   });
+}
+
+/** Only the first fence has scissors. */
+export function placeScissors(fence: Curve): Point {
+  return pointAt(fence, 0.3);
+}
+
+/** The room that words leave to the scissors of a partition. */
+export function scissorBoxes(frame: Pick<Frame, 'cuts'>, layout: Layout): Box[] {
+  if (frame.cuts.length === 0) return [];
+  const [fence] = computeFences(computeSides(frame, layout), layout);
+  return fence === undefined ? [] : [boxAround(placeScissors(fence), SCISSORS_REACH)];
 }
 
 function fenceBefore(first: ReplicaId, length: number, { centre, radii, replicas, level }: Layout): Curve {

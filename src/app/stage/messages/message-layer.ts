@@ -14,6 +14,7 @@ import { curveForLink } from '../../widgets/geometry/link-curves.ts';
 import { type LinkWords, linkKey } from '../../widgets/geometry/link-words.ts';
 import { actsAsLeader } from '../glyphs/roles.ts';
 import { drawTimers } from '../glyphs/timers.ts';
+import { scissorBoxes } from '../links/sides.ts';
 import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
 import { createHold, type Held, NOTHING_HELD } from './hold.ts';
@@ -132,6 +133,7 @@ function drawAll(
     ...scene.reserved,
     ...(scene.bubble?.reserved ?? []),
     ...crownBoxes(scene),
+    ...scissorBoxes(scene.frame, scene.layout),
   ]);
   const { pale, strong } = byFocus(uncoveredMarks(marks, scene.bubble), scene);
   if (pale.length > 0) {

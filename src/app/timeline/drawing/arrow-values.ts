@@ -72,6 +72,12 @@ export function hasLettersOnLanes({ geometry, view, lanes, isScrubber }: Scene):
   return !isScrubber && geometry.pitch >= CHIP && view.k >= minScale;
 }
 
+interface Chip {
+  readonly label: string;
+  /** It chooses the colour. Null for a chip that stands for several values. */
+  readonly letter: string | null;
+}
+
 /** A broadcast has one letter, where it leaves. If its copies differ, each arrow has its own. */
 export function drawValues(ink: Ink, scene: Scene, { rows, live }: VisibleRows): void {
   if (!hasLettersOnLanes(scene)) return;
@@ -82,27 +88,48 @@ export function drawValues(ink: Ink, scene: Scene, { rows, live }: VisibleRows):
   };
   const arrows = [...rows.map(describe(scene.arrows)), ...live.map(describe(scene.live))];
   const lettered = arrows.filter(({ label }) => label !== '');
-  const drawIfFree = (label: string, letter: string, along: number, across: number): void => {
-    const width = chipWidth(ink, label);
+  const widthOf = ({ label }: Chip): number => chipWidth(ink, label);
+  const drawIfFree = (chip: Chip, along: number, across: number): void => {
+    const width = widthOf(chip);
     if (fitsInLanes(scene.geometry, along, across, width, CHIP) && ink.reserve(along, across, width, CHIP))
-      drawChip(ink, scene, letter, along, across, label);
+      drawChip(ink, scene, chip.letter, along, across, chip.label);
   };
   for (const sent of groupBy(lettered, ({ a0, c0 }) => `${a0} ${c0}`).values()) {
     const receivers = countReceivers(sent);
+    const broadcasts: Chip[] = [];
+    for (const copies of groupBy(sent, (arrow) => arrow.label).values()) {
+      if (countReceivers(copies) === receivers) broadcasts.push(copies[0]);
+      else
+        for (const { a0, c0, a1, c1, ...chip } of copies)
+          drawIfFree(chip, a0 + 0.7 * (a1 - a0), c0 + 0.7 * (c1 - c0));
+    }
+    const [{ a0, c0 }] = sent;
     let offset = CHIP_GAP;
-    for (const [label, copies] of groupBy(sent, (arrow) => arrow.label)) {
-      const [{ letter }] = copies;
-      if (countReceivers(copies) < receivers) {
-        for (const { a0, c0, a1, c1 } of copies)
-          drawIfFree(label, letter, a0 + 0.7 * (a1 - a0), c0 + 0.7 * (c1 - c0));
-        continue;
-      }
-      const { a0 = 0, c0 = 0 } = copies[0] ?? {};
-      const width = chipWidth(ink, label);
-      if (offset < scene.view.k - CHIP) drawIfFree(label, letter, a0 + offset + width / 2, c0);
-      offset += width + 1;
+    for (const chip of fitChips(broadcasts, scene.view.k - CHIP_GAP - CHIP, widthOf)) {
+      drawIfFree(chip, a0 + offset + widthOf(chip) / 2, c0);
+      offset += widthOf(chip) + 1;
     }
   }
+}
+
+/**
+ * The chips of a row that begin within `room`. If some do not, the last chip counts those that it replaces.
+ */
+export function fitChips(
+  chips: readonly Chip[],
+  room: number,
+  widthOf: (chip: Chip) => number,
+): readonly Chip[] {
+  const countRest = (shown: number): Chip => ({ label: `+${chips.length - shown}`, letter: null });
+  let start = 0;
+  for (const [index, chip] of chips.entries()) {
+    if (index > 0 && start >= room) {
+      const shown = Math.max(1, index - 1);
+      return [...chips.slice(0, shown), countRest(shown)];
+    }
+    start += widthOf(chip) + 1;
+  }
+  return chips;
 }
 
 function countReceivers(arrows: readonly { readonly receiver: number | undefined }[]): number {
@@ -116,10 +143,10 @@ export function chipWidth(ink: Ink, letter: string): number {
 export function drawChip(
   ink: Ink,
   scene: Scene,
-  letter: string,
+  letter: string | null,
   along: number,
   across: number,
-  label = letter,
+  label = letter ?? '',
 ): void {
   const { palette, geometry, values } = scene;
   const colour = valueColour(values, letter);

@@ -31,7 +31,7 @@ export function createLanes(clients: number, replicas: number, oneClientLane = f
       label: oneClientLane
         ? plural(clients, 'client')
         : clients > CLIENT_LANES && id === own - 1
-          ? `c${id} …`
+          ? 'others'
           : `c${id}`,
     })),
     ...Array.from({ length: replicas }, (_, id) => ({ end: id, label: `R${id}` })),
