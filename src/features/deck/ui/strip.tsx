@@ -6,6 +6,7 @@ import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
+import { useSize } from '../../../app/widgets/use-size.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import { DECK_LIMITS, type Deck, type Slide } from '../model/deck.ts';
 import { addMoment, removeSlide, replaceSlide, showSlide, togglePresenting } from './actions.ts';
@@ -78,9 +79,11 @@ function Invitation(): ReactNode {
 function Slides({ deck, index: selected }: StripProps): ReactNode {
   const page = usePage();
   const list = useRef<HTMLOListElement>(null);
+  const width = useSize(list)?.width;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a narrower list may cut the selected slide off.
   useEffect(() => {
     list.current?.children[selected]?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [selected]);
+  }, [selected, width]);
   const drop = ({ dataTransfer }: DragEvent, to: number): void => {
     if (dataTransfer.types.includes(DRAGGED_SLIDE))
       moveSlide(Number(dataTransfer.getData(DRAGGED_SLIDE)), to);
