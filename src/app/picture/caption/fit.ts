@@ -1,7 +1,7 @@
 /** Fits a caption's words into their box. */
 
 /** The layouts of caption.css, from the most spacious one. */
-const FITS = ['large', 'medium', 'small', 'run-on', 'smallest'];
+const FITS = ['large', 'medium', 'small', 'run-on', 'tight', 'smallest'];
 
 /** Chooses the most spacious layout that fits, so that the box never grows. If none fits, the box scrolls. */
 export function fitCaption(box: HTMLElement, text: HTMLElement): void {
