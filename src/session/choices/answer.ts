@@ -43,17 +43,25 @@ export function toChoice(
 /**
  * The values whose letters the answer could change, in the order of their letters. An edited version may
  * leave before the second value does. So may the second value, if the liar has named another one in between.
+ * A version that leaves in a later instant could lose its letter to any other value.
  */
 function listKeptValues({ recording }: PageRun, open: OpenChoice, isEdited: boolean): readonly Digest[] {
   const { values, index } = recording.log;
-  const sides = open.options.filter(isSide).flatMap(({ value }) => (value && values.names.find(value)) || []);
+  const { event } = open.spoken;
+  const offered = open.options.filter(isSide).flatMap(({ value }) => value ?? []);
+  const isLate = (digest: Digest): boolean => {
+    const named = values.names.find(digest);
+    return named === undefined || index.timeOf(named.cursor - 1) > event.at;
+  };
+  const late = open.kind === 'proposal' ? offered.filter(isLate) : [];
+  const sides = offered.flatMap((digest) => (!late.includes(digest) && values.names.find(digest)) || []);
   const numbers = sides.map(({ number }) => number);
-  const start = index.instantStart(open.spoken.event.index);
+  const start = index.instantStart(event.index);
   const between = values.names
     .recentAt(recording.length)
     .filter(({ cursor }) => cursor > start)
     .filter(({ number }) => Math.min(...numbers) < number && number < Math.max(...numbers));
-  if (!isEdited && between.length === 0) return [];
-  const kept = [...sides, ...between].sort((one, other) => one.number - other.number);
-  return kept.slice(0, limits.maxLettersKept).map(({ digest }) => digest);
+  if (!isEdited && between.length === 0 && late.length === 0) return [];
+  const named = [...sides, ...between].sort((one, other) => one.number - other.number);
+  return [...named.map(({ digest }) => digest), ...late].slice(0, limits.maxLettersKept);
 }

@@ -111,9 +111,11 @@ function listTransfers({ recording: { log } }: PageRun): readonly LaneLabel[] {
   const reached = new Map<ReplicaId, Slot>();
   const transfers: LaneLabel[] = [];
   for (const { cursor, replica, slot, digest } of log.work.executions.slice(0, MAX_DECISIONS)) {
-    if (slot <= (reached.get(replica) ?? 0)) continue;
+    const before = reached.get(replica) ?? 0;
+    if (slot <= before) continue;
     reached.set(replica, slot);
-    if (digest === undefined)
+    // A replica may execute further slots in the step in which it takes over a state.
+    if (digest === undefined || slot > before + 1)
       transfers.push({ lane: replica, at: log.index.timeOf(cursor - 1), text: 'catches up' });
   }
   return transfers;

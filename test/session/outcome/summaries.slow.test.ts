@@ -11,8 +11,8 @@ import { drawRun } from '../../support/summaries/draw.ts';
 
 const { RUNS, SEED, COUNTS } = process.env;
 const count = Number(RUNS ?? (isSoak ? 1000 : 2 * packs.length));
-/** A tile with other letters than its table, a corruption behind a wrong reply, and a twin that leads. */
-const REGRESSIONS = [90, 811, 930];
+/** Tiles with other letters, a state transfer, a corruption behind a wrong reply, and a twin that leads. */
+const REGRESSIONS = [48, 90, 150, 555, 811, 930];
 const usual = new Set([...Array(count).keys(), ...REGRESSIONS]);
 const seeds = SEED ? SEED.split(',').map(Number) : [...usual];
 
