@@ -80,7 +80,7 @@ it('names copies, edits, broken files and missing students in a CSV, and grades 
     /seed of Ada.*moves as Ada/,
     /sent by Dee Day/,
     /^$/,
-    /^claims/,
+    /^the file claims[^.]*$/,
     /class list/,
     /needs a look/,
     /needs a look/,
