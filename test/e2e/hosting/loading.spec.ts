@@ -54,14 +54,20 @@ test(
       await expectCursor(page, at);
     },
     'if the file fails again, a reload comes back to this moment': async (page) => {
+      // A page that has tried again once offers the reload from then on, so this step needs a new one.
+      await page.goto('about:blank');
+      await openPage(page);
+      await round(page);
       const at = await cursor(page);
       await page.route(/metrics-panel-[^/]*\.js$/, (route) => route.abort());
       await side(page, 'Metrics');
-      await again(page).click();
-      await expect(page).toHaveURL(new RegExp(`at=${at}\\b`));
-      // The file stays blocked until the second attempt has failed. Otherwise that attempt could get it.
       const reload = page.getByRole('button', { name: 'Reload the page' });
+      await expect(again(page)).toBeVisible();
+      await expect(reload).toBeHidden();
+      await again(page).click();
+      // The file stays blocked until the second attempt has failed. Otherwise that attempt could get it.
       await expect(reload).toBeVisible();
+      await expect(page).toHaveURL(new RegExp(`at=${at}\\b`));
       await page.unrouteAll();
       const reloaded = page.waitForEvent('load');
       await reload.click();
