@@ -11,7 +11,14 @@ import type { OpenSession } from '../session/open/open-session.ts';
 import { outlineService } from '../session/outline/service.ts';
 import type { FeatureCaller } from './feature-calls.ts';
 import { featureCaller } from './feature-services.ts';
-import { collectCalls, createSession, firstServices } from './first-calls.ts';
+import {
+  collectCalls,
+  createSession,
+  firstServices,
+  makeCall,
+  type PartCaller,
+  partCaller,
+} from './first-calls.ts';
 import { sessionServices } from './session-calls.ts';
 
 const services = [...firstServices, ...sessionServices, outlineService] as const satisfies readonly Service[];
@@ -23,7 +30,7 @@ type CallsOf<List> = List extends readonly [(session: OpenSession) => infer Firs
 /**
  * The calls of all services. A call may depend on what an earlier one simulated, so they go one at a time.
  */
-export interface EngineApi extends Remote<CallsOf<typeof services>>, FeatureCaller {}
+export interface EngineApi extends Remote<CallsOf<typeof services>>, FeatureCaller, PartCaller {}
 
 /** Without `startWorker`, all replicas run on the engine's thread. */
 export function createEngine(
@@ -34,6 +41,8 @@ export function createEngine(
 }
 
 export function engineForSession(session: OpenSession): EngineApi {
+  const calls = collectCalls(session, services);
+  const parts = partCaller(session, (name, asked) => makeCall(calls, name, asked));
   // The type of the engine follows from the same list.
-  return { ...featureCaller(session), ...collectCalls(session, services) } as unknown as EngineApi;
+  return { ...featureCaller(session), ...parts, ...calls } as unknown as EngineApi;
 }

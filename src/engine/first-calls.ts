@@ -31,6 +31,24 @@ export function createSession(
   );
 }
 
+export function makeCall(calls: object, name: string, asked: unknown[]): Promise<unknown> {
+  const call: Answers[string] | undefined = Reflect.get(calls, name);
+  invariant(call !== undefined, `expected a call of the engine, found ${name}`);
+  return call(...asked);
+}
+
+export interface PartCaller {
+  /** Makes another call, but answers `Unfinished` while that needs further parts with the same ticket. */
+  answerPart(ticket: number, name: string, asked: unknown[]): Promise<unknown>;
+}
+
+export function partCaller(
+  { longCalls }: OpenSession,
+  answer: (name: string, asked: unknown[]) => Promise<unknown>,
+): PartCaller {
+  return { answerPart: (ticket, name, asked) => longCalls.answerPart(ticket, () => answer(name, asked)) };
+}
+
 /** The calls of these services, by name. */
 export function collectCalls(session: OpenSession, services: readonly Service[]): Answers {
   const calls: Answers = {};

@@ -1,13 +1,12 @@
 /** The engine's end of the worker border. It answers calls one at a time, in the order in which they came. */
 
 import { createBirpc } from 'birpc';
-import { invariant } from '../core/kernel/assert.ts';
 import type { StartWorker } from '../core/run/worker-host.ts';
 import type { Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
 import type { Port, RpcMessage } from '../session/threads/connect.ts';
 import { featureCaller } from './feature-services.ts';
-import { type Answers, collectCalls, createSession, firstServices } from './first-calls.ts';
+import { collectCalls, createSession, firstServices, makeCall, partCaller } from './first-calls.ts';
 import { shortensMarks } from './marks-once.ts';
 
 export function serveEngine(port: Port, startWorker: StartWorker | null = null): void {
@@ -19,15 +18,17 @@ export function serveEngine(port: Port, startWorker: StartWorker | null = null):
     return answered;
   };
   const session = createSession(startWorker);
-  const calls = { ...collectCalls(session, firstServices), ...featureCaller(session) };
   const answer = async (name: string, asked: unknown[]): Promise<unknown> => {
     for (const load of loadersFor(name)) {
       // A service that is there already keeps its state.
       if (!Object.hasOwn(calls, name)) Object.assign(calls, { ...(await load(session)), ...calls });
     }
-    const call: Answers[string] | undefined = Reflect.get(calls, name);
-    invariant(call !== undefined, `expected a call of the engine, found ${name}`);
-    return call(...asked);
+    return makeCall(calls, name, asked);
+  };
+  const calls = {
+    ...collectCalls(session, firstServices),
+    ...featureCaller(session),
+    ...partCaller(session, answer),
   };
   createBirpc(calls, {
     on: port.on,

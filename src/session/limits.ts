@@ -43,6 +43,10 @@ export const limits = {
   actsOfStream: 2_000,
   /** The most sentences for the user's faults, and for a scenario's. The other commands are counted. */
   faultSentences: 20,
+  /** A long call lets other calls pass after this many events. */
+  eventsPerPart: 1_000,
+  /** The most long calls that wait for their next part. The page makes up to four at once. */
+  pausedCalls: 6,
   /** The most acts that undo remembers. */
   undoDepth: 100,
   /** The most events that one forward move simulates before it stops with a message. */

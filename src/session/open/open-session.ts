@@ -14,10 +14,13 @@ import { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
 import { Branches } from './branches.ts';
 import type { LocalView } from './local-view.ts';
+import { LongCalls } from './long-calls.ts';
 import type { HostKind } from './run-info.ts';
 
 export class OpenSession {
   readonly branches = new Branches();
+  /** A copy shares those of its session. */
+  longCalls = new LongCalls(this.branches);
   /** Null where no worker can be started. Every run is then inline. */
   readonly workers: WorkerHost | null;
   host: HostKind = 'workers';
@@ -114,6 +117,7 @@ export class OpenSession {
       import('../board/board-of.ts'),
       import('../narration/narrate.ts'),
     ]);
+    run.pacer = this.longCalls;
     this.narration ??= narration;
     if (run.assembly.plan.commands.some((command) => command.do === 'control'))
       this.choices ??= await import('../choices/choices.ts');
@@ -130,6 +134,7 @@ export class OpenSession {
   /** A session of its own, without workers, in which a run can be tried out. */
   async openCopy(session: PageSession, after: Parameters<OpenSession['begin']>[1]): Promise<OpenSession> {
     const copy = new OpenSession(null, this.keeping, this.narratorsOf);
+    copy.longCalls = this.longCalls;
     copy.branches.startOver(await copy.begin(session, after), []);
     return copy;
   }

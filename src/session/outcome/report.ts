@@ -1,4 +1,5 @@
 /** Plays the open run with all its faults, with none, and without each of a few. */
+import type { TimeUs } from '../../core/kernel/ids.ts';
 import { compareWithout } from '../branches/compare.ts';
 import { shareLetters } from '../branches/shared-letters.ts';
 import { listFaults, type RunFault } from '../branches/without/faults.ts';
@@ -13,11 +14,16 @@ import { combineFaults, lengthenDelay, pickFaults } from './other-faults.ts';
 import { type PlayedCopy, playToEnd } from './play-to-end.ts';
 import { readOutcome } from './read-outcome.ts';
 
+interface PlayedOpenRun extends PlayedCopy {
+  /** All other copies go on from this time too, even if the user plays on meanwhile. */
+  readonly seenUntil: TimeUs;
+}
+
 export async function reportOutcome(session: OpenSession): Promise<OutcomeReport> {
   const played = await playOpenRun(session);
   const outcome = readOutcome(played);
   // This copy stands in for the open run, which `simulateWithout` would otherwise extend.
-  const original = await session.openCopy(session.run.session, findSeenPast(session, session.run));
+  const original = await session.openCopy(session.run.session, findSeenPast(played, session.run));
   const playWithout = async (fault: RunFault): Promise<PlayedCopy> =>
     playBeside(session, played, (await simulateWithout(original, fault)).run);
 
@@ -61,15 +67,15 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
 }
 
 /** How the open run would end without any fault. */
-export async function findUsualOutcome(session: OpenSession, played: PlayedCopy): Promise<Outcome> {
-  const original = await session.openCopy(session.run.session, findSeenPast(session, session.run));
+export async function findUsualOutcome(session: OpenSession, played: PlayedOpenRun): Promise<Outcome> {
+  const original = await session.openCopy(session.run.session, findSeenPast(played, session.run));
   return readOutcome(await playSound(session, original, played));
 }
 
 async function playSound(
   session: OpenSession,
   original: OpenSession,
-  played: PlayedCopy,
+  played: PlayedOpenRun,
 ): Promise<PlayedCopy> {
   const [first, ...others] = listFaults(original.run);
   if (first === undefined) return played;
@@ -104,20 +110,21 @@ function doesLengthMatter(outcome: Outcome, without: Outcome, withLonger: Outcom
   return withLonger.leaderChanges > outcome.leaderChanges;
 }
 
-export function playOpenRun(session: OpenSession): Promise<PlayedCopy> {
+export async function playOpenRun(session: OpenSession): Promise<PlayedOpenRun> {
   const { run, seen } = session.branches.current;
-  return playToEnd(session, run.session, { run, cursor: Math.min(seen, run.length) });
+  const cursor = Math.min(seen, run.length);
+  const seenUntil = run.recording.log.index.timeOf(cursor - 1);
+  return { ...(await playToEnd(session, run.session, { run, cursor })), seenUntil };
 }
 
 /** A payment gets the same letter as in the first run. */
-async function playBeside(session: OpenSession, first: PlayedCopy, run: PageRun): Promise<PlayedCopy> {
-  const played = await playToEnd(session, run.session, findSeenPast(session, run));
+async function playBeside(session: OpenSession, first: PlayedOpenRun, run: PageRun): Promise<PlayedCopy> {
+  const played = await playToEnd(session, run.session, findSeenPast(first, run));
   shareLetters(first.run, played.run);
   return played;
 }
 
 /** The part of a run up to the time that the user has seen of the open one. */
-function findSeenPast({ branches: { current } }: OpenSession, run: PageRun) {
-  const seen = Math.min(current.seen, current.run.length);
-  return { run, cursor: cursorAt(run, current.run.recording.log.index.timeOf(seen - 1)) };
+function findSeenPast({ seenUntil }: PlayedOpenRun, run: PageRun) {
+  return { run, cursor: cursorAt(run, seenUntil) };
 }

@@ -44,6 +44,15 @@ import type { PageSession } from './page-session.ts';
 import { isSameRun } from './session-data.ts';
 import { WorkerSteps } from './worker-steps.ts';
 
+/** Divides the simulation of a long call into parts. */
+export interface Pacer {
+  /** True when the current part is over. */
+  readonly isDue: boolean;
+  countEvent(): void;
+  /** Resolves when the next part begins, which may be never. */
+  pause(): Promise<void>;
+}
+
 export class PageRun {
   /** Notes and display names may change while the run is open; nothing else in the session does. */
   session: PageSession;
@@ -53,6 +62,8 @@ export class PageRun {
   readonly workerSteps = new WorkerSteps();
   /** Why the run cannot go on; null while it can. */
   ended: Ended | null = null;
+  /** The session sets it, and a run that begins from this one inherits it. */
+  pacer: Pacer | null = null;
   /** Of the labs whose ledger modules the run uses. */
   narrators: readonly Narrator[] = [];
   /** The session sets it when it has loaded the code of the boards. */
@@ -121,6 +132,7 @@ export class PageRun {
       recording.log.values.namesEmptyRivals = scenario.id === PRACTICE_SCENARIO;
       run = new PageRun(session, assembly, recording, workers);
     }
+    run.pacer = from?.run.pacer ?? null;
     if (after !== null) run.workerSteps.inherit(after.run.workerSteps, after.cursor);
     return run;
   }
@@ -165,8 +177,16 @@ export class PageRun {
 
   /** Simulates until `enough`, called after every turn, returns true. */
   async extend(enough: () => boolean): Promise<void> {
-    if (this.ended !== null || enough()) return;
+    while (this.ended === null && !enough()) {
+      if (this.pacer?.isDue) await this.pacer.pause();
+      else if (await this.simulatePart(enough)) return;
+    }
+  }
+
+  /** False if the pacer has cut it short. */
+  private async simulatePart(enough: () => boolean): Promise<boolean> {
     const { engine } = this.assembly;
+    let isCut = false;
     const holds = usesHolding(this);
     const isHeldUp = (): boolean => holds && hasOnlyHeldMessages(this);
     this.hasUsedWorkers ||= this.hasWorkers;
@@ -176,16 +196,19 @@ export class PageRun {
         this.isPaired = host instanceof PairedHost;
         await drive(engine, host, (turn) => {
           if (turn.kind === 'rest') this.rest();
-          return !enough() && !isHeldUp();
+          if (enough() || isHeldUp()) return false;
+          isCut = this.pacer?.isDue ?? false;
+          return !isCut;
         });
       }
     } catch (error) {
       this.ended = { kind: 'failed', error: error instanceof Error ? error.message : String(error) };
-      return;
+      return true;
     }
     if (engine.ended === 'limit') this.ended = { kind: 'limit', events: limits.eventsOnPage };
     else if (engine.ended !== null) this.ended = { kind: 'nothing-left' };
     else if (isHeldUp()) this.ended = { kind: 'nothing-left', holdsMessages: true };
+    return !isCut;
   }
 
   /** Takes a checkpoint just before this time, unless that is past, so a change there replays nothing. */
@@ -257,6 +280,7 @@ export class PageRun {
     const version = versionAfter(event, assembly.host);
     if (event.kind === 'replica') noteLosses(this, event, version?.state?.protocol);
     recording.add(event);
+    this.pacer?.countEvent();
     if (this.isPaired && !this.workers?.isAbsent) this.workerSteps.add(event.index);
     if (version !== null) recording.addVersion(version.replica, version.state);
     const state = event.kind === 'replica' ? (version?.state?.protocol ?? null) : null;

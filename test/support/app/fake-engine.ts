@@ -42,6 +42,9 @@ export function createFakeEngine(): FakeEngine {
   const problem: Problem = { problem: 'the fake engine does not know this' };
   return {
     calls,
+    answerPart(_ticket, name, asked) {
+      return this[name](...asked);
+    },
     catalogue: async () => [
       { id: 'first-light', title: 'First light', story: STORY, protocol: 'pbft', replicas: 4, seed: 42 },
     ],

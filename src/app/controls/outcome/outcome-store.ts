@@ -9,6 +9,8 @@ export interface OutcomeState {
   readonly key: string;
   /** True once the user has asked. */
   readonly isAsked: boolean;
+  /** The user has stopped the simulation, so the end of the run does not start it again. */
+  readonly isStopped: boolean;
   readonly report: OutcomeReport | null;
 }
 
@@ -28,5 +30,5 @@ export function getOutcomeStore(page: UiStore): StoreApi<OutcomeState> {
 }
 
 function createState(key: string): OutcomeState {
-  return { key, isAsked: false, report: null };
+  return { key, isAsked: false, isStopped: false, report: null };
 }

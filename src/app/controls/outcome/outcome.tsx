@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { divergenceWords, WITH_AND_WITHOUT } from '../../../session/branches/text/differences.ts';
 import type { Consequence, OutcomeReport } from '../../../session/frames/outcome-report.ts';
 import { describeEffect, listCaveats, summariseReport } from '../../../session/outcome/text/report.ts';
+import { Simulating } from '../../parts/simulating.tsx';
 import { SummaryText } from '../../parts/summary-text.tsx';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
@@ -17,6 +18,8 @@ import { useNamed } from '../../widgets/names.ts';
 import { getOutcomeStore } from './outcome-store.ts';
 import './outcome.css';
 
+const PLAYING = 'Playing the run to its end';
+
 interface FaultsOutcomeProps {
   /** Closes the popover that holds the faults, because it would cover the consequence. */
   readonly onLeave?: (() => void) | undefined;
@@ -26,36 +29,43 @@ interface FaultsOutcomeProps {
 
 export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutcomeProps): ReactNode {
   const store = getOutcomeStore(usePage().store);
-  const { key, isAsked, report } = useStore(store);
+  const { key, isAsked, isStopped, report } = useStore(store);
   const hasEnded = useUi(selectHasEnded);
   const isLocal = useUi(({ info }) => info?.viewer !== undefined);
   const answer = useRef<HTMLParagraphElement>(null);
-  const isWanted = !isLocal && (isAsked || hasEnded || isShownElsewhere);
+  const isWanted = !isLocal && !isStopped && (isAsked || hasEnded || isShownElsewhere);
   // The user may have played beyond the limit of an earlier try, so the end of the run asks again.
-  const { value, loading } = useAsk(isWanted ? `${hasEnded} ${key}` : null, async (engine) => ({
-    key,
-    report: await engine.outcome(),
-  }));
+  const { value, loading, simulated } = useAsk(
+    isWanted ? `${hasEnded} ${key}` : null,
+    async (_, inParts) => ({
+      key,
+      report: await inParts.outcome(),
+    }),
+  );
   useEffect(() => {
     if (!loading && value?.key === store.getState().key) store.setState({ report: value.report });
   }, [store, value, loading]);
   if (isLocal || isShownElsewhere) return null;
 
-  const ask = (): void => {
-    store.setState({ isAsked: true });
+  const setAsked = (isNowAsked: boolean): void => {
+    store.setState({ isAsked: isNowAsked, isStopped: !isNowAsked });
     // The button is about to disappear, and the keyboard must not lose its place.
     answer.current?.focus({ preventScroll: true });
   };
   // When the run reaches its end, the caption is announced, and one action has one announcement.
   const liveText = isAsked ? LIVE_TEXT : {};
+  const isWaiting = report === null && isAsked;
   return (
     <div className="faults-outcome flex-line">
       <p ref={answer} className="outcome-answer" {...liveText} tabIndex={-1}>
-        {report === null && isAsked && <span className="hint">Playing the run to its end…</span>}
+        {isWaiting && simulated === null && <span className="hint">{PLAYING}…</span>}
         {report !== null && <Answer report={report} />}
       </p>
+      {isWaiting && simulated !== null && (
+        <Simulating words={PLAYING} events={simulated} onStop={() => setAsked(false)} />
+      )}
       {report === null && !isAsked && (
-        <Button onClick={ask}>
+        <Button onClick={() => setAsked(true)}>
           <FastForward size={14} /> How does it end?
         </Button>
       )}

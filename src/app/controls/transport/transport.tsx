@@ -3,10 +3,11 @@
  * room is short, and while the diagram is enlarged, the card folds to a strip.
  */
 
-import { ChevronDown, ChevronUp, Maximize2, Minimize2, X } from 'lucide-react';
+import { ChevronDown, ChevronUp, Maximize2, Minimize2 } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { sentenceCase } from '../../../core/text/names.ts';
-import { groupDigits, inMs, inTenths } from '../../format/names.ts';
+import { inMs, inTenths } from '../../format/names.ts';
+import { Simulating } from '../../parts/simulating.tsx';
 import { useActions, useCursor, usePage, usePlaying, useUi } from '../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice } from '../../store/state/choosing.ts';
 import { currentEra } from '../../timeline/scene/eras.ts';
@@ -133,7 +134,7 @@ function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
   );
 }
 
-/** During a long move, shows how far the search has got and a button to stop it. */
+/** The progress of a long move or act. */
 function LongMove() {
   const named = useNamed();
   const progress = useUi((state) => state.progress);
@@ -141,15 +142,9 @@ function LongMove() {
   if (progress === null) return null;
   const { words, events, at } = progress;
   return (
-    <div className="long-move">
-      <progress className="long-move-bar" aria-label={named(words)} />
-      <p>
-        {named(words)}: {groupDigits(events)} events, {inMs(at)}
-      </p>
-      <Button title="Stop (Esc)" onClick={stopSearch}>
-        <X size={16} /> Stop
-      </Button>
-    </div>
+    <Simulating words={named(words)} events={events} stopTitle="Stop (Esc)" onStop={stopSearch}>
+      {at !== undefined && `, ${inMs(at)}`}
+    </Simulating>
   );
 }
 

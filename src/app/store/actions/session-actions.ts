@@ -125,6 +125,7 @@ function fromStart(goal: PlayheadMove, start = 0): PlayheadMove {
 
 function runActions(dependencies: Dependencies, store: UiStore, controller: PlaybackController): RunActions {
   const { engine } = dependencies;
+  const { engineInParts } = controller;
   const { getState: get } = store;
   const again = async (words: string, of: 'undo' | 'redo'): Promise<boolean> => {
     // If a partition is only half chosen, cancel that choice and leave the run alone.
@@ -140,7 +141,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       () => {
         // An earlier call, such as a switch of branches, may have changed the history since the press.
         told = what();
-        return engine[of]();
+        return engineInParts[of]();
       },
       () => ({ spoken: `${words}: ${told}.` }),
     );
@@ -190,21 +191,21 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     intervene: (intervention, control) => get().actions.interveneAll([intervention], control),
     interveneAll: (parts, control = 'faults') => {
       applyChosenSide(store);
-      return act(dependencies, store, controller, parts, control);
+      return act(store, controller, parts, control);
     },
     applyFault: (fault, control = 'faults') => {
       const isPartition = 'commands' in fault && fault.commands.some((command) => command.do === 'partition');
       if (!isPartition) applyChosenSide(store);
-      return act(dependencies, store, controller, [fault], control);
+      return act(store, controller, [fault], control);
     },
-    editFault: (edit) => changeFault((cursor) => engine.editFault(cursor, edit)),
+    editFault: (edit) => changeFault((cursor) => engineInParts.editFault(cursor, edit)),
     applyGesture: (gesture) => {
       // The tool stays in hand, and Deliver need not ask whether it has a target.
       const { activeTool } = get();
       if (activeTool !== null) store.setState({ activeTool: { ...activeTool, isUsed: true } });
-      return changeFault((cursor) => engine.applyGesture(cursor, gesture));
+      return changeFault((cursor) => engineInParts.applyGesture(cursor, gesture));
     },
-    removeFault: (key) => changeFault((cursor) => engine.removeFault(cursor, key)),
+    removeFault: (key) => changeFault((cursor) => engineInParts.removeFault(cursor, key)),
     followCorruption: () => {
       applyChosenSide(store);
       putToolAway();
@@ -214,7 +215,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       controller.jump('faults', () => engine.choose(selectCursor(get()), answer), noteSideEffects),
     stopLying: (liar) =>
       controller.jump('faults', () => engine.stopLying(selectCursor(get()), liar), noteSideEffects),
-    addLiar: (liar, added) => changeFault((cursor) => engine.addLiar(cursor, liar, added)),
+    addLiar: (liar, added) => changeFault((cursor) => engineInParts.addLiar(cursor, liar, added)),
     undo: () => again('Undone', 'undo'),
     redo: () => again('Done again', 'redo'),
     switchBranch: (id) =>
@@ -230,7 +231,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     standBeside: async (id) => (await controller.loadBeside())?.showBranch(id),
     async compareWithout(fault, stays = false) {
       const isReady = await controller.jump('branches', () =>
-        engine.leaveOutFault(selectCursor(get()), fault),
+        engineInParts.leaveOutFault(selectCursor(get()), fault),
       );
       const beside = isReady ? await controller.loadBeside() : undefined;
       if (beside === undefined) return false;
@@ -353,20 +354,20 @@ function isNewFault(part: Intervention | Fault): boolean {
 
 /** Carries out an act of one or several parts. Each is a call to the engine. */
 async function act(
-  { engine }: Dependencies,
   { getState: get, setState: set }: UiStore,
   controller: PlaybackController,
   parts: readonly (Intervention | Fault)[],
   control: ControlId,
 ): Promise<boolean> {
   set({ activeTool: null });
+  const { engineInParts } = controller;
   const { frame: before, info } = get();
   const known = new Set(info?.branches.map(({ id }) => id));
   for (const [index, part] of parts.entries()) {
     const question = () =>
       'do' in part
-        ? engine.intervene(selectCursor(get()), part, index > 0)
-        : engine.applyFault(selectCursor(get()), part);
+        ? engineInParts.intervene(selectCursor(get()), part, index > 0)
+        : engineInParts.applyFault(selectCursor(get()), part);
     const done = await controller.jump(control, question, ({ frame: after, info: now, sideEffects }) => {
       const kept = keptWords(now.branches, known);
       const hints = [sideEffects, before && actWords({ before, after }, kept)];

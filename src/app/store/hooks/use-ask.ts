@@ -6,6 +6,7 @@ import { useEffect, useState } from 'react';
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Problem } from '../../../session/open/call.ts';
 import { onRetry, retryLater } from '../../widgets/load-failure.ts';
+import { inParts } from '../playback/in-parts.ts';
 import { runKey } from '../state/run-key.ts';
 import { useEngine, useUi } from './use-store.ts';
 
@@ -14,16 +15,23 @@ export interface AskState<T> {
   readonly value: T | null;
   readonly problem: string | null;
   readonly loading: boolean;
+  /** The events so far of a question in parts, once it has taken a while. Otherwise null. */
+  readonly simulated: number | null;
 }
 
-type KeyedAnswer<T> = Omit<AskState<T>, 'loading'> & { readonly key: string | null };
+/** @param engineInParts for a question that may simulate a long run. It ends when the key changes. */
+type Ask<T> = (engine: EngineApi, engineInParts: EngineApi) => Promise<T | Problem>;
+
+type Answer<T> = Pick<AskState<T>, 'value' | 'problem'>;
+type KeyedAnswer<T> = Answer<T> & { readonly key: string | null };
 
 const UNASKED = { key: null, value: null, problem: null } as const;
 
 /** Asks again whenever `key` changes. A null key asks nothing. */
-export function useAsk<T>(key: string | null, ask: (engine: EngineApi) => Promise<T | Problem>): AskState<T> {
+export function useAsk<T>(key: string | null, ask: Ask<T>): AskState<T> {
   const engine = useEngine();
   const [answered, setAnswered] = useState<KeyedAnswer<T>>(UNASKED);
+  const [simulated, setSimulated] = useState<number | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for what `ask` closes over.
   useEffect(() => {
     if (key === null) {
@@ -31,9 +39,10 @@ export function useAsk<T>(key: string | null, ask: (engine: EngineApi) => Promis
       return;
     }
     let stale = false;
+    const engineInParts = inParts(engine, { progress: setSimulated, isStopped: () => stale });
     const attempt = (): void => {
       if (stale) return;
-      ask(engine).then((answer) => {
+      ask(engine, engineInParts).then((answer) => {
         const state = toAskState(answer);
         if (state.problem !== null) onRetry(attempt);
         if (!stale) setAnswered({ key, ...state });
@@ -42,14 +51,15 @@ export function useAsk<T>(key: string | null, ask: (engine: EngineApi) => Promis
     attempt();
     return () => {
       stale = true;
+      setSimulated(null);
     };
   }, [key, engine]);
   // It follows from the key. Set in the effect, it would call an outdated answer complete for one frame.
   const loading = key !== null && key !== answered.key;
-  return { value: answered.value, problem: answered.problem, loading };
+  return { value: answered.value, problem: answered.problem, loading, simulated: loading ? simulated : null };
 }
 
-function toAskState<T>(answer: T | Problem): Omit<AskState<T>, 'loading'> {
+function toAskState<T>(answer: T | Problem): Answer<T> {
   if (typeof answer === 'object' && answer !== null && 'problem' in answer) {
     return { value: null, problem: answer.problem };
   }

@@ -9,6 +9,7 @@ import type { PlayheadMove } from '../../../session/playback/move.ts';
 import { formatCount } from '../../format/names.ts';
 import { describeGoal } from '../state/goals.ts';
 import type { MoveProgress } from '../state/tools.ts';
+import { SHOWN_AFTER_MS } from './in-parts.ts';
 
 export interface MoveObserver {
   /** Called after each part, once the move has taken a while. */
@@ -26,8 +27,6 @@ export interface Stopped {
 const FIRST_PART = 500;
 const PART_MS = { min: 60, max: 160 } as const;
 const LARGEST_PART = 50_000;
-/** Time before progress is shown, ms. */
-const SHOWN_AFTER_MS = 250;
 
 export async function moveInParts(
   engine: EngineApi,

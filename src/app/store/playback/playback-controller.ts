@@ -18,6 +18,7 @@ import { isLabOverlay } from '../state/tools.ts';
 import type { BesideBranch } from './beside.ts';
 import { restingTime, waitForReading } from './caption-pause.ts';
 import { EngineCallQueue } from './engine-call-queue.ts';
+import { inParts } from './in-parts.ts';
 import { moveInParts, nextSize } from './long-move.ts';
 import { maxDuration, pause, pausesPlay, roundPause, timeLeft } from './move-shown.ts';
 import { playClip } from './play-clip.ts';
@@ -37,11 +38,15 @@ export class PlaybackController {
   /** Absent until a second stage is asked for. Only the sandbox has one, so other screens do not load it. */
   beside: BesideBranch | undefined;
   readonly calls: EngineCallQueue;
+  /** For the question of a jump that may replay a long run. It shows its progress, and can be stopped. */
+  readonly engineInParts: EngineApi;
   private readonly dependencies: Dependencies;
   private readonly store: UiStore;
   /** Ends the clip of the current move, either at its goal or where it is. */
   private endClip: (hasArrived: boolean) => void = () => {};
   private stopAsked = false;
+  /** A further act ends a search, but only the user gives up an act. */
+  private isActGivenUp = false;
   private arrivedAt = 0;
   private runsOpened = 0;
 
@@ -49,6 +54,10 @@ export class PlaybackController {
     this.dependencies = dependencies;
     this.store = store;
     this.calls = new EngineCallQueue(store);
+    this.engineInParts = inParts(dependencies.engine, {
+      progress: (events) => store.setState({ progress: { words: 'Replaying the run', events } }),
+      isStopped: () => this.isActGivenUp,
+    });
   }
 
   get isPlaying(): boolean {
@@ -121,16 +130,18 @@ export class PlaybackController {
 
   stopSearch(): void {
     this.stopAsked = true;
+    this.isActGivenUp = true;
   }
 
   private interrupt(task: () => Promise<boolean>): Promise<boolean> {
     this.endClip(false);
-    this.stopSearch();
+    this.stopAsked = true;
     if (this.isPlaying) this.send('pause');
     return this.calls.enqueue(task);
   }
 
   private async jumpNow(control: ControlId, question: Question, more?: StateChanges): Promise<boolean> {
+    this.isActGivenUp = false;
     const moved = await this.calls.ask(control, question);
     if (moved === null) return false;
     this.send('opened');

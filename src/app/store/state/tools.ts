@@ -31,7 +31,8 @@ export interface MoveProgress {
   /** "Looking for the next view change" */
   readonly words: string;
   readonly events: number;
-  readonly at: TimeUs;
+  /** Absent for an act, which may simulate several runs. */
+  readonly at?: TimeUs;
 }
 
 /** The second stage, which shows another branch at the same time on the clock. */

@@ -4,8 +4,9 @@ import type { TimeUs } from '../../../core/kernel/ids.ts';
 import type { FaultEdge, Gesture } from '../../../session/frames/gesture.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { WholeRun } from '../../../session/preview/run-picture.ts';
-import { useAsk } from '../../store/hooks/use-ask.ts';
+import { type AskState, useAsk } from '../../store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { inParts } from '../../store/playback/in-parts.ts';
 import { selectOutcomeKey } from '../../store/playback/run-end.ts';
 import { selectCursor } from '../../store/state/state.ts';
 import { createDragScale, type DragScale, layOutRun, type RunLayout } from './layout.ts';
@@ -32,6 +33,8 @@ export interface Preview {
   /** False from the start of a drag until the picture of its result has come. A gesture must wait so long. */
   readonly isReady: boolean;
   readonly drag: Drag | null;
+  /** The events so far of a drag's replay, once that has taken a while. Otherwise null. */
+  readonly simulated: number | null;
   grab(edge: FaultEdge): Promise<DragScale>;
   moveTo(at: TimeUs, position?: number): void;
   /** Applies the drag as one action. */
@@ -39,15 +42,18 @@ export interface Preview {
   cancel(): void;
 }
 
+export function useWholeRun(): AskState<WholeRun> {
+  return useAsk(useUi(selectOutcomeKey), (_, inParts) => inParts.wholeRun());
+}
+
 /** Null until the first picture has come. */
-export function usePreview(info: RunInfo): Preview | null {
+export function usePreview(info: RunInfo, { value: whole, loading }: AskState<WholeRun>): Preview | null {
   const { engine, store } = usePage();
-  const key = useUi(selectOutcomeKey);
-  const { value: whole, loading } = useAsk(key, (api) => api.wholeRun());
   // biome-ignore lint/correctness/useExhaustiveDependencies: each change that matters brings a new picture.
   const rest = useMemo(() => whole && layOutRun(whole.picture, info), [whole]);
   const [held, setHeld] = useState<Drag | null>(null);
   const [result, setResult] = useState<{ readonly drag: Drag; readonly layout: RunLayout } | null>(null);
+  const [simulated, setSimulated] = useState<number | null>(null);
   const latest = useRef<Drag | null>(null);
   const isAsking = useRef(false);
   const drag = held?.of === whole ? held : null;
@@ -56,7 +62,9 @@ export function usePreview(info: RunInfo): Preview | null {
     setHeld(next);
   };
   const play = async ({ edge, at }: Pick<Drag, 'edge' | 'at'>): Promise<RunLayout | null> => {
-    const picture = await engine.previewGesture(selectCursor(store.getState()), toGesture(edge, at));
+    const calls = inParts(engine, { progress: setSimulated, isStopped: () => latest.current === null });
+    const picture = await calls.previewGesture(selectCursor(store.getState()), toGesture(edge, at));
+    setSimulated(null);
     return 'problem' in picture ? null : layOutRun(picture, info);
   };
 
@@ -85,6 +93,7 @@ export function usePreview(info: RunInfo): Preview | null {
     isStale: isMoved ? dragged?.drag.at !== drag.at : loading,
     isReady: drag === null && !loading,
     drag,
+    simulated,
     async grab(edge) {
       setResult(null);
       asked.current = null;

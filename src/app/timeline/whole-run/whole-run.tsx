@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { describeResult } from '../../../session/outcome/text/outcome.ts';
+import { Simulating } from '../../parts/simulating.tsx';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { selectHasFaults, type UiState } from '../../store/state/state.ts';
@@ -18,7 +19,7 @@ import { Filters } from '../tools.tsx';
 import { TOOL_HINTS } from './aim.ts';
 import { WholeFigure } from './figure.tsx';
 import { explainCut, explainRun } from './reason.ts';
-import { type Preview, usePreview } from './use-preview.ts';
+import { type Preview, usePreview, useWholeRun } from './use-preview.ts';
 import '../timeline.css';
 import './whole-run.css';
 
@@ -30,14 +31,22 @@ export function WholeRunView({ children }: { readonly children?: ReactNode }): R
 
 function WholeRun({ info, children }: { readonly info: RunInfo; readonly children: ReactNode }): ReactNode {
   const named = useNamed();
-  const preview = usePreview(info);
+  const asked = useWholeRun();
+  const preview = usePreview(info, asked);
   // Until there is a fault to explain, the hint stands below the headline.
   const hint = useUi((state) => (selectHasFaults(state) ? selectHint(state) : ''));
   const { setSwapped, setShowsEnd } = useActions();
-  if (preview === null) return <Loading />;
+  const events = asked.simulated ?? preview?.simulated ?? null;
+  const stop = preview?.drag ? preview.cancel : () => setShowsEnd(false);
+  const progress = events !== null && (
+    <Simulating words="Playing the run to its end" events={events} onStop={stop} />
+  );
+  if (preview === null)
+    return progress ? <div className="whole-run flex-column">{progress}</div> : <Loading />;
   return (
     <section className="whole-run flex-column" aria-label="Timeline">
       <Headline preview={preview} />
+      {progress}
       <WholeFigure info={info} preview={preview}>
         {({ input, cutAt }, note) => (
           <div className="whole-run-foot" data-not-in-figure>

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { SideWords } from '../../../session/branches/text/differences.ts';
 import { compareOutcomes } from '../../../session/outcome/text/comparison.ts';
 import { listAssumptions } from '../../../session/outcome/text/report.ts';
+import { groupDigits } from '../../format/names.ts';
 import { SummaryText } from '../../parts/summary-text.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
@@ -21,7 +22,11 @@ export function PairHeadline({ branch, sides, tellsFuture }: PairHeadlineProps):
   const fault = useUi(({ beside }) => beside?.without?.fault.id);
   const isShown = useUi((state) => tellsFuture || selectHasEnded(state));
   const key = isShown ? `${branch} ${fault} ${runKey}` : null;
-  const { value: outcomes, loading } = useAsk(key, (engine) => engine.outcomesBeside(branch));
+  const { value: outcomes, loading, simulated } = useAsk(key, (_, inParts) => inParts.outcomesBeside(branch));
+  if (simulated !== null)
+    return (
+      <p className="pair-headline hint">Playing both runs to their end: {groupDigits(simulated)} events</p>
+    );
   if (!isShown || loading || outcomes === null) return null;
   const assumptions = listAssumptions([outcomes.here, outcomes.there]);
   return (

@@ -22,8 +22,8 @@ async function leaveOutFault(session: OpenSession, cursor: number, id: string): 
   const fault = faults.find((candidate) => candidate.id === id);
   if (fault === undefined) return { problem: `expected a fault of this run, found "${id.slice(0, 30)}"` };
   const without = await simulateWithout(session, fault);
-  session.branches.without = without;
   await lookForDifference(session, without);
+  session.branches.without = without;
   return shownAt(session, cursor);
 }
 
