@@ -8,8 +8,8 @@ import { hashNow } from '../../../app/routes/view-state.ts';
 import { openAddress } from '../../../app/screens/sandbox/open-address.ts';
 import { nextOption, selectOpenChoice } from '../../../app/store/state/choosing.ts';
 import { findCatalogueEntry } from '../../../session/loading/load-session.ts';
-import { addMoment, showSlide, walk } from '../ui/actions.ts';
-import { getOpenDeck, openDeck } from '../ui/decks.ts';
+import { addMoment, revealFuture, showSlide, walk } from '../ui/actions.ts';
+import { editSlide, getOpenDeck, openDeck } from '../ui/decks.ts';
 import { linkForClass } from '../ui/moment.ts';
 
 const RUNS = Number(process.env.RUNS ?? (isSoak ? 5 : 1));
@@ -124,6 +124,17 @@ it('Page Down plays on in the same run, cuts to another, and never shows its goa
   expect(cursors.splice(0)).toEqual([9, 21]);
   await walk(page, false);
   expect(cursors).toEqual([40]);
+});
+
+it('Reveal waits for a slide that is still opening, and plays on from it', async () => {
+  const page = sandboxPage();
+  openDeck();
+  await page.actions.open({ kind: 'catalogue', id: 'first-light' }, 9);
+  await addMoment(page);
+  editSlide('the prediction', 0, { hide: true });
+  await Promise.all([showSlide(page, 0), revealFuture(page)]);
+  expect(page.store.getState()).toMatchObject({ hidesFuture: false, mode: 'playing' });
+  page.actions.pause();
 });
 
 it.each(['first-light', 'primary-crash'])('the class gets %s without what a slide hides', async (id) => {

@@ -134,6 +134,8 @@ export async function walk(page: Sandbox, isBack: boolean): Promise<void> {
 
 /** Answers the class's prediction by playing the run on. */
 export async function revealFuture({ store }: Sandbox): Promise<void> {
+  // A slide that is still opening would stop the run, and rewind it.
+  await queue;
   const state = store.getState();
   if (!state.hidesFuture) return;
   const { actions } = state;
