@@ -81,13 +81,18 @@ const SHARED_STEMS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** The manual repeats its few thousand words, so most of the index's time would go into stemming. */
-const cache = new Map<string, string>();
 const MAX_CACHED = 50_000;
 
-export function toStems(text: string): string[] {
-  return toKeywords(text).map(toStem);
-}
+/** The manual repeats its few thousand words, so most of the index's time would go into stemming. */
+export const toStem = withCache((word): string => {
+  const stem = stemmer(word);
+  return SHARED_STEMS.get(stem) ?? stem;
+});
+
+/** Each typed letter ranks the same passages again. */
+export const toStems = withCache((text): readonly string[] => toKeywords(text).map(toStem));
+
+const toPhrase = withCache((text): string => ` ${toWords(text).join(' ')} `);
 
 /** The words that say something about the subject, in our spelling. */
 export function toKeywords(text: string): string[] {
@@ -99,7 +104,7 @@ export function toKeywords(text: string): string[] {
 
 /** True if the words of the name stand next to each other in the text. */
 export function hasName(text: string, name: string): boolean {
-  return ` ${toWords(text).join(' ')} `.includes(` ${toWords(name).join(' ')} `);
+  return toPhrase(text).includes(toPhrase(name));
 }
 
 /** A synonym is indexed under another word, so its beginning would match nothing. */
@@ -114,8 +119,13 @@ function toWords(text: string): string[] {
   return respelled === '' ? [] : respelled.split(' ');
 }
 
-export function toStem(word: string): string {
-  const stem = cache.get(word) ?? stemmer(word);
-  if (cache.size < MAX_CACHED) cache.set(word, stem);
-  return SHARED_STEMS.get(stem) ?? stem;
+function withCache<Result>(compute: (text: string) => Result): (text: string) => Result {
+  const cache = new Map<string, Result>();
+  return (text) => {
+    const cached = cache.get(text);
+    if (cached !== undefined) return cached;
+    const result = compute(text);
+    if (cache.size < MAX_CACHED) cache.set(text, result);
+    return result;
+  };
 }

@@ -16,6 +16,8 @@ export interface Match {
 
 export interface WordIndex {
   readonly places: readonly Searchable[];
+  /** Adds one place in each step. None is found before the last step, and only then may more be added. */
+  readonly add: (places: readonly Searchable[]) => Generator<void>;
   /** The stems of the typed words, each once. */
   readonly readStems: (typed: string) => readonly string[];
   /** The places that have any of the stems, the best first. */
@@ -24,15 +26,18 @@ export interface WordIndex {
   readonly findAll: (stems: readonly string[]) => readonly Match[];
 }
 
-export function createIndex(places: readonly Searchable[]): WordIndex {
-  const known = new Set<string>();
+export function createIndex(firstPlaces: readonly Searchable[]): WordIndex {
+  const places: Searchable[] = [];
+  const indexed = new Set<string>();
+  /** The stems of the places that can be found. */
+  let known: ReadonlySet<string> = new Set();
   // A word that no place has is probably unfinished or mistyped.
   const isUnknown = (stem: string): boolean => !known.has(stem);
   const index = new MiniSearch({
     fields: Object.keys(FIELD_WEIGHTS),
-    tokenize: toStems,
+    tokenize: (lines) => lines.split('\n').flatMap(toStems),
     processTerm: (stem) => {
-      known.add(stem);
+      indexed.add(stem);
       return stem;
     },
     searchOptions: {
@@ -43,7 +48,15 @@ export function createIndex(places: readonly Searchable[]): WordIndex {
       fuzzy: isUnknown,
     },
   });
-  index.addAll(places.map(toDocument));
+  function* add(more: readonly Searchable[]): Generator<void> {
+    for (const [position, place] of more.entries()) {
+      index.add(toDocument(place, places.length + position));
+      yield;
+    }
+    places.push(...more);
+    known = new Set(indexed);
+  }
+  for (const _step of add(firstPlaces));
 
   const find = (stems: readonly string[], options?: SearchOptions): readonly Match[] =>
     index.search(stems.join(' '), options).flatMap(({ id, score, queryTerms }) => {
@@ -61,6 +74,7 @@ export function createIndex(places: readonly Searchable[]): WordIndex {
   };
   return {
     places,
+    add,
     readStems: (typed) => [...new Set(toKeywords(typed).flatMap(readWord))],
     findAny: (stems) => find(stems),
     findAll: (stems) => find(stems, { combineWith: 'AND', prefix: isUnfinished }),
@@ -85,7 +99,8 @@ function toDocument(place: Searchable, id: number): Record<string, string | numb
     questions: questions.map((question) => question.text).join(' '),
     names: [parent, ...also, ...terms].join(' '),
     summary: [says, protocol].join(' '),
-    text: [about, ...passages.map((passage) => passage.says)].join(' '),
+    // The ranking reads each passage again, and then finds its stems in the cache.
+    text: [about, ...passages.map((passage) => passage.says)].join('\n'),
   };
 }
 

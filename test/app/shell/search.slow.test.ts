@@ -41,6 +41,17 @@ const places = [...listAllPlaces(runs, await engine.protocolTexts()), ...listMan
 const index = createIndex(places);
 const search = createSearch(places, index);
 
+it('an index that grows finds new places only once all of them are added', () => {
+  const [first, later] = [places.slice(0, 50), listManualPlaces(manual)];
+  const growing = createIndex(first);
+  const findAll = (words) => words.findAny(words.readStems('lapsed quorum')).map(({ place }) => place);
+  const steps = growing.add(later);
+  for (const _place of later) steps.next();
+  expect(findAll(growing).filter((place) => !first.includes(place))).toEqual([]);
+  expect(steps.next().done).toBe(true);
+  expect(findAll(growing)).toEqual(findAll(createIndex([...first, ...later])));
+});
+
 function firstThree(typed: string): readonly string[] {
   return search(typed)
     .slice(0, 3)

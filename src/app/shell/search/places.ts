@@ -8,7 +8,7 @@ import { scenarioHash } from '../../routes/scenario-hash.ts';
 import { type IndexedRun, toRunPlace } from '../../word-index/run-places.ts';
 import { asKind, type Searchable } from '../../word-index/searchable.ts';
 import { searchLinks } from './feature-places.ts';
-import { listProtocolSections } from './protocol-places.ts';
+import { listDifferences, listProtocolSections } from './protocol-places.ts';
 import { labSubjects, protocolSubjects } from './subjects.ts';
 
 interface ViewEntry extends Pick<Searchable, 'title' | 'says' | 'also'> {
@@ -69,6 +69,11 @@ export function listAllPlaces(
   catalogue: readonly IndexedRun[],
   texts: readonly ProtocolText[] = [],
 ): readonly Searchable[] {
+  return [...listPagePlaces(), ...listEnginePlaces(catalogue, texts)];
+}
+
+/** The places that the page knows without its engine. */
+export function listPagePlaces(): readonly Searchable[] {
   const terms = asKind(
     'term',
     [...SENSES].map(([title, senses]) => ({
@@ -88,8 +93,17 @@ export function listAllPlaces(
     ...asKind('lab', labSubjects),
     ...terms,
     ...asKind('related', protocolSubjects),
-    ...viewEntries(catalogue),
     ...searchLinks.flatMap((links) => links.listParts?.() ?? []),
+    ...listDifferences(),
+  ];
+}
+
+export function listEnginePlaces(
+  catalogue: readonly IndexedRun[],
+  texts: readonly ProtocolText[],
+): readonly Searchable[] {
+  return [
+    ...viewEntries(catalogue),
     ...listProtocolSections(texts),
     ...catalogue.filter(({ isUnlisted }) => !isUnlisted).map(toRunPlace),
   ];

@@ -9,25 +9,29 @@ export const DIFFERENCES = PART_TITLES.differences;
 
 const NAMES_OF_LIES = 'Byzantine behaviour, malicious messages, attacks';
 
-/** Without a protocol's text, which needs the engine, only its differences are listed. */
+/** The only section that does not need the protocol's text, which comes from the engine. */
+export function listDifferences(): readonly Searchable[] {
+  return [...abouts].map(([id, { differs }]) => toSection(id, 'differences', DIFFERENCES, differs));
+}
+
 export function listProtocolSections(texts: readonly ProtocolText[]): readonly Searchable[] {
-  return [...abouts].flatMap(([id, about]) => {
-    const toSection = (part: string, title: string, sentences: readonly string[]): Searchable => {
-      const hash = protocolHash({ id, part, run: undefined });
-      const passages = sentences.map((says) => ({ hash, says }));
-      return { kind: 'section', hash, parent: about.title, title, says: '', protocol: id, passages };
-    };
-    const differences = toSection('differences', PART_TITLES.differences, about.differs);
+  return [...abouts.keys()].flatMap((id) => {
     const text = texts.find(({ protocol }) => protocol === id);
-    if (text === undefined) return [differences];
+    if (text === undefined) return [];
     const messages = text.messages.map(({ type, says }) => `${type}: ${says}`);
     const lies = text.lies.map((title) => `One kind of liar ${title}.`);
     return [
-      differences,
-      toSection('idea', PART_TITLES.idea, [...text.overview, ...messages]),
-      toSection('proof', titleOfProof(id), text.idea),
-      { ...toSection('lies', PART_TITLES.lies, [LIES_INTRODUCTION, ...lies]), about: NAMES_OF_LIES },
-      toSection('model', PART_TITLES.model, text.simplified),
+      toSection(id, 'idea', PART_TITLES.idea, [...text.overview, ...messages]),
+      toSection(id, 'proof', titleOfProof(id), text.idea),
+      { ...toSection(id, 'lies', PART_TITLES.lies, [LIES_INTRODUCTION, ...lies]), about: NAMES_OF_LIES },
+      toSection(id, 'model', PART_TITLES.model, text.simplified),
     ];
   });
+}
+
+function toSection(id: string, part: string, title: string, sentences: readonly string[]): Searchable {
+  const hash = protocolHash({ id, part, run: undefined });
+  const passages = sentences.map((says) => ({ hash, says }));
+  const parent = abouts.get(id)?.title ?? id;
+  return { kind: 'section', hash, parent, title, says: '', protocol: id, passages };
 }

@@ -29,8 +29,8 @@ export type Search = (typed: string) => readonly Searchable[];
 
 interface PlaceStems {
   readonly names: readonly (readonly string[])[];
-  readonly questions: readonly ReadonlySet<string>[];
-  readonly passages: readonly ReadonlySet<string>[];
+  readonly questions: readonly (readonly string[])[];
+  readonly passages: readonly (readonly string[])[];
 }
 
 /** It is filled on demand, so that the first result does not wait for all places. */
@@ -44,10 +44,11 @@ export function createSearch(places: readonly Searchable[], index: WordIndex = c
     const scored = rank(index, stems, findMeantProtocols(typed), kind);
     const ranked = putPathFirst(kind === 'ordinary' ? putOrdinaryFirst(scored) : scored);
     // Whoever types just the name of a screen or a term wants that one.
-    const byTitle = named.filter(({ title, parent }) => parent === undefined && isSameName(title, typed));
-    const byOtherName = [...ranked, ...named].filter(({ also }) =>
-      also?.some((name) => isSameName(name, typed)),
-    );
+    // Equal names have equal stems, and those are quicker to compare.
+    const isTyped = (name: string): boolean =>
+      toStems(name)[0] === toStems(typed)[0] && isSameName(name, typed);
+    const byTitle = named.filter(({ title, parent }) => parent === undefined && isTyped(title));
+    const byOtherName = [...ranked, ...named].filter(({ also }) => also?.some(isTyped));
     const uncovered = findUncoveredSubjects(typed).flatMap(({ title }) =>
       named.filter((place) => place.kind === 'related' && place.title === title),
     );
@@ -94,7 +95,7 @@ function offerComparison(ranked: readonly Searchable[], typed: string): readonly
 function getStems(place: Searchable): PlaceStems {
   const stems = stemsByPlace.get(place) ?? {
     names: listNameStems(place),
-    questions: (place.questions ?? []).map(({ text }) => new Set(toStems(text))),
+    questions: (place.questions ?? []).map(({ text }) => [...new Set(toStems(text))]),
     passages: listPassageStems(place),
   };
   stemsByPlace.set(place, stems);
@@ -115,13 +116,13 @@ function namedShare(names: PlaceStems['names'], stems: readonly string[]): numbe
 }
 
 /** From 0 if two questions share at most one stem, to 1 if they have the same ones. */
-function measureLikeness(question: ReadonlySet<string>, stems: readonly string[]): number {
+function measureLikeness(question: readonly string[], stems: readonly string[]): number {
   const shared = countShared(stems, question);
-  return shared <= 1 ? 0 : (shared / question.size) * (shared / stems.length);
+  return shared <= 1 ? 0 : (shared / question.length) * (shared / stems.length);
 }
 
 /** For each passage, its stems and those of the headings under which it is read. */
-function listPassageStems(place: Searchable): readonly ReadonlySet<string>[] {
+function listPassageStems(place: Searchable): PlaceStems['passages'] {
   const { parent, title, also = [], protocol, says, about = '', passages = [], questions = [] } = place;
   const headings = toStems([parent, title, ...also, protocol].join(' '));
   const texts = [
@@ -130,11 +131,11 @@ function listPassageStems(place: Searchable): readonly ReadonlySet<string>[] {
     ...passages.map((passage) => passage.says),
     ...questions.map(({ text }) => text),
   ];
-  return texts.map((text) => new Set([...headings, ...toStems(text)]));
+  return texts.map((text) => headings.concat(toStems(text)));
 }
 
-function countShared(stems: readonly string[], others: ReadonlySet<string>): number {
-  return stems.filter((stem) => others.has(stem)).length;
+function countShared(stems: readonly string[], others: readonly string[]): number {
+  return stems.filter((stem) => others.includes(stem)).length;
 }
 
 /** A step that has left the path follows its lesson or a step on the path, which may then be listed twice. */
@@ -165,7 +166,7 @@ function selectVaried(ranked: readonly Searchable[]): readonly Searchable[] {
 }
 
 function withBestPassage(place: Searchable, stems: readonly string[]): Searchable {
-  const count = (text: string): number => countShared(stems, new Set(toStems(text)));
+  const count = (text: string): number => countShared(stems, toStems(text));
   const passages = (place.passages ?? []).toSorted((a, b) => count(b.says) - count(a.says));
   const [best] = passages;
   if (best === undefined) return place;

@@ -1,14 +1,12 @@
 /** The results for the typed words. The manual and the scenarios join the index when they have loaded. */
 import { useMemo } from 'react';
-import { hasManual, useManualFile } from '../../manual/files.ts';
-import { useAsk } from '../../store/hooks/use-ask.ts';
+import { hasManual } from '../../manual/files.ts';
 import type { Searchable } from '../../word-index/searchable.ts';
 import { toStems } from '../../word-index/stems.ts';
-import { createIndex } from '../../word-index/word-index.ts';
-import { listManualPlaces } from './manual-places.ts';
-import { listAllPlaces, listScreens } from './places.ts';
+import { listScreens } from './places.ts';
 import { createSearch } from './ranking.ts';
 import { writeRemark } from './remark.ts';
+import { useIndex } from './use-index.ts';
 
 interface Results {
   readonly found: readonly Searchable[];
@@ -17,22 +15,19 @@ interface Results {
 }
 
 export function useResults(typed: string): Results {
-  const { value: fromEngine, loading } = useAsk('runs and texts', (engine) =>
-    Promise.all([engine.listRuns(), engine.protocolTexts()]),
-  );
-  const { value: manual, retry } = useManualFile(hasManual() ? 'search' : null);
-  const index = useMemo(() => {
-    const [runs, texts] = fromEngine ?? [[], []];
-    return createIndex([...listAllPlaces(runs, texts), ...(manual ? listManualPlaces(manual) : [])]);
-  }, [fromEngine, manual]);
-  const search = useMemo(() => createSearch(index.places, index), [index]);
-  const matches = useMemo(() => search(typed), [search, typed]);
-  const remark = useMemo(() => writeRemark(typed, index), [index, typed]);
-  // The first words of a question, such as "why is", have no subject yet.
-  const found = matches.length > 0 || toStems(typed).length > 0 ? matches : listScreens();
-  if (retry !== undefined)
+  const { index, sources, hasManualFailed } = useIndex();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the index grows with each source.
+  const search = useMemo(() => createSearch(index.places, index), [index, sources]);
+  const found = useMemo(() => {
+    const matches = search(typed);
+    // The first words of a question, such as "why is", have no subject yet.
+    return matches.length > 0 || toStems(typed).length > 0 ? matches : listScreens();
+  }, [search, typed]);
+  if (hasManualFailed)
     return { found, remark: 'The manual could not be loaded. Open the search again to retry.' };
-  if (hasManual() && manual === undefined) return { found, remark: 'Loading the manual …' };
   // A word is not missing as long as the place that has it may still arrive.
-  return { found, remark: loading ? null : remark };
+  if (!sources.includes('page')) return { found, remark: 'Loading the lessons …' };
+  if (hasManual() && !sources.includes('manual')) return { found, remark: 'Loading the manual …' };
+  if (!sources.includes('engine')) return { found, remark: 'Loading the scenarios …' };
+  return { found, remark: writeRemark(typed, index) };
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
+import { nextTask } from '../../../../app/widgets/next-task.ts';
 import { refuse } from '../../../../core/scenario/problem.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { challenges as builtIn } from '../../../course/challenges/ui/built-in.ts';
@@ -90,15 +91,6 @@ function guardDecisions(inputs: Inputs): void {
 
 function askBeforeLeaving(event: Event): void {
   event.preventDefault();
-}
-
-/** A timer would wait a second or more while the tab is hidden. */
-function nextTask(): Promise<unknown> {
-  const { port1, port2 } = new MessageChannel();
-  return new Promise((resolve) => {
-    port1.onmessage = resolve;
-    port2.postMessage(null);
-  });
 }
 
 type Replayed = Pick<Inputs, 'found' | 'assignment'> & { readonly all: readonly Graded[] };
