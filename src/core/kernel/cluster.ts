@@ -1,7 +1,8 @@
 /** The cluster that a protocol is made for: its fault model, and the numbers that follow from its size. */
 
-import { fieldName, type RuleId, type TimeUs } from './ids.ts';
+import { type Digest, fieldName, type RuleId, type TimeUs } from './ids.ts';
 import type { Members } from './members.ts';
+import type { Message } from './message.ts';
 import {
   listSetThresholds,
   type OwnOptions,
@@ -117,6 +118,8 @@ export interface WorkRules {
   longestDelay(options: ProtocolOptions): TimeUs;
   /** The type of a block's message, and the rule that a miner cites, with its `height`, when it finds one. */
   readonly blocks?: { readonly type: string; readonly minedRule: RuleId };
+  /** The block on which this message's block is mined. Null for any other message. */
+  parentOf?(message: Message): Digest | null;
 }
 
 /** How the members of a cluster change. */

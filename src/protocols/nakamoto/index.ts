@@ -16,7 +16,7 @@ import { miningSpeed } from './lies/hiding.ts';
 import { race } from './lies/race.ts';
 import { selfish } from './lies/selfish.ts';
 import { gapBlocks } from './mempool.ts';
-import { maxPayload, messages } from './messages.ts';
+import { type Block, maxPayload, messages } from './messages.ts';
 import { missingBlocks } from './reasons.ts';
 import { rules } from './rules.ts';
 import { blockTime, confirmationsOf, ownOptions } from './state.ts';
@@ -87,6 +87,7 @@ export const nakamoto = defineProtocol({
       speedOf: miningSpeed,
       longestDelay: safeDelay,
       blocks: { type: 'BLOCK', minedRule: 'nakamoto/found' },
+      parentOf: (message) => (message.type === 'BLOCK' ? (message as Block).parent : null),
     },
   },
   messages,

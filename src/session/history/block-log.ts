@@ -30,12 +30,12 @@ export class BlockLog {
   /** While the run stands beside another one: the rank that each of its blocks is shown with. */
   shownRanks: ReadonlyMap<Digest, number> | null = null;
 
-  /** @param isSecret true if its miner holds it back. The name without a prime is left to a public block. */
-  add({ id, place, author }: BlockPlace, cursor: number, isSecret = false): void {
+  /** @param lowestRank it gets at least so many primes, even without a rival */
+  add({ id, place, author }: BlockPlace, cursor: number, lowestRank = 0): void {
     if (this.findOwn(id) !== undefined) return;
     const taken = this.listRivals({ place, author }).map(({ rank }) => rank);
     const position = this.blocks.length;
-    this.blocks.push({ id, place, author, rank: firstFreeRank(taken, isSecret ? 1 : 0), cursor });
+    this.blocks.push({ id, place, author, rank: firstFreeRank(taken, lowestRank), cursor });
     for (const key of [id, place]) {
       const known = this.positions.get(key) ?? [];
       if (!known.includes(position)) this.positions.set(key, known.concat(position));
@@ -45,6 +45,17 @@ export class BlockLog {
   find(id: Digest, cursor = Number.POSITIVE_INFINITY): RankedBlock | undefined {
     const block = this.findOwn(id);
     return block !== undefined && block.cursor <= cursor ? this.withShownRank(block) : undefined;
+  }
+
+  /**
+   * The rank that a block passes on to its child, so that a branch keeps its primes while a race is open.
+   * @param lowestTip the height of the shortest chain on which somebody mines
+   */
+  rankAfter(parentId: Digest, lowestTip: number): number {
+    const parent = this.findOwn(parentId);
+    if (parent === undefined) return 0;
+    const hasWon = lowestTip >= parent.place && this.listRivals(parent).length === 1;
+    return hasWon ? 0 : parent.rank;
   }
 
   /** All blocks that have appeared in this place. */

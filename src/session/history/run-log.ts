@@ -281,7 +281,7 @@ export class RunLog {
     const cursor = event.index + 1;
     // A liar may vote for a digest that is no block.
     if (this.hasBlocks && view !== null && digest !== null && !this.voteTypes.has(summary.type))
-      this.blocks.add({ id: digest, place: view, author }, cursor);
+      this.blocks.add({ id: digest, place: view, author }, cursor, this.inheritedRank(message, event));
     const isNew = slot !== null && digest !== null && this.values.indexOf(summary) < 0;
     const sender = event.kind === 'replica' ? event.replica : null;
     const before = isNew ? requestsBefore(digest, message) : [];
@@ -296,6 +296,16 @@ export class RunLog {
       () => requestsFor(digest, message, receivedMessage(event)?.message),
       sender,
     );
+  }
+
+  /** A miner's view is the height of its chain. */
+  private inheritedRank(message: Message, { index }: TraceEvent): number {
+    const parent = this.manifest.cluster.work?.parentOf?.(message);
+    if (!isDigest(parent)) return 0;
+    const { down = [], lied = [] } = this.standingAt(index)?.faults ?? {};
+    const tips = Array.from({ length: this.replicas }, (_, id) => this.views[id] ?? 0);
+    const honestTips = tips.filter((_, id) => !down.includes(id) && !lied.includes(id));
+    return this.blocks.rankAfter(parent, Math.min(...honestTips));
   }
 
   /** The board shows a block that its miner keeps secret, so that block needs its letter. */
@@ -314,7 +324,8 @@ export class RunLog {
     for (const effect of effects) {
       if (effect.kind !== 'cite' || effect.rule !== work.blocks?.minedRule) continue;
       const { digest: id, height } = effect.because;
-      if (isDigest(id)) this.blocks.add({ id, place: Number(height) }, index + 1, this.replicas > 1);
+      // The name without a prime is left to a public block.
+      if (isDigest(id)) this.blocks.add({ id, place: Number(height) }, index + 1, this.replicas > 1 ? 1 : 0);
     }
   }
 
