@@ -1,15 +1,11 @@
 /** The three ways to a class: a link, a package for a course site, and the page for a server of one's own. */
 
-import { type ReactElement, useId, useState } from 'react';
+import { type ReactElement, useId } from 'react';
 import * as v from 'valibot';
 import { useEntryState } from '../../../../app/routes/kept.ts';
-import { Button } from '../../../../app/widgets/button.tsx';
-import { download, fileName } from '../../../../app/widgets/download.ts';
+import { fileName } from '../../../../app/widgets/download.ts';
 import { NumberEntry } from '../../../../app/widgets/fields/number-entry.tsx';
-import { reachesServer } from '../../../../app/widgets/load-failure.ts';
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
-import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
-import { wholeSentence } from '../../../../core/text/names.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
@@ -19,8 +15,8 @@ import { assignedHash } from '../../../practice/ui/route.ts';
 import { homeworkRoute } from '../../banks/ui/route.ts';
 import { ToolCard, ToolCommand } from '../../tools/ui/tool-screen.tsx';
 import type { Material } from '../model/material.ts';
-import { isInScorm, LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
 import { listSiteSettings } from '../model/settings.ts';
+import { SaveZip } from './save-zip.tsx';
 import { StudentLink } from './student-link.tsx';
 
 const SEEDS = { min: 0, max: 2 ** 32 - 1, decimals: 0 };
@@ -109,8 +105,7 @@ export function AsScorm({ material }: { readonly material: Material }) {
       <SaveZip
         label="Save the SCORM package"
         name={`${fileName(isBuiltIn ? id : title, 'scorm')}.zip`}
-        needs={isInScorm}
-        make={(page) => scormZip(page, material)}
+        material={material}
       />
       {kind === 'round' ? (
         <p className="hint">
@@ -153,59 +148,8 @@ export function WholePage() {
         One zip contains the whole page with all its lessons and labs. You can unpack it on any web server,
         and it never contacts another host.
       </p>
-      <SaveZip label="Save the page as a zip" name="quorumscope.zip" make={(page) => accept(pageZip(page))} />
+      <SaveZip label="Save the page as a zip" name="quorumscope.zip" />
       <ToolCommand>zip</ToolCommand>
     </ToolCard>
   );
-}
-
-interface SaveZipProps {
-  readonly label: string;
-  readonly name: string;
-  readonly needs?: (path: string) => boolean;
-  readonly make: (page: PageFiles) => Checked<Uint8Array<ArrayBuffer>>;
-}
-
-const PACKING = 'Packing …';
-
-function SaveZip({ label, name, needs = () => true, make }: SaveZipProps) {
-  const [said, say] = useState('');
-  const save = async () => {
-    if (said === PACKING) return;
-    say(PACKING);
-    const page = await pageFiles(needs);
-    const zip = page.ok ? make(page.value) : page;
-    if (!zip.ok) return say(wholeSentence(zip.problem));
-    download(name, new Blob([zip.value], { type: 'application/zip' }), '');
-    say(`The size of ${name} is ${(zip.value.length / 1e6).toFixed(1)} MB.`);
-  };
-  return (
-    <div className="actions">
-      <Button onClick={save}>{label}</Button>
-      <p role="status">{said}</p>
-    </div>
-  );
-}
-
-/**
- * Fetches the files of this page from its own server. Each must have the digest that the build has listed.
- */
-async function pageFiles(needs: (path: string) => boolean): Promise<Checked<PageFiles>> {
-  try {
-    const list = await fetchBytes(LIST, '');
-    const digests: Readonly<Record<string, string>> = JSON.parse(new TextDecoder().decode(list));
-    const files = Object.entries(digests)
-      .filter(([path]) => needs(path))
-      .map(async ([path, digest]) => [path, await fetchBytes(path, digest)] as const);
-    return accept(new Map([...(await Promise.all(files)), [LIST, list]]));
-  } catch {
-    if (!(await reachesServer()))
-      return refuse('there is no connection to the server, so try again once you are online');
-    return refuse('some files of this page are missing or changed on the server, so use the command below');
-  }
-}
-
-async function fetchBytes(path: string, integrity: string): Promise<Uint8Array> {
-  const answer = await fetch(`./${path}`, { integrity, cache: 'no-cache' });
-  return new Uint8Array(await answer.arrayBuffer());
 }
