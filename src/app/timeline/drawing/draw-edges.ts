@@ -1,5 +1,6 @@
 /** Draws the faults of a whole run: partitions, the edges that can be dragged, and single messages. */
 import { affects } from '../../../core/kernel/commands/traits.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import type { FaultEdge } from '../../../session/frames/gesture.ts';
 import type { DroppedMessage } from '../../../session/preview/run-picture.ts';
@@ -18,6 +19,8 @@ export type EdgeScene = Pick<Scene, 'axis' | 'view' | 'geometry' | 'lanes'>;
 export interface DrawnEdge extends FaultEdge {
   /** A dragged edge stays under the pointer, while the run around it changes. */
   readonly position?: number | undefined;
+  /** How far its icon stands from its time, in CSS px. */
+  readonly shift?: number;
 }
 
 /** The end of a partition that never heals stands this far from the edge of the figure, in CSS px. */
@@ -29,6 +32,8 @@ const DROPPED_AT = 0.75;
 /** A handle's label: its distance from the icon's middle, its height, and a character's width, in CSS px. */
 const LABEL = { distance: 19, height: 14, character: 7.5 } as const;
 const ICON_RADIUS = 10;
+/** At this distance, not even a handle for fingers covers the middle of the next one, in CSS px. */
+const HANDLES_APART = 24;
 
 const KINDS = {
   crash: { start: 'crash', end: 'recovery' },
@@ -37,11 +42,38 @@ const KINDS = {
 
 /** An edge lies on the lane of its first replica. */
 export function placeEdge(scene: EdgeScene, edge: DrawnEdge): Record<'along' | 'across', number> {
-  const { at, replicas, position } = edge;
+  const { at, replicas, position, shift = 0 } = edge;
   const { axis, view, geometry, lanes } = scene;
   const along =
     at === null ? geometry.along - END_MARGIN : view.applyX(position ?? axis.map?.position(at) ?? 0);
-  return { along, across: laneMiddle(geometry, lanes.of(replicas[0] ?? 0)) };
+  return { along: along + shift, across: laneMiddle(geometry, lanes.of(replicas[0] ?? 0)) };
+}
+
+/** Sets edges side by side that would cover each other on a lane. One that is dragged stays in the hand. */
+export function spreadEdges(scene: EdgeScene, edges: readonly DrawnEdge[]): readonly DrawnEdge[] {
+  const end = scene.geometry.along;
+  const places = edges
+    .map((edge) => {
+      const { along, across } = placeEdge(scene, edge);
+      return { edge, across, own: along, along };
+    })
+    .filter(({ edge, own }) => edge.position === undefined && own <= end)
+    .sort((one, other) => one.own - other.own);
+  for (const lane of groupBy(places, ({ across }) => across).values()) {
+    let earliest = Number.NEGATIVE_INFINITY;
+    for (const place of lane) {
+      place.along = Math.max(place.along, earliest);
+      earliest = place.along + HANDLES_APART;
+    }
+    // Those that are now beyond the end of the figure push the others back.
+    let latest = end;
+    for (const place of lane.toReversed()) {
+      place.along = Math.min(place.along, latest);
+      latest = place.along - HANDLES_APART;
+    }
+  }
+  const shifts = new Map(places.map(({ edge, own, along }) => [edge, along - own]));
+  return edges.map((edge) => ({ ...edge, shift: shifts.get(edge) ?? 0 }));
 }
 
 export interface EdgeLabel {
@@ -101,8 +133,8 @@ export function drawPartitions(ink: Ink, scene: Scene, edges: readonly FaultEdge
   for (const [index, start] of edges.entries()) {
     const end = edges[index + 1];
     if (start.tool !== 'partition' || start.edge !== 'start' || end === undefined) continue;
-    const from = placeEdge(scene, start).along;
-    const to = placeEdge(scene, end).along;
+    const from = placeEdge(scene, { ...start, shift: 0 }).along;
+    const to = placeEdge(scene, { ...end, shift: 0 }).along;
     for (const replica of start.replicas) {
       const top = laneMiddle(geometry, lanes.of(replica)) - geometry.pitch / 2;
       const bottom = top + geometry.pitch;

@@ -6,7 +6,7 @@ import type { RunInfo } from '../../../session/open/run-info.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { Size } from '../../widgets/use-size.ts';
 import type { SceneInput } from '../drawing/diagram-layer.ts';
-import type { DrawnEdge, EdgeScene } from '../drawing/draw-edges.ts';
+import { type DrawnEdge, type EdgeScene, spreadEdges } from '../drawing/draw-edges.ts';
 import { ArrowStore } from '../scene/arrow-store.ts';
 import { computeEras } from '../scene/eras.ts';
 import { createLanes, figureGeometry, fitNames, nameLanes } from '../scene/lanes.ts';
@@ -40,10 +40,10 @@ export function useWholeScene(info: RunInfo, preview: Preview, size: Size | null
   const input = useRef<SceneInput | null>(null);
   useEffect(() => loop.invalidate());
   const { whole, rest, shown, drag } = preview;
-  const edges = whole.edges.map((edge) =>
+  const held = whole.edges.map((edge) =>
     edge === drag?.edge ? { ...edge, at: drag.at, position: drag.position } : edge,
   );
-  if (size === null) return { input, scene: null, zoom: 1, edges, cutAt: null };
+  if (size === null) return { input, scene: null, zoom: 1, edges: held, cutAt: null };
 
   const { picture, data, axis } = shown;
   const { frame, story, waits, decisions, transfers, dropped } = picture;
@@ -56,6 +56,8 @@ export function useWholeScene(info: RunInfo, preview: Preview, size: Size | null
   );
   const maxUnits = Math.floor((geometry.along - geometry.head) / MIN_SCALE);
   const units = Math.min(rest.axis.length, maxUnits);
+  const scene = { axis, lanes, geometry, view: spanView(0, units, geometry) };
+  const edges = spreadEdges(scene, held);
   input.current = {
     isLoading: false,
     arrows: data.arrows,
@@ -88,6 +90,5 @@ export function useWholeScene(info: RunInfo, preview: Preview, size: Size | null
     viewKey: '',
     selected: null,
   };
-  const scene = { axis, lanes, geometry, view: spanView(0, units, geometry) };
   return { input, scene, zoom, edges, cutAt: rest.axis.length > units ? rest.map.timeAt(units) : null };
 }
