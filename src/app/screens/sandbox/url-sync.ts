@@ -71,6 +71,8 @@ export function syncWithUrl(page: PageServices): () => void {
   return () => {
     clearTimeout(timer);
     stop();
+    // The next screen must not wait for a long run that nobody will see.
+    store.getState().actions.stopSearch();
     window.removeEventListener('hashchange', follow);
   };
 }

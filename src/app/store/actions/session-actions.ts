@@ -10,6 +10,7 @@ import { actWords, adoptWords, keptWords } from '../../../session/open/text/acts
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import { correctedWords, stopWords } from '../../../session/playback/text/stops.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
+import { type MoveObserver, openInParts } from '../playback/long-move.ts';
 import { PlaybackController } from '../playback/playback-controller.ts';
 import { selectChoices, selectWaitingChoices, sendsChoice } from '../state/choosing.ts';
 import type { Dependencies } from '../state/dependencies.ts';
@@ -70,7 +71,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       controller.calls.notify('transport', { tone: 'info', text });
       return false;
     },
-    stopSearch: () => controller.stopSearch(),
+    stopSearch: () => controller.stopLongWork(),
     jumpTo: (target, displayTime) => {
       putUsedToolAway(store);
       return controller.jump(
@@ -175,14 +176,14 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     );
   return {
     open: (source, cursor, viewer, keepsLetters) => {
-      const question = async () =>
-        seenBy(engine, viewer, await openWithEntry(engine, store, source, cursor), keepsLetters);
+      const question = async (observer: MoveObserver) =>
+        seenBy(engine, viewer, await openWithEntry(engine, store, source, cursor, observer), keepsLetters);
       putToolAway();
       return controller.open(question, anew);
     },
     openFromHere: (source, cursor) => {
       putToolAway();
-      return controller.open(() => openAndRewind(engine, store, source, cursor), anew);
+      return controller.open((observer) => openAndRewind(engine, store, source, cursor, observer), anew);
     },
     restart: (changes, control = 'parameters') => {
       putToolAway();
@@ -279,8 +280,9 @@ async function openWithEntry(
   store: UiStore,
   source: SessionSource,
   cursor: number | undefined,
+  observer: MoveObserver,
 ): Promise<Moved | Problem> {
-  const moved = await engine.open(source, 'workers', cursor);
+  const moved = await openInParts(engine, source, cursor, observer);
   if ('problem' in moved || source.kind === 'checked') return moved;
   const { id } = moved.info.scenario;
   const entry = store.getState().catalogue.some((known) => known.id === id) ? null : await engine.entry(id);
@@ -294,11 +296,12 @@ async function openAndRewind(
   store: UiStore,
   source: SessionSource,
   goal: number,
+  observer: MoveObserver,
 ): Promise<Moved | Problem> {
   const { info } = store.getState();
   const here = selectCursor(store.getState());
   const past = info !== null && here < goal ? await engine.traceHash(here) : null;
-  const moved = await openWithEntry(engine, store, source, goal);
+  const moved = await openWithEntry(engine, store, source, goal, observer);
   if ('problem' in moved || past === null) return moved;
   // The first requests of two clusters may be equal.
   const isSameCluster = moved.info.protocol.id === info?.protocol.id && moved.info.replicas === info.replicas;

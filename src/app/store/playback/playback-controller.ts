@@ -19,7 +19,7 @@ import type { BesideBranch } from './beside.ts';
 import { restingTime, waitForReading } from './caption-pause.ts';
 import { EngineCallQueue } from './engine-call-queue.ts';
 import { inParts } from './in-parts.ts';
-import { moveInParts, nextSize } from './long-move.ts';
+import { type MoveObserver, moveInParts, nextSize } from './long-move.ts';
 import { maxDuration, pause, pausesPlay, roundPause, timeLeft } from './move-shown.ts';
 import { playClip } from './play-clip.ts';
 
@@ -49,6 +49,8 @@ export class PlaybackController {
   private isActGivenUp = false;
   private arrivedAt = 0;
   private runsOpened = 0;
+  /** Observes the opening that was asked for last. Any other one is to stop. */
+  private opening: MoveObserver | null = null;
 
   constructor(dependencies: Dependencies, store: UiStore) {
     this.dependencies = dependencies;
@@ -96,9 +98,15 @@ export class PlaybackController {
   }
 
   /** Replaces the open run with that of the answer. */
-  open(question: Question, more: StateChanges): Promise<boolean> {
+  open(question: (observer: MoveObserver) => Promise<Moved | Problem>, more: StateChanges): Promise<boolean> {
+    const observer: MoveObserver = {
+      progress: (progress) => this.store.setState({ progress }),
+      isStopped: () => this.opening !== observer,
+    };
+    this.opening = observer;
+    const ask: Question = () => question(observer);
     return this.interrupt(() =>
-      this.jumpNow('scenario', question, (moved) => {
+      this.jumpNow('scenario', ask, (moved) => {
         // What is asked for before the first run is shown can only be meant for that run.
         if (this.store.getState().info !== null) this.runsOpened++;
         return more(moved);
@@ -128,9 +136,11 @@ export class PlaybackController {
     this.endClip(false);
   }
 
-  stopSearch(): void {
+  /** Stops a long move, a long act, or the opening of a long run. */
+  stopLongWork(): void {
     this.stopAsked = true;
     this.isActGivenUp = true;
+    this.opening = null;
   }
 
   private interrupt(task: () => Promise<boolean>): Promise<boolean> {

@@ -1,0 +1,66 @@
+/** A long run opens in parts. The page shows the progress, and can stop it. */
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { createEngine } from '../../../src/engine/engine.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
+import { streamUntil } from '../../support/app/stream.ts';
+
+const SHORT = { kind: 'catalogue', id: 'first-light' } as const;
+
+const long = await sandbox('pbft-log');
+await long.press(streamUntil(long.engine, long.now(), 40));
+const source = { kind: 'json', value: JSON.parse(JSON.stringify(long.now().info.session)) } as const;
+const end = long.now().frame.cursor;
+
+it.each([end, 0])('parts give the same run as one call, at event %i', async (cursor) => {
+  const engine = createEngine();
+  const { info } = await engine.open(SHORT, 'inline');
+  let answer = await engine.open(source, 'inline', cursor, 100);
+  let parts = 1;
+  for (; 'events' in answer; parts += 1) {
+    expect(await engine.traceHash(end)).toBe(info.traceHash);
+    answer = await engine.continueOpening(100);
+  }
+  const whole = await createEngine().open(source, 'inline', cursor);
+  expect(parts).toBeGreaterThan(10);
+  expect(answer.frame).toEqual(whole.frame);
+  expect({ ...answer.info, generation: 0 }).toEqual({ ...whole.info, generation: 0 });
+});
+
+/** Calls `interrupt` when the page first shows a progress. */
+async function openUntilProgress(interrupt) {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1_000));
+  onTestFinished(() => clock.mockRestore());
+  const engine = createEngine();
+  const { store, actions } = pageOnFake({ engine });
+  let interrupted: unknown;
+  const unsubscribe = store.subscribe(({ progress }) => {
+    if (progress === null) return;
+    unsubscribe();
+    interrupted = interrupt(actions);
+  });
+  expect(await actions.open(source, end)).toBe(true);
+  const reached = store.getState().frame.cursor;
+  await interrupted;
+  return { reached, state: store.getState(), engine };
+}
+
+it('a stopped run opens where it has got to, and keeps its later payments', async () => {
+  const { reached, state, engine } = await openUntilProgress((actions) => actions.stopSearch());
+  expect(reached).toBeLessThan(end / 2);
+  expect(state).toMatchObject({ progress: null, busy: false });
+  await engine.move(reached, { kind: 'event', target: end });
+  expect(await engine.traceHash(end)).toBe(await long.engine.traceHash(end));
+});
+
+it('another run does not wait for the long one', async () => {
+  const { reached, state } = await openUntilProgress((actions) => actions.open(SHORT));
+  expect(reached).toBeLessThan(end / 2);
+  expect(state.info.scenario.id).toBe(SHORT.id);
+});
+
+it('a move that is asked for meanwhile does not stop it', async () => {
+  const { reached } = await openUntilProgress((actions) => actions.jumpTo(end));
+  expect(reached).toBe(end);
+});
