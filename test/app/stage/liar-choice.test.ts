@@ -1,7 +1,7 @@
 /** The pickers of a liar's choice cover nothing, and its groups stay as the user has made them. */
 import { expect, it } from 'vitest';
 import { firstGroups, regroup } from '../../../src/app/stage/liar-choice/groups.ts';
-import { computeArrow, placePickers, towards } from '../../../src/app/stage/liar-choice/places.ts';
+import { computeArrow, HEAD, placePickers, towards } from '../../../src/app/stage/liar-choice/places.ts';
 import { nextOption } from '../../../src/app/store/state/choosing.ts';
 import { gapTo, intersects } from '../../../src/app/widgets/geometry/boxes.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
@@ -44,6 +44,16 @@ it.each([3, 4, 5])('lets no picker cover the arrow to another of %i replicas in 
       );
       expect(points.filter((point) => gapTo(box, point) === 0)).toEqual([]);
     }
+  }
+});
+
+it.each([3, 4])('lets no picker cover the head of its own arrow among %i replicas in large type', (count) => {
+  const layout = stageLayout(count, 4, 720, 345, 18, false, true);
+  const ids = [...layout.replicas.keys()];
+  for (const liar of ids) {
+    const receivers = ids.filter((id) => id !== liar);
+    for (const [index, box] of placePickers(layout, liar, receivers, PICKER).entries())
+      expect(gapTo(box, computeArrow(layout, liar, receivers[index]).to)).toBeGreaterThanOrEqual(HEAD);
   }
 });
 

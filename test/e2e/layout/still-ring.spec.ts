@@ -14,6 +14,24 @@ test(
     'on a phone': (page) => watchRing(page, 390, 664),
     'on a laptop, while a follower lies': (page) => watchLie(page, 1366, 650),
     'on a phone, while a follower lies': (page) => watchLie(page, 390, 664),
+    'it gives way only to the second row of a picker': async (page) => {
+      await resize(page, 390, 664);
+      await openPage(page, '#/pbft/pbft-log');
+      for (const clients of [2, 3, 4]) {
+        await button(page, 'Pay').click();
+        await page.waitForFunction(
+          (count) => quorumscope.store.getState().frame.clients.length >= count,
+          clients,
+        );
+      }
+      await page.evaluate(async () => {
+        const fault = { tool: 'lie', target: { kind: 'replica', replica: 1 }, byHand: true };
+        await quorumscope.store.getState().actions.applyFault(fault);
+      });
+      await deliverUntilSent(page, 'PREPARE');
+      const options = page.locator('.transport-notices .choice-picker').first().locator('.choice-face');
+      await expect(options.nth(4)).toBeInViewport({ ratio: 0.9 });
+    },
     'a reason that has no room opens below it': async (page) => {
       const expectStill = await openRing(page, 390, 664);
       await button(page, 'Crash').click();

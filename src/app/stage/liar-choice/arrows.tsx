@@ -13,7 +13,7 @@ import { type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useNextOption } from '../gestures/gestures.ts';
 import type { NamedOption } from './options.ts';
-import { type Arrow, computeArrow, towards } from './places.ts';
+import { type Arrow, computeArrow, HEAD, towards } from './places.ts';
 
 interface ArrowsProps {
   readonly choice: LiarChoice;
@@ -23,7 +23,6 @@ interface ArrowsProps {
   readonly hasBadges: boolean;
 }
 
-const HEAD = 9;
 const BADGE = 16;
 
 export function Arrows({ choice, options, layout, hasBadges }: ArrowsProps): ReactNode {

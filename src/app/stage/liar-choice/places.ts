@@ -23,6 +23,8 @@ const TEXT_SCALE = 13 / 12;
 const RIM_GAP = 5;
 /** A picker leaves this much of its arrow in sight at both ends. */
 const ARROW_END = 14;
+/** The length of an arrow's head. */
+export const HEAD = 9;
 const APART = 4;
 /** The places to try along an arrow, the best first. */
 const SHARES = [0.55, 0.6, 0.5, 0.65, 0.7, 0.45, 0.75, 0.4, 0.8];
@@ -88,7 +90,8 @@ export function placePickers(
   const onArrows = placeOnArrows(layout, liar, receivers, size, taken);
   if (onArrows !== null || isAlone) return onArrows ?? placeBeside(layout, receivers, size);
   // On a narrow stage, a place near one receiver is near the others too.
-  return (layout.dock ?? layout.replyRow) ? null : placeNear(layout, liar, receivers, size);
+  if (layout.dock ?? layout.replyRow) return null;
+  return placeNear(layout, liar, receivers, size, HEAD) ?? placeNear(layout, liar, receivers, size, 0);
 }
 
 function listOccupied({ labels, clients, clientLabel, clientRadius }: Layout): readonly Box[] {
@@ -102,12 +105,14 @@ function isClearOf(arrows: readonly Arrow[], box: Box): boolean {
 /**
  * Each picker takes a free place that clearly belongs to its receiver, near the head of its arrow. If there
  * is none, it may cover a receiver's label, but never the arrow to another.
+ * @param headGap the distance that it keeps from the tip of its own arrow
  */
 function placeNear(
   layout: Layout,
   liar: ReplicaId,
   receivers: readonly ReplicaId[],
   { width, height }: Size,
+  headGap: number,
 ) {
   const room = { ...layout.foot, top: 0, bottom: layout.foot.top };
   const offsets = Array.from({ length: 2 * GRID_STEPS + 1 }, (_, index) => (index - GRID_STEPS) * GRID);
@@ -122,6 +127,7 @@ function placeNear(
     );
     const isFree = (box: Box): boolean =>
       gapTo(box, own) <= reach + 2 * ARROW_END &&
+      gapTo(box, head) >= headGap &&
       layout.replicas.every((at) => gapTo(box, at) >= (at === own ? reach : gapTo(box, own) + ARROW_END)) &&
       ![...occupied, ...boxes].some((other) => intersects(box, other)) &&
       isClearOf(arrows, box);
