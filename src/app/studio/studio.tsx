@@ -14,6 +14,7 @@ import { type Clock, createClock } from '../store/state/clock.ts';
 import type { UiState, UiStore } from '../store/state/state.ts';
 import { createViewActions } from '../store/store.ts';
 import { partsLoaded } from '../widgets/lazy-part.tsx';
+import { nextTask } from '../widgets/next-task.ts';
 import type { Size } from '../widgets/use-size.ts';
 import './studio.css';
 
@@ -29,7 +30,9 @@ export interface Studio {
 
 /** A picture settles in a few animation frames: it is measured, asks, and is measured again. */
 const MAX_FRAMES = 60;
-const STILL_FRAMES = 3;
+const STILL_FRAMES = 2;
+/** React needs a task to render a measured size, one for its effects, and one to render what they set. */
+const TASKS_PER_FRAME = 3;
 const CALM = {
   theme: 'light',
   selection: null,
@@ -82,6 +85,7 @@ async function waitUntilStill(root: HTMLElement, asked: Set<unknown>): Promise<v
     asked.clear();
     await Promise.allSettled([partsLoaded(), ...answers]);
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
+    for (let task = 0; task < TASKS_PER_FRAME; task += 1) await nextTask();
     still = root.innerHTML === before && answers.length + asked.size === 0 ? still + 1 : 0;
   }
 }

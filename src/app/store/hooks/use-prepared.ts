@@ -4,12 +4,12 @@
 import { useEffect } from 'react';
 import { usePage, useUi } from './use-store.ts';
 
-export function usePreparedWorkers(): void {
+export function usePreparedWorkers(isNeeded = true): void {
   const { engine } = usePage();
   const run = useUi(
     ({ info }) => info && `${info.scenario.id} ${info.protocol.id} ${info.replicas} ${info.seed}`,
   );
   useEffect(() => {
-    if (run !== null) void engine.prepare();
-  }, [engine, run]);
+    if (isNeeded && run !== null) void engine.prepare();
+  }, [engine, run, isNeeded]);
 }

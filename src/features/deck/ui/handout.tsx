@@ -7,6 +7,7 @@ import { SANDBOX } from '../../../app/routes/screens.ts';
 import type { PageServices } from '../../../app/store/hooks/use-store.ts';
 import type { UiState } from '../../../app/store/state/state.ts';
 import { createPrint } from '../../../app/studio/print.ts';
+import { PrintedFigure } from '../../../app/studio/printed-figure.tsx';
 import { openStudio, type Studio } from '../../../app/studio/studio.tsx';
 import { DiagramFigure } from '../../../app/timeline/lazy-figure.ts';
 import { Button } from '../../../app/widgets/button.tsx';
@@ -19,7 +20,7 @@ import { readCaption } from './moment.ts';
 import '../../course/handout/ui/handout.css';
 import './deck.css';
 
-/** In px. handout.css reduces it to the width of the paper. */
+/** In px. deck.css reduces it to the width of the paper. */
 const FIGURE = { width: 720, height: 380 };
 
 interface PrintedSlide extends CaptionWords {
@@ -31,14 +32,15 @@ interface PrintedSlide extends CaptionWords {
 
 export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
   const [hasNotes, setHasNotes] = useState(false);
-  const [drawn, setDrawn] = useState(0);
+  const [drawn, setDrawn] = useState<readonly PrintedSlide[]>([]);
   const { state: slides, problem } = usePlay<readonly PrintedSlide[]>(
     JSON.stringify(deck),
     (page, _from, left) => printSlides(page, deck, left, setDrawn),
     'deck',
+    { isStill: true },
   );
   useTitle(deck.title);
-  const progress = problem ?? `Drawing slide ${drawn + 1} of ${deck.slides.length} …`;
+  const progress = problem ?? `Drawing slide ${drawn.length + 1} of ${deck.slides.length} …`;
   return (
     <main className="handout" data-busy={slides === null}>
       <div className="handout-tools index-head">
@@ -53,9 +55,9 @@ export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
       </div>
       <article className="handout-sheet surface" style={PRINT_COLOURS}>
         <h1>{deck.title}</h1>
-        {slides?.map(({ slide, protocol, headline, rest, figure }, index) => (
+        {(slides ?? drawn).map(({ slide, protocol, headline, rest, figure }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: slides have no id, and two may be equal.
-          <section key={index} className="handout-step handout-row">
+          <section key={index} className="handout-step handout-row deck-printed-slide">
             <div className="handout-text">
               <h2>
                 {index + 1}. {protocol}
@@ -67,11 +69,10 @@ export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
               {hasNotes && slide.note && <p className="deck-printed-note">{slide.note}</p>}
             </div>
             {figure && (
-              <div
+              <PrintedFigure
                 className="handout-figure"
-                role="img"
                 aria-label={`The run at slide ${index + 1}`}
-                ref={(box) => box?.replaceChildren(figure)}
+                print={figure}
               />
             )}
           </section>
@@ -85,14 +86,15 @@ async function printSlides(
   page: PageServices,
   { slides }: Deck,
   left: AbortSignal,
-  onProgress: (drawn: number) => void,
+  onProgress: (drawn: readonly PrintedSlide[]) => void,
 ): Promise<readonly PrintedSlide[]> {
   const studio = openStudio(page, FIGURE);
   const printed: PrintedSlide[] = [];
+  left.addEventListener('abort', page.store.getState().actions.stopSearch);
   try {
     for (const slide of slides) {
       if (left.aborted) break;
-      onProgress(printed.length);
+      onProgress([...printed]);
       printed.push(await printSlide(page, studio, slide));
     }
     return printed;

@@ -42,11 +42,13 @@ let running: Promise<void> = Promise.resolve();
 /**
  * @param key stands for what `begin` opens; with another key, `begin` gets the state that is shown
  * @param place screens that share it keep only one state between them
+ * @param isStill true for a screen that never plays a run, and so needs no workers for its replicas
  */
 export function usePlay<State extends object>(
   key: string,
   begin: Change<State | null, State>,
   place = 'lesson',
+  { isStill = false } = {},
 ): PlayState<State> {
   const page = usePage();
   const [shown, show] = useState<Omit<PlayState<State>, 'change' | 'enqueue'>>({
@@ -75,7 +77,7 @@ export function usePlay<State extends object>(
       show({ state: next, problem: null, busy: request !== lastRequest.current });
     });
   };
-  usePreparedWorkers();
+  usePreparedWorkers(!isStill);
   const isPlaying = usePlayer(page, place);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for what `begin` closes over.
   useEffect(() => {

@@ -8,6 +8,7 @@ import { PRINT_COLOURS } from '../../../../app/parts/export/print-palette.ts';
 import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { type PageServices, usePage } from '../../../../app/store/hooks/use-store.ts';
 import { createPrint } from '../../../../app/studio/print.ts';
+import { PrintedFigure } from '../../../../app/studio/printed-figure.tsx';
 import { openStudio } from '../../../../app/studio/studio.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../../app/widgets/fields/checkbox.tsx';
@@ -35,11 +36,13 @@ const TYPED_CHARACTERS = 120;
 export function Handout({ place }: { readonly place: LessonPlace }) {
   const page = usePage();
   const [hasAnswers, setHasAnswers] = useState(false);
+  const [drawn, setDrawn] = useState(0);
   const { title, says, text, language } = place.outline;
   const { state: steps, problem } = usePlay<readonly PrintedStep[]>(
     JSON.stringify([text, place.ref]),
-    (_page, _from, left) => printedSteps(page, place, left),
+    (_page, _from, left) => printedSteps(page, place, left, setDrawn),
     'handout',
+    { isStill: true },
   );
   const lesson = hashOfPlace({
     ...place,
@@ -47,6 +50,7 @@ export function Handout({ place }: { readonly place: LessonPlace }) {
     isHandout: false,
     presenting: false,
   });
+  const total = pathPositions(place.outline.steps).length;
   useTitle(title, language);
   if (problem !== null) return <NotOpen navPage="teach" what="handout" problem={problem} />;
   return (
@@ -55,7 +59,7 @@ export function Handout({ place }: { readonly place: LessonPlace }) {
         <a className="button" href={lesson}>
           Open the lesson
         </a>
-        <p role="status">{steps === null && 'Drawing the figures …'}</p>
+        <p role="status">{steps === null && `Drawing step ${drawn + 1} of ${total} …`}</p>
         <Checkbox label="Add the answers" checked={hasAnswers} onChange={setHasAnswers} />
         <Button look="primary" disabled={!steps} onClick={() => print()}>
           <Printer size={16} /> Print, or save as PDF
@@ -117,12 +121,11 @@ function Rows({ step, rows, isProof }: RowsProps): ReactNode {
         ))}
         {drawn === step.shot && <Question step={step} />}
       </div>
-      <div
+      <PrintedFigure
         className="handout-figure"
         lang="en"
-        role="img"
         aria-label={`The run at step ${step.number}. ${drawn.focus?.words ?? ''}`.trim()}
-        ref={(box) => box?.replaceChildren(step.figures.get(drawn) ?? '')}
+        print={step.figures.get(drawn)}
       />
     </div>
   ));
@@ -209,12 +212,14 @@ async function printedSteps(
   page: PageServices,
   place: LessonPlace,
   left: AbortSignal,
+  onProgress: (drawn: number) => void,
 ): Promise<readonly PrintedStep[] | Problem> {
   const studio = openStudio(page, FIGURE);
   const steps: PrintedStep[] = [];
   try {
     for (const position of pathPositions(place.outline.steps)) {
       if (left.aborted) break;
+      onProgress(steps.length);
       const step = await playedStep(page, place, position);
       if ('problem' in step) return step;
       const rows = rowsOf(step);
@@ -225,6 +230,7 @@ async function printedSteps(
         ...rows.afterProof,
         ...rows.afterAnswer,
       ]) {
+        if (left.aborted) break;
         const problem = await getClipPlayer(page).open({ ...shot, from: shot.to });
         if (problem !== null) return problem;
         await studio.show(createElement(StepPicture, { shot }), {
