@@ -128,11 +128,15 @@ function useShowsStrip({ isLarge }: ZoomedSize): boolean {
 }
 
 function Tree({ board, size }: DrawingProps<TreeBoard>) {
-  const logs = useShowsStrip(size) && board.strip ? withEqualLogsJoined(board.strip) : undefined;
+  const showsStrip = useShowsStrip(size);
+  const pinned = useUi((state) => state.pinnedSlot);
+  const executed = showsStrip ? board.strip : undefined;
+  const logs = executed && withEqualLogsJoined({ ...executed, focus: pinned ?? executed.focus });
   // A tree says below each block what it pays, so its foot has only the note.
   const titled = innerRoom(size, size.height < (board.epochs ? 180 : 260) ? 0 : 1);
-  // The heads of the columns say as much as the title, so a low board gives them its line.
-  const isUntitled = board.turns?.leaders !== undefined && size.height < TALL;
+  // The heads of the columns say much of the title, so in a low board a fork or a lesson may take its line.
+  const needsLine = !showsStrip || hasFork(board);
+  const isUntitled = board.turns?.leaders !== undefined && size.height < TALL && needsLine;
   const room = isUntitled
     ? { ...titled, width: titled.width - CORNER / 2, height: titled.height + TITLE * titled.font }
     : titled;
@@ -165,6 +169,11 @@ function Tree({ board, size }: DrawingProps<TreeBoard>) {
       )}
     </Sheet>
   );
+}
+
+function hasFork({ blocks }: TreeBoard): boolean {
+  const parents = blocks.flatMap(({ parent }) => parent ?? []);
+  return new Set(parents).size < parents.length;
 }
 
 function Graph({ board, size }: DrawingProps<GraphBoard>) {

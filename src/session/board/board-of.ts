@@ -1,7 +1,7 @@
 /** Adds the board to a frame that goes to the page. Searches read frames without one. */
 
 import { invariant } from '../../core/kernel/assert.ts';
-import type { Digest } from '../../core/kernel/ids.ts';
+import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { Board } from '../frames/board.ts';
 import type { Frame } from '../frames/frame.ts';
@@ -21,8 +21,8 @@ export async function loadBoard(run: PageRun): Promise<void> {
   if (plainKindOf(run.assembly.manifest) === null) anyBoard ??= await import('./any-board.ts');
 }
 
-export function withBoard(run: PageRun, frame: Frame, beside?: Board): Frame {
-  const source = createBoardSource(run, frame);
+export function withBoard(run: PageRun, frame: Frame, beside?: Board, pinnedSlot?: Slot): Frame {
+  const source = { ...createBoardSource(run, frame), pinnedSlot };
   const board = buildBoard({ ...source, beside });
   // A block that takes up an older payment has that payment's letter.
   const blocks = board.kind === 'tree' || board.kind === 'graph' ? board.blocks : [];

@@ -20,6 +20,7 @@ import {
   compactSlots,
   decisionsIn,
   findDifference,
+  findPinned,
   findStanding,
   recallSlot,
 } from './whole-log.ts';
@@ -65,7 +66,7 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
   const windowEnd = Math.max(0, ...logs.map((log) => log?.windowEnd ?? 0));
   const shortest = Math.min(...logEnds.map((end) => end || lastSlot));
   const own = isCompact
-    ? compactSlots(lastSlot, [focus, difference, windowEnd, shortest])
+    ? compactSlots(lastSlot, [focus, difference, windowEnd, shortest, findPinned(source, lastSlot)])
     : visibleSlots(focus, lastSlot);
   const slots = kind === 'logs' ? (shared ?? own) : [];
   const decisions = slots.map((slot) => decisionsIn(source, slot));

@@ -1,7 +1,7 @@
 /** What every kind of board is made from: the replicas that it may show, with their states at one moment. */
 
 import type { Snapshot } from '../../core/kernel/application.ts';
-import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import type { DescribeContext, ReplicaGlyph } from '../../core/kernel/present.ts';
 import type { Board } from '../frames/board.ts';
@@ -19,6 +19,8 @@ export interface BoardSource {
   readonly smallLetters: Map<Digest, string>;
   /** The board that this one is compared with. It decides which slots and balances are shown. */
   readonly beside?: Board | undefined;
+  /** The slot that the user keeps in sight, however long the log grows. */
+  readonly pinnedSlot?: Slot | undefined;
 }
 
 export interface Holder {

@@ -56,6 +56,11 @@ function ascending(slots: readonly Slot[]): readonly Slot[] {
   return [...new Set(slots)].sort((a, b) => a - b);
 }
 
+/** Undefined until some log has reached the pinned slot. */
+export function findPinned({ pinnedSlot }: BoardSource, lastSlot: Slot): Slot | undefined {
+  return pinnedSlot !== undefined && pinnedSlot <= lastSlot ? pinnedSlot : undefined;
+}
+
 /** The end of the logs, and the slots that must be in sight with their neighbours. */
 export function compactSlots(lastSlot: Slot, needed: readonly (Slot | undefined)[]): readonly Slot[] {
   const last = Math.max(TAIL, lastSlot + 1);

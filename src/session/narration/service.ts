@@ -1,4 +1,5 @@
-/** The call that makes captions and Deliver keep to a replica or a payment. */
+/** The calls that make captions and Deliver keep to a replica or a payment, and the board to a slot. */
+import type { Slot } from '../../core/kernel/ids.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Followed } from '../frames/narration.ts';
 import { frameAt } from '../local-view/shown.ts';
@@ -14,6 +15,14 @@ export const followService = (session: OpenSession) => ({
       if (problem) return problem;
       session.followed = followed;
       return frameAt(session, session.within(cursor));
+    },
+    local: 'same',
+  }),
+  /** From now on, the board holds this slot. Null ends it. */
+  pinSlot: defineCall({
+    full(slot: Slot | null): null {
+      session.pinnedSlot = slot ?? undefined;
+      return null;
     },
     local: 'same',
   }),

@@ -3,7 +3,7 @@
  * local view the page shows.
  */
 
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import { type StartWorker, WorkerHost } from '../../core/run/worker-host.ts';
 import type { Commentary, Scenario } from '../../core/scenario/types.ts';
 import { TurningPoints } from '../captions/turning-points.ts';
@@ -26,6 +26,8 @@ export class OpenSession {
   host: HostKind = 'workers';
   /** What the user follows. It has no effect in a local view. */
   followed: Followed | null = null;
+  /** The slot that every board must hold. */
+  pinnedSlot: Slot | undefined;
   /** The narrator's code. It is loaded with the first run. */
   narration: typeof import('../narration/narrate.ts') | null = null;
   /** The code for the choices of a liar. It is loaded with the first run in which the user controls one. */
@@ -125,7 +127,7 @@ export class OpenSession {
       this.corruption ??= await import('../corruption/describe.ts');
     if (session.scenario.hidden !== undefined) this.localView ??= await import('../local-view/visible.ts');
     await boards.loadBoard(run);
-    run.withBoard = (frame) => boards.withBoard(run, frame);
+    run.withBoard = (frame) => boards.withBoard(run, frame, undefined, this.pinnedSlot);
     run.narrators = await this.narratorsOf(run.assembly.plan);
     this.turningPoints.set(run, new TurningPoints(run, await commentary));
     return run;

@@ -5,6 +5,7 @@ import { fitGrid, footerText } from '../../../src/app/board/grid/fit.ts';
 import { GridView } from '../../../src/app/board/grid/grid-view.tsx';
 import { listLogMarks } from '../../../src/app/board/grid/log-marks.tsx';
 import { placeStrip, withEqualLogsJoined, withStripInRows } from '../../../src/app/board/grid/strip.ts';
+import { layOutLegend } from '../../../src/app/board/parts/legend.tsx';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { withBoard } from '../../../src/session/board/board-of.ts';
 import { createBoardSource } from '../../../src/session/board/source.ts';
@@ -157,6 +158,14 @@ it('the key names the payers, and explains only the entries that are not deleted
     ['E', [2, 1, 4]],
     ['F', [3, 1, 4]],
   ]);
+});
+
+it.each([LAPTOP, PHONE])('a legend of one line lists the last payment at a width of $width', async (room) => {
+  const run = await paying('pbft', 4, 7);
+  const board = gridAt(run, run.length);
+  const pieces = layOutLegend(footerText(board, fitGrid(board, room)), room.width, 12, 1);
+  expect(pieces[0].isMark).toBe(true);
+  expect(pieces.flatMap(({ letter }) => letter ?? [])).toEqual(['G']);
 });
 
 it('an executed fork stays in sight after its entries are deleted', async () => {

@@ -34,6 +34,8 @@ test(
           await resize(page, 1366, 650);
           await openPage(page, `#/${protocol}/${protocol}-payment`);
           await deliver(page);
+          if (protocol === 'hotstuff')
+            await expect(page.locator('.board').getByText(/^Blocks by/)).toBeVisible();
           if (tool !== 'Inspect') {
             await button(page, tool).click();
             await clickOn(page, 1);

@@ -38,7 +38,8 @@ export const LEGEND_LINE_HEIGHT = 1.4;
 const SAMPLE = 1.5;
 
 /**
- * Lays the legend out in at most `lines` lines. It omits notes, then the first values, then the last marks.
+ * Lays the legend out in at most `lines` lines. It omits notes, then all values but the last, and then the
+ * last marks.
  */
 export function layOutLegend(
   { key, notes: sentences, outlook, marks = [] }: LegendContent,
@@ -61,10 +62,11 @@ export function layOutLegend(
     const placed = flow([...first, ...pieces], width, font);
     if (countLines(placed) <= lines) return placed;
   }
-  for (let count = first.length; count > 0 && marks.length > 0; count--) {
-    const placed = flow(first.slice(0, count), width, font);
-    if (countLines(placed) <= lines) return placed;
-  }
+  for (const lastValue of [values.slice(-1), []])
+    for (let count = first.length; count > 0 && marks.length > 0; count--) {
+      const placed = flow([...first.slice(0, count), ...lastValue], width, font);
+      if (countLines(placed) <= lines) return placed;
+    }
   return outlook ? layOutLegend({ key, notes: sentences }, width, font, lines) : [];
 }
 

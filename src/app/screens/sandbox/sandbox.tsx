@@ -20,6 +20,7 @@ import { SMALL_WINDOW, selectHasSide, selectListsBelowDiagram } from './cards/la
 import { closePastMessage } from './close-past-message.ts';
 import { sandboxLinks } from './feature-links.ts';
 import { listenForKeys } from './keys.ts';
+import { usePinnedSlot } from './pinned-slot.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
 
@@ -70,6 +71,7 @@ function Laboratory() {
     setSkipsRoutine(true);
     return () => setSkipsRoutine(false);
   }, [setSkipsRoutine]);
+  usePinnedSlot();
   return (
     <main className={`sandbox flex-column${isPresenting ? ' is-lecture' : ''}`}>
       <h1 className="visually-hidden">Sandbox</h1>

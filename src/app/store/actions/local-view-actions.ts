@@ -20,7 +20,7 @@ const [liarLinks] = Object.values(
 );
 
 /** Resolves when no move is under way. A move that arrives later would show the state from before. */
-function untilArrived({ getState, subscribe }: UiStore): Promise<void> {
+export function untilArrived({ getState, subscribe }: UiStore): Promise<void> {
   return new Promise((resolve) => {
     if (getState().mode !== 'moving') return resolve();
     const stop = subscribe(({ mode }) => {
