@@ -35,6 +35,8 @@ test(
       expect(await proposals(page)).toEqual({ 1: 'B2', 2: 'A1', 3: 'B1' });
     },
     'a liar’s message in flight gets the value B': async (page) => {
+      // The editor closes a moment after the change is drawn, and would take the message's panel with it.
+      await expect(button(page, 'Change the message')).toBeHidden();
       await page.evaluate(() =>
         quorumscope.store.getState().actions.select({ kind: 'message', id: 'r0>2#1' }),
       );

@@ -9,7 +9,7 @@ import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { LIVE_TEXT } from '../../../app/widgets/live-text.ts';
 import { routes, SANDBOX_LECTURE } from '../../course/path/ui/routes.ts';
 import type { Deck } from '../model/deck.ts';
-import { revealFuture, showSlide, togglePresenting, walk } from './actions.ts';
+import { revealFuture, showSlide, togglePresenting, useIsOpening, walk } from './actions.ts';
 import { readCaption } from './moment.ts';
 import './presenting.css';
 
@@ -24,6 +24,7 @@ interface PresentingBarProps {
 export function PresentingBar({ deck, index, isAtSlide }: PresentingBarProps): ReactNode {
   const page = usePage();
   const hidesFuture = useUi((state) => state.hidesFuture);
+  const isOpening = useIsOpening();
   const [showsQrCode, setShowsQrCode] = useState(false);
   const cues = useCues(deck, index);
   const count = deck.slides.length;
@@ -38,7 +39,7 @@ export function PresentingBar({ deck, index, isAtSlide }: PresentingBarProps): R
     '.': reveal,
   });
   return (
-    <section className="deck-bar" aria-label="Presentation" tabIndex={-1} ref={takeFocus}>
+    <section className="deck-bar" aria-label="Presentation" data-busy={isOpening} tabIndex={-1} ref={takeFocus}>
       {count > 0 && (
         <>
           <IconButton

@@ -24,6 +24,11 @@ const bar = (page: Page) => page.getByRole('region', { name: 'Presentation' });
 const caption = (page: Page) => page.getByRole('region', { name: 'Caption' });
 const hiddenHeight = (element: Element) => element.scrollHeight - element.clientHeight;
 
+/** A slide's run is drawn before its selection and its panels, which would undo a press made meanwhile. */
+async function waitForSlide(page: Page): Promise<void> {
+  await expect(bar(page)).toHaveAttribute('data-busy', 'false');
+}
+
 async function expectLargePicture(page: Page): Promise<void> {
   await expect(page.locator('.board text').first()).toBeVisible();
   for (const part of await page.locator('.picture, .sandbox-board').all())
@@ -62,6 +67,7 @@ test(
       await button(page, 'Remove slide 3').click();
       await expect(slides(other)).toHaveCount(2);
       await button(page, 'Undo removing slide 3').click();
+      await expect(slides(other)).toHaveCount(3);
       await noteField(other).fill('From the other tab');
       await slides(page).first().click();
       await expect(noteField(page)).toHaveValue('From the other tab');
@@ -74,6 +80,7 @@ test(
       await expect(page.getByRole('banner')).toBeHidden();
       await page.keyboard.press('PageDown');
       await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
+      await waitForSlide(page);
       await expect(page.getByText(NOTE)).toBeHidden();
       await expectLargePicture(page);
       await expectNoAxeViolations(page);
@@ -85,6 +92,7 @@ test(
       await expect(bar(page)).toContainText('Slide 2 of 3');
       await page.keyboard.press('Escape');
       await expect(caption(page)).toHaveText(recorded, { useInnerText: true });
+      await waitForSlide(page);
       await page.getByRole('tab', { name: 'Faults' }).click();
       await expect(button(page, 'Reveal them')).toBeVisible();
       await expect(page.getByRole('region', { name: 'Faults of this run' })).toBeHidden();
@@ -157,6 +165,7 @@ test(
       await button(page, 'Present').click();
       await page.keyboard.press('ArrowRight');
       await expect(page.getByRole('complementary', { name: 'Note' })).toHaveText(second);
+      await waitForSlide(page);
       await button(page, 'Stop').click();
       await button(page, 'Close the deck').click();
     },
@@ -167,7 +176,7 @@ test(
       await expect(slides(page)).toHaveCount(1);
       await expect(page.getByRole('tabpanel')).toBeHidden();
       await page.keyboard.press('l');
-      await expect(bar(page)).toBeVisible();
+      await waitForSlide(page);
       await expect(page.locator('.side-head > .button')).toBeInViewport({ ratio: 1 });
       await page.keyboard.press('l');
       await button(page, 'Lie').click();

@@ -142,6 +142,8 @@ test(
       await openPage(page, '#/pbft/proving-ground');
       await button(page, 'Partition').click();
       await button(page, 'Split in half').click();
+      // The form takes the run as it is when it opens.
+      await expect(button(page, 'Heal the network')).toBeVisible();
       await button(page, 'Teach with it').click();
       await page.getByRole('button', { name: /^Make a challenge/ }).click();
       await expect(page.getByLabel('Start', { exact: true })).toHaveText(

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { zipSync } from 'fflate';
 import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
 import { judgement, pressTurns, waitUntilIdle } from '../../../../../test/e2e/support/course.ts';
-import { journey, test } from '../../../../../test/e2e/support/journey.ts';
+import { journeyOnNewPage, test } from '../../../../../test/e2e/support/journey.ts';
 import { button, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
 import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
@@ -21,7 +21,8 @@ const CLASS = [
 
 test(
   'grading',
-  journey({
+  // The screen keeps its files until the page closes, also those of another journey.
+  journeyOnNewPage({
     'a zip of code gets the command, and no grades': async (page) => {
       await page.goto('./#/teach/grade');
       const zip = zipSync({ 'Ann_3_assignsubmission_file/stage-6.ts': Buffer.from('protocol({});') });
