@@ -39,7 +39,13 @@ export function PresentingBar({ deck, index, isAtSlide }: PresentingBarProps): R
     '.': reveal,
   });
   return (
-    <section className="deck-bar" aria-label="Presentation" data-busy={isOpening} tabIndex={-1} ref={takeFocus}>
+    <section
+      className="deck-bar"
+      aria-label="Presentation"
+      data-busy={isOpening}
+      tabIndex={-1}
+      ref={takeFocus}
+    >
       {count > 0 && (
         <>
           <IconButton
