@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { CellTarget, Padlock } from '../parts/cell-box.tsx';
+import { textWidth } from '../parts/measure.ts';
 import type { PlacedBracket } from './brackets.ts';
 import { cardHeight } from './card.ts';
 import { CardView } from './card-view.tsx';
@@ -82,7 +83,8 @@ export function Head({ head, tree }: { readonly head: ColumnHead; readonly tree:
       {texts.map((text, line) => (
         <text
           key={String(line)}
-          x={x}
+          // A text may be wider than its column, but the first column has no gap before it.
+          x={Math.max(x, textWidth(text, small, line === 0) / 2)}
           y={(0.25 + (line + 0.5) * LINE) * small}
           className={line === 0 ? 'board-strong' : undefined}
         >
