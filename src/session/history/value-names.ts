@@ -20,7 +20,7 @@ export interface Named extends RequestBatch {
 }
 
 /** The requests of a value that was first known only by its digest. */
-interface Revealed {
+interface Revealed extends Pick<Named, 'original' | 'originalDigest'> {
   readonly requests: readonly Request[];
   /** The cursor just after the first event that sent them. */
   readonly cursor: number;
@@ -71,9 +71,12 @@ export class ValueNames {
 
   /** Records the requests of a named value, if only its digest has been known so far. */
   reveal(digest: Digest, cursor: number, carried: () => readonly Request[]): void {
-    if (this.find(digest)?.requests !== null) return;
+    const entry = this.findOwn(digest);
+    if (entry?.requests !== null) return;
     const requests = carried();
-    if (requests.length > 0) this.revealed.set(digest, { requests, cursor });
+    const repeated = this.findRepeated(requests);
+    const { original, originalDigest } = repeated && repeated.number < entry.number ? repeated : entry;
+    if (requests.length > 0) this.revealed.set(digest, { requests, cursor, original, originalDigest });
   }
 
   letterOf(number: number): string {
@@ -99,7 +102,7 @@ export class ValueNames {
       const entry = this.named.at(position);
       if (entry?.digest !== digest || entry.cursor > cursor) continue;
       const later = entry.requests === null ? this.revealed.get(digest) : undefined;
-      return later && later.cursor <= cursor ? { ...entry, requests: later.requests } : entry;
+      return later && later.cursor <= cursor ? { ...entry, ...later, cursor: entry.cursor } : entry;
     }
     return undefined;
   }

@@ -125,3 +125,12 @@ it('a value that was first sent as a digest has words from the first message wit
   expect(hasWords(log.upTo(4), 9)).toEqual([false, false, false]);
   expect(hasWords(log.upTo(5), 9)).toEqual([true, true, true]);
 });
+
+it('finds the earlier value with the same requests, also for a value that was named before it was sent', () => {
+  const log = new ValueLog();
+  log.see(says(1, 'aa'), 1, asking('0'));
+  log.names.add({ digest: 'bb', requests: null }, 2);
+  log.see(says(2, 'bb'), 3, asking('0'));
+  expect(log.names.find('bb', 2)).toMatchObject({ cursor: 2, originalDigest: 'bb' });
+  expect(log.names.find('bb', 3)).toMatchObject({ cursor: 2, originalDigest: 'aa' });
+});
