@@ -127,6 +127,9 @@ it.each(SEEDS)('opens the run of each tile if the lie begins at a random moment:
     }),
   );
   await takeLiar(page, leader);
+  // The tool brings no rival payments while the liar can still lie in a vote.
+  if (!page.session.run.session.interventions.some((act) => act.do === 'submit'))
+    await page.act(await page.engine.rivalPayments(cursorOf(page)));
   await playToChoice(page, proposal);
   const { tried } = await tryAll(page);
   await expectSameRuns(page, tried);
