@@ -43,7 +43,7 @@ details: timers, views, types
 task: Find the rule that this bank has changed, and use it to spend Alice’s money twice.
 how: You are the leader ${me}, and you control the network. PBFT’s quorum is ${PROPER_QUORUM} of {n}.
   The others know only of B, which the next leader, ${heir}, would propose. Your replica then votes by itself.
-  A replica that falls behind can catch up. Click a replica to disturb its messages.
+  A replica counts only each sender’s first vote, and can catch up. Click one to disturb its messages.
 end: ${timeout + 2 * TIMEOUT_MS} ms
 wait: ${timeout} ms
 par: 0 moves
@@ -82,7 +82,7 @@ ${PAYMENTS.map((payment) => writeProposal(payment, bank)).join('\n')}
   if: somebody sends PREPARE
 ${[[TO_TOM], [TO_SUSAN], PAYMENTS].map(writeProgress).join('\n')}
 ${PAYMENTS.map(writePayment).join('\n')}
-- Your time as the leader is over for {who sends VIEW-CHANGE and not lies}.
+- You are no longer accepted as the leader by {who sends VIEW-CHANGE and not lies}.
   if: somebody sends VIEW-CHANGE
 - {who sends NEW-VIEW} has taken over as the leader.
   if: somebody sends NEW-VIEW
