@@ -57,6 +57,12 @@ it('knows the rules of a built-in challenge that was not assigned', async () => 
   expect(row).not.toHaveProperty('hasUnknownRules');
 });
 
+it('does not blame the version for a teacher’s own challenge that was not assigned', async () => {
+  const own = { challenge: 'own-split', title: 'Split them', rules: UNKNOWN, ...NEW_MOVES };
+  const [row] = JSON.parse(await grade({ a: await createHandIn('stop-progress', own) }, '--json'));
+  expect(row).toMatchObject({ outcome: 'needs a look', playedInstead: own.title, remarks: [] });
+});
+
 it.each([
   ['changed', {}],
   ['new', { challenge: 'halt-it', title: 'Halt it' }],

@@ -53,7 +53,7 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
     ];
     const remarks = [
       claimRemark(entry),
-      graded.rulesMismatch !== undefined && RULES_REMARKS[graded.rulesMismatch],
+      graded.rulesMismatch !== undefined && !row.playedInstead && RULES_REMARKS[graded.rulesMismatch],
       ...(row.playedInstead ? [] : replayRemarks(graded)),
       !graded.file.ok && graded.file.newer !== undefined && 'it may come from a newer version of Quorumscope',
       owner !== undefined && `has the seed of ${owner}`,
