@@ -217,7 +217,8 @@ function tell(top: Fact, telling: Telling): Narration {
   // A lie that leaves one replica locked alone has not failed yet.
   const failedLie = loneLockWords(top, telling) ? undefined : tellFailedLie(ending, telling);
   const lie = tellFalseVote(top, telling) ?? failedLie;
-  const outcome = lie ?? tellSurvivedFault(top, telling) ?? tellSplitVote(top, telling);
+  const survived = lie ? undefined : tellSurvivedFault(top, telling);
+  const outcome = lie ?? survived ?? tellSplitVote(top, telling);
   if (outcome !== undefined) {
     facts.push(...outcome.facts);
     sentences.push(...outcome.sentences);
@@ -266,7 +267,7 @@ function tell(top: Fact, telling: Telling): Narration {
   if (['quorum', 'decision', 'answer'].includes(top.kind)) add(unfollowedWords(telling));
   add(otherAnswersWords(top, telling));
   add(minorityWords(top, telling));
-  if (outcome === undefined) add(findExplainedRefusal(top, telling));
+  if (outcome === undefined || survived) add(findExplainedRefusal(top, telling));
   if (outcome === undefined) add(absenceWords(top, telling) || missingBlockWords(top, telling));
   return { facts, sentences };
 }

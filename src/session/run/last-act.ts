@@ -77,8 +77,9 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
   if (command.do === 'submit' && command.to !== undefined && events.length === 1)
     return `Client ${command.client} has a request for R${command.to} alone. It will ask no other replica.`;
   if (events.length === 1 && (command.do === 'drop' || command.do === 'delay')) {
-    const flight = run.frame(first.index).inFlight.find(({ id }) => id === command.message);
-    return flight ? messageSentence(flight, command.do === 'delay' ? command.by : null) : null;
+    const { inFlight } = run.frame(first.index);
+    const flight = inFlight.find(({ id }) => id === command.message);
+    return flight ? messageSentence(flight, inFlight, command.do === 'delay' ? command.by : null) : null;
   }
   const commands = events.map((event) => event.command);
   const several = events.length > 1 && severalTargetsSentence(commands, run.frame(first.index).inFlight);

@@ -208,3 +208,22 @@ it('tells each step of the quorum that forms without a slow replica', async () =
   expect(captions.map(({ facts }) => facts[0].kind)).toEqual(['proposal', 'step', 'quorum', 'decision']);
   expect(captions[2].words).toContain('without R3');
 });
+
+it('names the slot of a dropped message if other slots are under way', async () => {
+  const page = await sandbox('pbft-log');
+  await act(page, ...concurrent(2));
+  await page.play(1);
+  await page.use('drop', 'r0>3#2');
+  expect(page.caption().words).toContain('slot 2');
+});
+
+it('tells why a follower refuses an entry that has overtaken another, also beside a decision', async () => {
+  const page = await sandbox('raft-log');
+  await page.play(7);
+  await act(page, ...concurrent(2));
+  await page.play(1);
+  const first = page.now().frame.inFlight.find(({ summary, to }) => summary.digest && to === 0);
+  await page.use('delay', first.id);
+  const captions = await deliver(page, 3);
+  expect(captions.map(({ words }) => words).join()).toContain('does not match');
+});

@@ -20,7 +20,10 @@ import { useNamed } from '../../widgets/names.ts';
 type Hint = readonly [title: string, detail: string];
 
 const HINTS: Readonly<Record<FaultTool, Hint>> = {
-  crash: ['Choose a replica to crash.', 'It keeps only what is on its disk. You can then make that a pause.'],
+  crash: [
+    'Choose a replica to crash.',
+    'It keeps only its disk. You can then make that a pause or a timeout.',
+  ],
   lie: ['Choose a replica to lie.', 'It tells two sides different things.'],
   corrupt: ['Choose a replica to corrupt.', 'One balance in its ledger changes, and so does its state hash.'],
   partition: ['Choose the replicas to cut off.', 'You can also draw a line through the ring.'],

@@ -85,9 +85,16 @@ export function partitionSentence(groups: readonly (readonly number[])[]): strin
   return `The network is split: ${groupName(one)} cannot reach ${groupName(other)}.`;
 }
 
-/** @param delay null if the message is dropped */
-export function messageSentence({ summary, from, to }: Flight, delay: TimeUs | null): string {
-  return `The ${summary.type} from ${endpointName(from)} to ${endpointName(to)} is ${describeFate(delay)}.`;
+/**
+ * Names the slot if messages of the same type are on their way for other slots.
+ * @param delay null if the message is dropped
+ */
+export function messageSentence(flight: Flight, inFlight: readonly Flight[], delay: TimeUs | null): string {
+  const { type, slot } = flight.summary;
+  const hasOtherSlots = inFlight.some(({ summary }) => summary.type === type && summary.slot !== slot);
+  const message = slot !== null && hasOtherSlots ? `${type} for slot ${slot}` : type;
+  const link = `from ${endpointName(flight.from)} to ${endpointName(flight.to)}`;
+  return `The ${message} ${link} is ${describeFate(delay)}.`;
 }
 
 function describeFate(delay: TimeUs | null, count = 1): string {
