@@ -258,8 +258,8 @@ function ScenarioPicker() {
   const face = (
     <>
       <span>
-        <strong>{shortenName(named(shortTitle(title, info?.protocol.title)), MAX_SHOWN_TITLE)}</strong>
-        {info !== null && changed && <span className="hdr-changed hdr-word hint"> changed</span>}
+        <strong>{shortenName(named(shortTitle(title, info?.protocol.title)), MAX_SHOWN_TITLE)}</strong>{' '}
+        {info !== null && changed && <span className="hdr-changed hdr-word hint">changed</span>}
       </span>
       <ChevronDown size={16} />
     </>
