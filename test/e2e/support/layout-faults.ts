@@ -163,9 +163,10 @@ function brokenWords(node: Text): string[] {
   });
 }
 
-/** A menu or a dialog lies above the page on purpose. */
+/** A menu or a dialog lies above the page on purpose, and so does a task below which its news scroll. */
 function overlapping(lines: readonly Line[]): string[] {
-  const layerOf = ({ parent }: Line) => parent?.closest('dialog, [popover], [role=dialog], [role=menu]');
+  const layerOf = ({ parent }: Line) =>
+    parent?.closest('dialog, [popover], [role=dialog], [role=menu], [data-pinned]');
   const found: string[] = [];
   for (const [index, line] of lines.entries())
     for (const other of lines.slice(index + 1)) {
