@@ -26,6 +26,7 @@ const ARROW_END = 14;
 /** The length of an arrow's head. */
 export const HEAD = 9;
 const APART = 4;
+const PHONE_WIDTH = 430;
 /** The places to try along an arrow, the best first. */
 const SHARES = [0.55, 0.6, 0.5, 0.65, 0.7, 0.45, 0.75, 0.4, 0.8];
 const SAMPLES = Array.from({ length: 41 }, (_, index) => index / 40);
@@ -104,7 +105,8 @@ function isClearOf(arrows: readonly Arrow[], box: Box): boolean {
 
 /**
  * Each picker takes a free place that clearly belongs to its receiver, near the head of its arrow. If there
- * is none, it may cover a receiver's label, but never the arrow to another.
+ * is none, it may cover a receiver's label. On a phone, whose labels hold the votes, it may cover the arrow to
+ * another receiver instead.
  * @param headGap the distance that it keeps from the tip of its own arrow
  */
 function placeNear(
@@ -116,7 +118,10 @@ function placeNear(
 ) {
   const room = { ...layout.foot, top: 0, bottom: layout.foot.top };
   const offsets = Array.from({ length: 2 * GRID_STEPS + 1 }, (_, index) => (index - GRID_STEPS) * GRID);
-  const occupied = listOccupied({ ...layout, labels: layout.labels.slice(liar, liar + 1) });
+  const isPhone = room.right - room.left < PHONE_WIDTH;
+  const occupied = listOccupied(
+    isPhone ? layout : { ...layout, labels: layout.labels.slice(liar, liar + 1) },
+  );
   const reach = layout.level.glyph / 2 + HALO;
   const boxes: Box[] = [];
   for (const receiver of receivers) {
@@ -130,14 +135,16 @@ function placeNear(
       gapTo(box, head) >= headGap &&
       layout.replicas.every((at) => gapTo(box, at) >= (at === own ? reach : gapTo(box, own) + ARROW_END)) &&
       ![...occupied, ...boxes].some((other) => intersects(box, other)) &&
-      isClearOf(arrows, box);
+      (isPhone || isClearOf(arrows, box));
     const distance = ({ left, top }: Box): number =>
       Math.hypot(left + width / 2 - head.x, top + height / 2 - head.y);
     const free = offsets
       .flatMap((x) => offsets.map((y) => boxWithin(room, { x: own.x + x, y: own.y + y }, width, height)))
       .filter(isFree)
       .sort((one, other) => distance(one) - distance(other));
-    const found = free.find((box) => !layout.labels.some((label) => intersects(box, label))) ?? free[0];
+    const coversNothing = (box: Box): boolean =>
+      isClearOf(arrows, box) && !layout.labels.some((label) => intersects(box, label));
+    const found = free.find(coversNothing) ?? free[0];
     if (found === undefined) return null;
     boxes.push(found);
   }
