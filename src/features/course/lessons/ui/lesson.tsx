@@ -159,7 +159,7 @@ function mainButton(open: OpenStep, go: (cue: Cue) => void, position: number | n
   const next = cueOnPathAfter(step, place.cue, place.outline);
   const { steps } = place.outline;
   if (steps[place.step - 1]?.isReplaced && next?.step !== place.step)
-    return { label: 'Go to today’s lesson', act: () => go({ step: firstPosition(steps) }) };
+    return { label: 'Today’s lesson', act: () => go({ step: firstPosition(steps) }) };
   if (next === null) return lastButton(place);
   const act = (): void => go(next);
   if (ran?.isNarrated) return { label: 'Show the lesson’s move', act };
