@@ -20,7 +20,7 @@ import {
   parseWork,
   stepsWithQuestions,
 } from '../../src/features/teaching/sites/model/work.ts';
-import { newStorage } from '../support/app/storage.ts';
+import { restoreProgress } from '../support/app/kept-progress.ts';
 import { challenges, courses, lessons, progresses } from '../support/released.ts';
 
 it.each([...lessons, ...challenges, ...courses])('$id opens from its link, with its id', (file) => {
@@ -38,8 +38,7 @@ describe.each(progresses)('progress of edition $edition', (progress) => {
   const exported = JSON.parse(progress.file);
 
   it('keeps every lesson finished, and every challenge solved with its game and score', () => {
-    const stored = newStorage();
-    for (const [key, text] of Object.entries(progress.localStorage)) stored.set(key, text);
+    restoreProgress(progress.localStorage);
     const done = lessonEntries().flatMap(({ outline, done }) => (done ? outline.id : []));
     expect(done).toEqual(expect.arrayContaining(Object.keys(exported.lessons)));
     expect(lessonProgress()).toMatchObject(exported.lessons);

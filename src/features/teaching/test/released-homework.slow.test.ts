@@ -1,7 +1,7 @@
 /** The personal homework and the recorded challenges that teachers assigned with a release still count. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { coursePage } from '../../../../test/support/app/course.ts';
-import { newStorage } from '../../../../test/support/app/storage.ts';
+import { restoreProgress } from '../../../../test/support/app/kept-progress.ts';
 import { gradeFiles } from '../../../../test/support/grading.ts';
 import { readFrozen } from '../../../../test/support/released.ts';
 import { everyNth } from '../../../../test/support/suite.ts';
@@ -54,8 +54,7 @@ describe.each(readFrozen('homework'))('the homework $title of edition $edition',
   );
 
   it('is still solved in the student’s browser', async () => {
-    const stored = newStorage();
-    for (const [key, value] of Object.entries(browser.localStorage)) stored.set(key, value);
+    restoreProgress(browser.localStorage);
     player.name = browser.student;
     const challenge = openBank(homework, browser.student);
     const game = await openGame(coursePage(), challenge, challenge.bank.seed);
