@@ -40,7 +40,7 @@ interface Program {
   readonly deserialize?: (message: RpcMessage) => RpcMessage;
 }
 
-interface Connection<Calls extends object> {
+export interface Connection<Calls extends object> {
   readonly calls: BirpcReturn<Calls, object>;
   close(): void;
 }

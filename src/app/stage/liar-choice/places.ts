@@ -105,8 +105,8 @@ function isClearOf(arrows: readonly Arrow[], box: Box): boolean {
 
 /**
  * Each picker takes a free place that clearly belongs to its receiver, near the head of its arrow. If there
- * is none, it may cover a receiver's label. On a phone, whose labels hold the votes, it may cover the arrow to
- * another receiver instead.
+ * is none, it may cover a receiver's label. On a phone, whose labels hold the votes, it may cover the arrow
+ * to another receiver instead.
  * @param headGap the distance that it keeps from the tip of its own arrow
  */
 function placeNear(

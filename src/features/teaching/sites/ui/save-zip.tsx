@@ -6,10 +6,9 @@ import { download } from '../../../../app/widgets/download.ts';
 import { reachesServer } from '../../../../app/widgets/load-failure.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits, wholeSentence } from '../../../../core/text/names.ts';
-import { connect } from '../../../../session/threads/connect.ts';
 import type { Material } from '../model/material.ts';
 import { isInScorm, LIST, type PageFiles } from '../model/packages.ts';
-import type { PackerCalls } from '../worker/serve.ts';
+import { connectPacker } from '../worker/client.ts';
 
 /** The progress is told after each batch of files. */
 const FILES_PER_BATCH = 100;
@@ -60,11 +59,7 @@ async function makeZip(
   const page = await fetchPage(material === undefined ? () => true : isInScorm, signal, onProgress);
   if (!page.ok) return page;
   onProgress('Packing …');
-  const packer = connect<PackerCalls>({
-    name: 'the packing',
-    startWorker: () => new Worker(new URL('../worker/zip.worker.ts', import.meta.url), { type: 'module' }),
-    loadHere: async () => (await import('../worker/serve.ts')).servePacker,
-  });
+  const packer = connectPacker();
   signal.addEventListener('abort', packer.close);
   return packer.calls
     .pack(page.value, material)
