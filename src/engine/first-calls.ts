@@ -39,14 +39,17 @@ export function makeCall(calls: object, name: string, asked: unknown[]): Promise
 
 export interface PartCaller {
   /** Makes another call, but answers `Unfinished` while that needs further parts with the same ticket. */
-  answerPart(ticket: number, name: string, asked: unknown[]): Promise<unknown>;
+  answerPart(ticket: number, name: string, asked: unknown[], isLast?: boolean): Promise<unknown>;
 }
 
 export function partCaller(
   { longCalls }: OpenSession,
   answer: (name: string, asked: unknown[]) => Promise<unknown>,
 ): PartCaller {
-  return { answerPart: (ticket, name, asked) => longCalls.answerPart(ticket, () => answer(name, asked)) };
+  return {
+    answerPart: (ticket, name, asked, isLast) =>
+      longCalls.answerPart(ticket, () => answer(name, asked), isLast),
+  };
 }
 
 /** The calls of these services, by name. */

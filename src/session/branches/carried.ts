@@ -8,7 +8,6 @@ import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import { type ScenarioCommand, toMicroseconds } from '../../core/scenario/types.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { limits } from '../limits.ts';
-import type { Reach } from '../loading/in-parts.ts';
 import type { Visit } from '../open/branches.ts';
 import type { ActSummary } from '../open/text/acts.ts';
 import { cursorAt, moveFrom } from '../playback/moves.ts';
@@ -17,15 +16,12 @@ import { isPreselection, type Place } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
 
 /** One visit per act, oldest first. Empty when the run does not reach the last act. */
-export async function actsInSession(
-  run: PageRun,
-  reach: Reach = (_run, goal) => moveFrom(run, 0, goal),
-): Promise<readonly Visit[]> {
+export async function actsInSession(run: PageRun): Promise<readonly Visit[]> {
   const { session } = run;
   const { interventions } = session;
   const last = interventions.at(-1);
   if (last === undefined) return [];
-  await reach(run, { kind: 'time', target: toMicroseconds(last.atMs) });
+  await moveFrom(run, 0, { kind: 'time', target: toMicroseconds(last.atMs) });
   if (commandCursor(run, last) > run.length) return [];
   const firsts = interventions.flatMap((_, index) => (joinsBefore(interventions, index) ? [] : [index]));
   const acts = firsts

@@ -13,7 +13,6 @@ import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
 import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.ts';
-import { type NextPart, type Reach, splitIntoParts } from './in-parts.ts';
 
 /** They bring the checks and the catalogue, which a checked scenario does not need. */
 const reading = () => import('../run/page-session.ts');
@@ -22,9 +21,6 @@ const renaming = () => import('./rename.ts');
 const checkingNames = () => import('../../assembly/name-warnings.ts');
 const restoring = () => import('../branches/restore.ts');
 const carrying = () => import('../branches/carried.ts');
-
-/** The last opening of each session, which may be unfinished. */
-const openings = new WeakMap<OpenSession, NextPart<Moved | Problem>>();
 
 export const loadingService = (session: OpenSession) => ({
   /** With an id, only the entries of that scenario or protocol. The whole catalogue loads all protocols. */
@@ -38,18 +34,10 @@ export const loadingService = (session: OpenSession) => ({
     full: async (id: string): Promise<CatalogueEntry | null> => (await loading()).findCatalogueEntry(id),
     local: 'same',
   }),
-  /** With `atMost`, a long run answers with its progress, and the session before stays open meanwhile. */
+  /** The session before stays open meanwhile. If the call is ended early, the run opens where it has got to. */
   open: defineCall({
-    full(source: SessionSource, host: HostKind, wanted?: number, atMost?: number) {
-      const nextPart = splitIntoParts((reach) => openSource(session, { source, host, wanted }, reach));
-      openings.set(session, nextPart);
-      return nextPart(atMost);
-    },
-    local: 'same',
-  }),
-  /** The next part of `open`. With 0, the run opens where it has got to. */
-  continueOpening: defineCall({
-    full: (atMost: number) => openings.get(session)?.(atMost) ?? { problem: 'no run is being opened' },
+    full: (source: SessionSource, host: HostKind, wanted?: number) =>
+      openSource(session, source, host, wanted),
     local: 'same',
   }),
   /** Starts the scenario again with changes, and Undo returns to `cursor`. New names need no new start. */
@@ -74,17 +62,12 @@ export const loadingService = (session: OpenSession) => ({
   }),
 });
 
-interface OpenRequest {
-  readonly source: SessionSource;
-  readonly host: HostKind;
-  /** The cursor. Without it, the source's own counts. */
-  readonly wanted: number | undefined;
-}
-
+/** @param wanted the cursor. Without it, the source's own counts. */
 async function openSource(
   session: OpenSession,
-  { source, host, wanted }: OpenRequest,
-  reach: Reach,
+  source: SessionSource,
+  host: HostKind,
+  wanted: number | undefined,
 ): Promise<Moved | Problem> {
   const read =
     source.kind === 'checked' ? initialSession(source.scenario) : await (await loading()).loadSession(source);
@@ -102,8 +85,8 @@ async function openSource(
   const corrected = opened.edition === EDITION ? [] : (await reading()).correctionsFor(opened, cursor);
   const hasOwnNames = source.kind === 'json' && !opened.fromCatalogue && opened.scenario.names !== undefined;
   const nameWarnings = hasOwnNames ? (await checkingNames()).listNameWarnings(opened.scenario) : [];
-  const [run, at] = await begunAt(session, opened, cursor, reach);
-  const acts = opened.interventions.length > 0 ? await (await carrying()).actsInSession(run, reach) : [];
+  const [run, at] = await begunAt(session, opened, cursor);
+  const acts = opened.interventions.length > 0 ? await (await carrying()).actsInSession(run) : [];
   session.branches.startOver(run, acts);
   if (branches) await (await restoring()).restoreBranches(session, branches);
   session.branches.opened = session.branches.all.map((branch) => branch.run.session);
@@ -136,14 +119,12 @@ async function begunAt(
   session: OpenSession,
   next: PageSession,
   cursor: number | undefined,
-  reach: Reach,
 ): Promise<[PageRun, number]> {
   const run = await session.begin(next);
   const opening = await openingCursor(run);
   if (cursor === undefined) return [run, opening];
-  const arrival = await reach(run, { kind: 'event', target: cursor });
-  const hasArrived = arrival.stopped === null && !arrival.unfinished;
-  if (hasArrived || run.ended !== null) return [run, arrival.cursor];
+  const arrival = await moveFrom(run, 0, { kind: 'event', target: cursor });
+  if (arrival.stopped === null || run.ended !== null) return [run, arrival.cursor];
   const again = await session.begin(next);
   const quiet = await moveFrom(again, 0, { kind: 'quiet' });
   return quiet.stopped === null ? [again, quiet.cursor] : [run, arrival.cursor];

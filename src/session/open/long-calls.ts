@@ -1,6 +1,7 @@
 /**
  * Answers a long call in parts. The call pauses after every so many simulated events, and goes on when the
- * page asks for its next part. Other calls are answered in between, and the page stops it by asking no more.
+ * page asks for its next part. Other calls are answered in between. The page gives a call up by asking no
+ * more, or ends it early by asking for a last part.
  */
 import { limits } from '../limits.ts';
 import type { Pacer } from '../run/page-run.ts';
@@ -19,12 +20,13 @@ interface LongCall {
   simulated: number;
   /** The run without a fault when the call paused. */
   without?: unknown;
-  resume?: () => void;
+  resume?: (maySimulate: boolean) => void;
 }
 
 interface Part {
   readonly call: LongCall;
   readonly endsAt: number;
+  readonly isLast: boolean;
   readonly end: () => void;
 }
 
@@ -51,17 +53,20 @@ export class LongCalls implements Pacer {
     if (this.part !== null) this.part.call.simulated++;
   }
 
-  pause(): Promise<void> {
+  pause(): Promise<boolean> {
     const { part } = this;
     return new Promise((resume) => {
-      if (part === null) return resume();
+      if (part === null || part.isLast) return resume(part === null);
       Object.assign(part.call, { resume, without: this.branches.without });
       part.end();
     });
   }
 
-  /** @param ticket the same for all parts of one call */
-  async answerPart<T>(ticket: number, begin: () => Promise<T>): Promise<T | Unfinished> {
+  /**
+   * @param ticket the same for all parts of one call
+   * @param isLast the call simulates no more, and answers with what it has
+   */
+  async answerPart<T>(ticket: number, begin: () => Promise<T>, isLast = false): Promise<T | Unfinished> {
     const call = this.takePaused(ticket) ?? {
       answer: Promise.resolve().then(begin),
       run: this.openRun,
@@ -72,9 +77,9 @@ export class LongCalls implements Pacer {
         this.keepPaused(ticket, call);
         resolve({ simulated: call.simulated });
       };
-      this.part = { call, endsAt: call.simulated + limits.eventsPerPart, end };
+      this.part = { call, endsAt: call.simulated + (isLast ? 0 : limits.eventsPerPart), isLast, end };
     });
-    call.resume?.();
+    call.resume?.(!isLast);
     try {
       return await Promise.race([call.answer as Promise<T>, pausing]);
     } finally {

@@ -49,8 +49,8 @@ export interface Pacer {
   /** True when the current part is over. */
   readonly isDue: boolean;
   countEvent(): void;
-  /** Resolves when the next part begins, which may be never. */
-  pause(): Promise<void>;
+  /** Resolves when the next part begins, which may be never. False if that part may simulate nothing. */
+  pause(): Promise<boolean>;
 }
 
 export class PageRun {
@@ -178,8 +178,8 @@ export class PageRun {
   /** Simulates until `enough`, called after every turn, returns true. */
   async extend(enough: () => boolean): Promise<void> {
     while (this.ended === null && !enough()) {
-      if (this.pacer?.isDue) await this.pacer.pause();
-      else if (await this.simulatePart(enough)) return;
+      const isOver = this.pacer?.isDue ? !(await this.pacer.pause()) : await this.simulatePart(enough);
+      if (isOver) return;
     }
   }
 

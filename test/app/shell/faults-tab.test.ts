@@ -8,10 +8,7 @@ import { pageOnFake } from '../../support/app/page-on-fake.ts';
 const R1 = { kind: 'replica', replica: 1 } as const;
 
 async function openRun(id = 'first-light') {
-  const real = createEngine();
-  const { store, actions } = pageOnFake({
-    engine: { ...real, open: (source) => real.open(source, 'inline') },
-  });
+  const { store, actions } = pageOnFake({ engine: createEngine() });
   await actions.open({ kind: 'catalogue', id });
   const crash = (replica: number) =>
     actions.applyFault({ tool: 'crash', target: { kind: 'replica', replica } });

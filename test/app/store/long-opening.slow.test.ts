@@ -8,21 +8,22 @@ import { streamUntil } from '../../support/app/stream.ts';
 const SHORT = { kind: 'catalogue', id: 'first-light' } as const;
 
 const long = await sandbox('pbft-log');
-await long.press(streamUntil(long.engine, long.now(), 40));
+await long.press(streamUntil(long.engine, long.now(), 80));
 const source = { kind: 'json', value: JSON.parse(JSON.stringify(long.now().info.session)) } as const;
 const end = long.now().frame.cursor;
 
 it.each([end, 0])('parts give the same run as one call, at event %i', async (cursor) => {
   const engine = createEngine();
   const { info } = await engine.open(SHORT, 'inline');
-  let answer = await engine.open(source, 'inline', cursor, 100);
+  const nextPart = () => engine.answerPart(0, 'open', [source, 'inline', cursor]);
+  let answer = await nextPart();
   let parts = 1;
-  for (; 'events' in answer; parts += 1) {
+  for (; 'simulated' in answer; parts += 1) {
     expect(await engine.traceHash(end)).toBe(info.traceHash);
-    answer = await engine.continueOpening(100);
+    answer = await nextPart();
   }
   const whole = await createEngine().open(source, 'inline', cursor);
-  expect(parts).toBeGreaterThan(10);
+  expect(parts).toBeGreaterThan(2);
   expect(answer.frame).toEqual(whole.frame);
   expect({ ...answer.info, generation: 0 }).toEqual({ ...whole.info, generation: 0 });
 });

@@ -57,7 +57,6 @@ export function createFakeEngine(): FakeEngine {
       generation += 1;
       return moveResult(Math.min(cursor ?? 0, LENGTH));
     },
-    continueOpening: async () => problem,
     restart: async () => moveResult(0),
     move: async (cursor, move) => {
       calls.push(`move ${cursor} ${move.kind}${move.back ? ' back' : ''}`);

@@ -10,7 +10,6 @@ import { actWords, adoptWords, keptWords } from '../../../session/open/text/acts
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import { correctedWords, stopWords } from '../../../session/playback/text/stops.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
-import { type MoveObserver, openInParts } from '../playback/long-move.ts';
 import { PlaybackController } from '../playback/playback-controller.ts';
 import { selectChoices, selectWaitingChoices, sendsChoice } from '../state/choosing.ts';
 import type { Dependencies } from '../state/dependencies.ts';
@@ -176,14 +175,14 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     );
   return {
     open: (source, cursor, viewer, keepsLetters) => {
-      const question = async (observer: MoveObserver) =>
-        seenBy(engine, viewer, await openWithEntry(engine, store, source, cursor, observer), keepsLetters);
+      const question = async (inParts: EngineApi) =>
+        seenBy(engine, viewer, await openWithEntry(inParts, store, source, cursor), keepsLetters);
       putToolAway();
       return controller.open(question, anew);
     },
     openFromHere: (source, cursor) => {
       putToolAway();
-      return controller.open((observer) => openAndRewind(engine, store, source, cursor, observer), anew);
+      return controller.open((inParts) => openAndRewind(inParts, store, source, cursor), anew);
     },
     restart: (changes, control = 'parameters') => {
       putToolAway();
@@ -280,9 +279,8 @@ async function openWithEntry(
   store: UiStore,
   source: SessionSource,
   cursor: number | undefined,
-  observer: MoveObserver,
 ): Promise<Moved | Problem> {
-  const moved = await openInParts(engine, source, cursor, observer);
+  const moved = await engine.open(source, 'workers', cursor);
   if ('problem' in moved || source.kind === 'checked') return moved;
   const { id } = moved.info.scenario;
   const entry = store.getState().catalogue.some((known) => known.id === id) ? null : await engine.entry(id);
@@ -296,12 +294,11 @@ async function openAndRewind(
   store: UiStore,
   source: SessionSource,
   goal: number,
-  observer: MoveObserver,
 ): Promise<Moved | Problem> {
   const { info } = store.getState();
   const here = selectCursor(store.getState());
   const past = info !== null && here < goal ? await engine.traceHash(here) : null;
-  const moved = await openWithEntry(engine, store, source, goal, observer);
+  const moved = await openWithEntry(engine, store, source, goal);
   if ('problem' in moved || past === null) return moved;
   // The first requests of two clusters may be equal.
   const isSameCluster = moved.info.protocol.id === info?.protocol.id && moved.info.replicas === info.replicas;

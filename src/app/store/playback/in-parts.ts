@@ -8,6 +8,8 @@ export interface CallObserver {
   /** Called after each part, once the call has taken a while. */
   progress(events: number): void;
   isStopped(): boolean;
+  /** A stopped call answers with what it has simulated so far. Otherwise it answers with a problem. */
+  readonly endsEarly?: boolean;
 }
 
 /** Time before progress is shown, ms. */
@@ -15,16 +17,18 @@ export const SHOWN_AFTER_MS = 250;
 
 let tickets = 0;
 
-/** The same engine, for calls that may simulate a long run. A call that is stopped answers with a problem. */
+/** The same engine, for calls that may simulate a long run. */
 export function inParts(engine: EngineApi, observer: CallObserver): EngineApi {
   const ask = async (name: string, asked: unknown[]): Promise<unknown> => {
     const ticket = tickets++;
     const begun = performance.now();
-    for (;;) {
-      const answer = await engine.answerPart(ticket, name, asked);
+    for (let isLast = false; ; ) {
+      const answer = await engine.answerPart(ticket, name, asked, isLast);
       if (!isUnfinished(answer)) return answer;
-      if (observer.isStopped()) return describeStop(answer);
-      if (performance.now() - begun > SHOWN_AFTER_MS) observer.progress(answer.simulated);
+      if (!observer.isStopped() && performance.now() - begun > SHOWN_AFTER_MS)
+        observer.progress(answer.simulated);
+      isLast = observer.isStopped();
+      if (isLast && !observer.endsEarly) return describeStop(answer);
     }
   };
   return new Proxy(engine, {

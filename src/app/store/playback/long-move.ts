@@ -6,13 +6,12 @@
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Moved, Problem } from '../../../session/open/call.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
-import type { SessionSource } from '../../../session/run/sources.ts';
 import { formatCount } from '../../format/names.ts';
 import { describeGoal } from '../state/goals.ts';
 import type { MoveProgress } from '../state/tools.ts';
 import { SHOWN_AFTER_MS } from './in-parts.ts';
 
-export interface MoveObserver {
+interface MoveObserver {
   /** Called after each part, once the move has taken a while. */
   progress(progress: MoveProgress): void;
   isStopped(): boolean;
@@ -51,25 +50,6 @@ export async function moveInParts(
     }
     atMost = nextSize(atMost, now - partBegun);
   }
-}
-
-/** Opens a run. If the visitor stops that, it opens at the moment that it has reached. */
-export async function openInParts(
-  engine: EngineApi,
-  source: SessionSource,
-  cursor: number | undefined,
-  observer: MoveObserver,
-): Promise<Moved | Problem> {
-  const begun = performance.now();
-  let atMost = FIRST_PART;
-  let part = await engine.open(source, 'workers', cursor, atMost);
-  while ('events' in part) {
-    const partBegun = performance.now();
-    if (partBegun - begun > SHOWN_AFTER_MS) observer.progress({ words: 'Opening the run', ...part });
-    part = await engine.continueOpening(observer.isStopped() ? 0 : atMost);
-    atMost = nextSize(atMost, performance.now() - partBegun);
-  }
-  return part;
 }
 
 /** The size of the next part, given that the last one took `tookMs`. */

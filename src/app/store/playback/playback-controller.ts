@@ -18,8 +18,8 @@ import { isLabOverlay } from '../state/tools.ts';
 import type { BesideBranch } from './beside.ts';
 import { restingTime, waitForReading } from './caption-pause.ts';
 import { EngineCallQueue } from './engine-call-queue.ts';
-import { inParts } from './in-parts.ts';
-import { type MoveObserver, moveInParts, nextSize } from './long-move.ts';
+import { type CallObserver, inParts } from './in-parts.ts';
+import { moveInParts, nextSize } from './long-move.ts';
 import { maxDuration, pause, pausesPlay, roundPause, timeLeft } from './move-shown.ts';
 import { playClip } from './play-clip.ts';
 
@@ -50,7 +50,7 @@ export class PlaybackController {
   private arrivedAt = 0;
   private runsOpened = 0;
   /** Observes the opening that was asked for last. Any other one is to stop. */
-  private opening: MoveObserver | null = null;
+  private opening: CallObserver | null = null;
 
   constructor(dependencies: Dependencies, store: UiStore) {
     this.dependencies = dependencies;
@@ -97,14 +97,15 @@ export class PlaybackController {
     });
   }
 
-  /** Replaces the open run with that of the answer. */
-  open(question: (observer: MoveObserver) => Promise<Moved | Problem>, more: StateChanges): Promise<boolean> {
-    const observer: MoveObserver = {
-      progress: (progress) => this.store.setState({ progress }),
+  /** Replaces the open run with that of the answer. A run that is stopped opens where it has got to. */
+  open(question: (inParts: EngineApi) => Promise<Moved | Problem>, more: StateChanges): Promise<boolean> {
+    const observer: CallObserver = {
+      progress: (events) => this.store.setState({ progress: { words: 'Opening the run', events } }),
       isStopped: () => this.opening !== observer,
+      endsEarly: true,
     };
     this.opening = observer;
-    const ask: Question = () => question(observer);
+    const ask: Question = () => question(inParts(this.dependencies.engine, observer));
     return this.interrupt(() =>
       this.jumpNow('scenario', ask, (moved) => {
         // What is asked for before the first run is shown can only be meant for that run.
