@@ -81,8 +81,8 @@ export const limits = {
   routineRounds: 24,
   /** The most branches of one session, the open one included. The oldest makes room for a further one. */
   branches: fileLimits.branches,
-  /** The most events that one look at another branch simulates there. */
-  eventsBeside: 10_000,
+  /** The most events beyond its fork that a stored branch simulates when it is opened. */
+  eventsOfStoredBranch: 10_000,
   /** The most events that a comparison simulates so that both branches reach the same time. */
   eventsToCompare: 20_000,
   /** The search for the first effect of a fault doubles its time this often, from one network delay. */

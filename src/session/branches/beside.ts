@@ -9,7 +9,6 @@ import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { withBoard } from '../board/board-of.ts';
 import { withRepairs } from '../faults/repairs.ts';
 import { evenCursors, type WayBeside } from '../frames/way.ts';
-import { limits } from '../limits.ts';
 import { frameAt } from '../local-view/shown.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
@@ -35,9 +34,7 @@ export async function framesOfOtherRun(
   // Only the next event, or the engine's rest, tells whether the instant at `to` is complete.
   const isKnown = (): boolean => open.length > to || open.assembly.engine.atRest;
   if (!isKnown()) await open.extend(isKnown);
-  const begun = other.length;
-  const isFar = (): boolean => other.assembly.engine.state.now > at;
-  await other.extend(() => isFar() || other.length - begun >= limits.eventsBeside);
+  await other.extend(() => other.assembly.engine.state.now > at);
   shareLetters(open, other);
   const first = placeBeside(open, other, Math.min(from, to));
   const last = at > timeAt(open, to) ? cursorAt(other, at) : placeBeside(open, other, to);
@@ -45,7 +42,7 @@ export async function framesOfOtherRun(
   const frames = evenCursors(first, last, max).map((cursor) =>
     withRepairs(other, withBoard(other, other.frame(cursor), here?.board)),
   );
-  return { frames, behind: !isFar() && other.ended === null };
+  return { frames };
 }
 
 /** Branches differ in protocol only when the user has asked for that. */

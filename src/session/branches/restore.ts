@@ -49,23 +49,25 @@ function sharingRun(session: PageSession, others: readonly PageSession[]): PageS
   return { ...session, scenario: same.scenario, rows: same.rows };
 }
 
-/** Adds the other branches to a session that was just opened. */
-export async function restoreBranches(session: OpenSession, read: readonly ReadBranch[]): Promise<void> {
-  const { run: open, seen: openSeen } = session.branches.current;
+/** Simulates the branches of a session that is about to open with the run `open`. */
+export async function restoreBranches(
+  session: OpenSession,
+  open: PageRun,
+  read: readonly ReadBranch[],
+): Promise<KeptBranch[]> {
   const kept: KeptBranch[] = [];
   for (const branch of read) {
     const { id, from = null, cursor = 0, seen = 0 } = branch;
     const run = branch.run === undefined ? open : await session.begin(branch.session);
     // A long branch would delay the first picture. It is simulated further when somebody plays it.
     const shared = branch.title === undefined ? cursor : 0;
-    const target = Math.max(shared, Math.min(seen, shared + limits.eventsBeside));
+    const target = Math.max(shared, Math.min(seen, shared + limits.eventsOfStoredBranch));
     await moveFrom(run, 0, { kind: 'event', target });
     const parent = kept.find((other) => other.id === from);
     const past = await restoreHistory(run, branch, parent);
-    const shown = run === open ? openSeen : seen;
-    kept.push({ id, from, run, forkedCursor: cursor, seen: shown, past, future: [] });
+    kept.push({ id, from, run, forkedCursor: cursor, seen: run === open ? 0 : seen, past, future: [] });
   }
-  session.branches.restore(kept);
+  return kept;
 }
 
 /** The acts of a branch since its fork. Undoing the first one returns to the parent. */

@@ -24,8 +24,6 @@ export interface FaultLeftOut {
 export interface WayBeside {
   /** In ascending order, at least one. */
   readonly frames: readonly Frame[];
-  /** True when the other branch is not yet simulated as far as the open one: call again. */
-  readonly behind: boolean;
 }
 
 /** Evenly spaced cursors from `first` to `last`, the last one included. */

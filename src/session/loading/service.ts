@@ -87,8 +87,9 @@ async function openSource(
   const nameWarnings = hasOwnNames ? (await checkingNames()).listNameWarnings(opened.scenario) : [];
   const [run, at] = await begunAt(session, opened, cursor);
   const acts = opened.interventions.length > 0 ? await (await carrying()).actsInSession(run) : [];
+  const kept = branches && (await (await restoring()).restoreBranches(session, run, branches));
   session.branches.startOver(run, acts);
-  if (branches) await (await restoring()).restoreBranches(session, branches);
+  if (kept) session.branches.restore(kept);
   session.branches.opened = session.branches.all.map((branch) => branch.run.session);
   return {
     ...(await firstShown(session, at)),

@@ -29,7 +29,7 @@ export const localViewService = (session: OpenSession) => ({
       const { run } = session;
       const seen = (cursor: number) => visibleFrame({ replica, run, hidesLiar: false }, run.frame(cursor));
       const cursors = evenCursors(session.within(from), session.within(to), max);
-      return noSuchReplica(run, replica) ?? { frames: cursors.map(seen), behind: false };
+      return noSuchReplica(run, replica) ?? { frames: cursors.map(seen) };
     },
     local: (view, full, replica) =>
       refuseOtherReplica(view, replica) ?? (view.hidesLiar ? LIAR_HIDDEN : full()),

@@ -246,7 +246,7 @@ function describeBranch(branch: KeptBranch, current: KeptBranch): Branch {
     id,
     current: branch === current,
     from,
-    forkedAt: run.recording.log.index.timeOf(forkedCursor - 1),
+    forkedAt: forkedCursor > run.length ? null : run.recording.log.index.timeOf(forkedCursor - 1),
     forkedCursor,
     length: run.length,
     differs: branchWords(own, from === null),

@@ -197,11 +197,12 @@ export interface Branch {
   readonly current: boolean;
   /** The branch that it was forked from; null for the first one. */
   readonly from: number | null;
+  /** The time at `forkedCursor`. Null if the opening was stopped before it had simulated that far. */
+  readonly forkedAt: TimeUs | null;
   /** The point where it leaves that branch; 0 for the first one. */
-  readonly forkedAt: TimeUs;
   readonly forkedCursor: number;
   readonly length: number;
-  /** What was done in this branch but not in the one it was forked from, in one sentence. */
+  /** What was done in this branch but not in the one it was forked from. Empty if no such act is known. */
   readonly differs: string;
   /** All acts in this branch, as a session's commands; null when it runs another scenario. */
   readonly acts: readonly unknown[] | null;

@@ -21,7 +21,7 @@ it('an answer for one seat is not shown for another that was chosen meanwhile', 
   await flushPromises();
   const shown = () => store.getState().beside?.way.map(({ viewer }) => viewer);
   for (const { viewer, answer } of asked) {
-    answer({ frames: [{ ...frame, viewer }], behind: false });
+    answer({ frames: [{ ...frame, viewer }] });
     await flushPromises();
     expect(shown()).toEqual(viewer === 2 ? [2] : []);
   }

@@ -65,3 +65,17 @@ it('a move that is asked for meanwhile does not stop it', async () => {
   const { reached } = await openUntilProgress((actions) => actions.jumpTo(end));
   expect(reached).toBe(end);
 });
+
+it('the stored branches of a run are simulated in parts too, and a stop loses none', async () => {
+  const { commands } = source.value.session;
+  const branches = [{ id: 1 }, { id: 2, from: 1, cursor: end - 50, seen: end, run: { commands } }];
+  const short = { ...source.value, session: { ...source.value.session, commands: [], branches } };
+  const asked = [{ kind: 'json', value: short }, 'inline'];
+  const whole = await createEngine().open(...asked);
+  const engine = createEngine();
+  expect(await engine.answerPart(0, 'open', asked)).toHaveProperty('simulated');
+  const { info } = await engine.answerPart(0, 'open', asked, true);
+  expect(info.branches[1]).toMatchObject({ forkedAt: null, acts: whole.info.branches[1].acts });
+  expect(whole.info.branches[1].forkedAt).toBeGreaterThan(0);
+  expect(info.session).toEqual(whole.info.session);
+});

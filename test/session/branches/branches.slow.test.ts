@@ -116,8 +116,7 @@ describe('branches', () => {
     const before = good(await engine.wayBeside(1, 37, 37, 1));
     expect(before.frames.map((moment) => moment.cursor)).toEqual([37]);
     const later = await engine.move(frame.cursor, { kind: 'commit' });
-    const { frames, behind } = good(await engine.wayBeside(1, frame.cursor, later.frame.cursor, 5));
-    expect(behind).toBe(false);
+    const { frames } = good(await engine.wayBeside(1, frame.cursor, later.frame.cursor, 5));
     expect(frames).toHaveLength(5);
     const other = frames.at(-1);
     expect(other?.at).toBeLessThanOrEqual(later.frame.at);
@@ -135,17 +134,12 @@ describe('branches', () => {
     expect(over.frame.cursor).toBe(frames[0]?.cursor);
   });
 
-  it('say when the other one has not come that far yet', async () => {
+  it('simulate the other one if it has not come that far yet', async () => {
     await openAt(60);
     good(await engine.intervene(50, { do: 'crash', replica: 3 }));
     const far = await engine.move(51, { kind: 'time', target: 9_000_000 });
-    let looks = 0;
-    for (let behind = true; behind && looks < 50; looks++) {
-      const way = good(await engine.wayBeside(1, far.frame.cursor, far.frame.cursor, 1));
-      ({ behind } = way);
-      if (!behind) expect(way.frames[0]?.at).toBeGreaterThan(8_000_000);
-    }
-    expect(looks).toBeLessThan(50);
+    const way = good(await engine.wayBeside(1, far.frame.cursor, far.frame.cursor, 1));
+    expect(way.frames[0]?.at).toBeGreaterThan(8_000_000);
   });
 
   it('undo the act that made a branch by going back to the other, with all it has seen', async () => {

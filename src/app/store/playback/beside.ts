@@ -3,6 +3,7 @@
  * differences, and is read-only.
  */
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import type { EngineApi } from '../../../engine/engine.ts';
 import type { BranchDifference } from '../../../session/branches/compare.ts';
 import type { BranchBeside } from '../../../session/branches/comparison-service.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -15,6 +16,7 @@ import { selectCursor, type UiState, type UiStore } from '../state/state.ts';
 import type { Beside } from '../state/tools.ts';
 import { sideWords, standingWords, walkedWords } from './branch-names.ts';
 import { findDifferingSlot } from './differing-slot.ts';
+import { inParts } from './in-parts.ts';
 import { isOver } from './move-shown.ts';
 import { differenceFrom, moveToDifference, reachedDifferences } from './step-differences.ts';
 
@@ -22,8 +24,6 @@ import { differenceFrom, moveToDifference, reachedDifferences } from './step-dif
 const MAX_FRAMES = 60;
 /** Stands for the open branch itself, seen from one replica's seat. */
 const NO_BRANCH = -1;
-/** Most requests for a branch that has not simulated this far; each simulates some thousand events. */
-const LOOKS = 100;
 
 /** How far a search for the next difference simulates at a time (µs), and how many times. */
 const FURTHER = { step: 1_000_000, looks: 5 } as const;
@@ -182,7 +182,9 @@ export class BesideBranch {
       const { beside } = this.store.getState();
       const until = beside?.comparison?.until ?? null;
       if (beside === null || until === null || until >= Number.MAX_SAFE_INTEGER) return null;
-      const comparison = await this.dependencies.engine.compare(beside.branch, until + FURTHER.step);
+      const comparison = await this.askInParts(beside, (engine) =>
+        engine.compare(beside.branch, until + FURTHER.step),
+      );
       if ('problem' in comparison) return null;
       this.update(beside, { comparison });
       const wanted = this.nextDifference(false);
@@ -202,19 +204,25 @@ export class BesideBranch {
 
   private async fetchFrames(beside: Beside, { from, to, at }: CursorMove): Promise<readonly Frame[]> {
     const { branch, viewer } = beside;
-    for (let looks = 0; looks < LOOKS && this.isCurrent(beside); looks++) {
-      const { engine } = this.dependencies;
-      const way =
-        viewer === undefined
-          ? await engine.wayBeside(branch, from, to, MAX_FRAMES, at)
-          : await engine.localFrames(viewer, from, to, MAX_FRAMES);
-      if ('problem' in way) break;
-      const { info, without } = way as BranchBeside;
-      if (without !== undefined) this.update(beside, { without });
-      if (info !== undefined) this.update(beside, { info });
-      if (!way.behind || looks === LOOKS - 1) return way.frames;
-    }
-    return [];
+    const way = await this.askInParts(beside, (engine) =>
+      viewer === undefined
+        ? engine.wayBeside(branch, from, to, MAX_FRAMES, at)
+        : engine.localFrames(viewer, from, to, MAX_FRAMES),
+    );
+    if ('problem' in way || !this.isCurrent(beside)) return [];
+    const { info, without, frames } = way as BranchBeside;
+    if (without !== undefined) this.update(beside, { without });
+    if (info !== undefined) this.update(beside, { info });
+    return frames;
+  }
+
+  /** The other run may be far behind. The call shows its progress, and ends with the comparison. */
+  private async askInParts<T>(beside: Beside, ask: (engine: EngineApi) => Promise<T>): Promise<T> {
+    const progress = (simulated: number | undefined): void => this.update(beside, { simulated });
+    const isStopped = (): boolean => !this.isCurrent(beside);
+    const answer = await ask(inParts(this.dependencies.engine, { progress, isStopped }));
+    if (this.store.getState().beside?.simulated !== undefined) progress(undefined);
+    return answer;
   }
 
   private async compare(beside: Beside, info: RunInfo, at: TimeUs): Promise<void> {
@@ -222,7 +230,7 @@ export class BesideBranch {
     const { branch } = beside;
     const key = `${branch} ${acts(info)}`;
     if (known !== null && key === this.comparedAs && at <= known.until) return;
-    const comparison = await this.dependencies.engine.compare(branch, at);
+    const comparison = await this.askInParts(beside, (engine) => engine.compare(branch, at));
     if ('problem' in comparison) return;
     this.comparedAs = key;
     this.update(beside, { comparison });

@@ -16,9 +16,9 @@ export function branchName({ id }: Pick<Branch, 'id'>): string {
 
 /** "leaves branch 1 at 120 ms, event 50" */
 export function forkWords({ from, forkedAt, forkedCursor }: Branch): string {
-  return from === null
-    ? 'from the start'
-    : `leaves branch ${from} at ${inMs(forkedAt)}, event ${forkedCursor}`;
+  if (from === null) return 'from the start';
+  const time = forkedAt === null ? '' : `${inMs(forkedAt)}, `;
+  return `leaves branch ${from} at ${time}event ${forkedCursor}`;
 }
 
 /** Absent for two branches, which are "here" and "there". */
@@ -27,7 +27,8 @@ export function sideWords(beside: Beside | null): SideWords | undefined {
 }
 
 /** Where the two traces part. Empty for two protocols, which share no events. */
-export function comparedWords({ comparison, info, without }: Beside): string {
+export function comparedWords({ comparison, info, without, simulated }: Beside): string {
+  if (simulated !== undefined) return `Playing the other run: ${formatCount(simulated, 'event')}`;
   if (comparison === null) return 'Comparing …';
   const { differences, shared, until } = comparison;
   const far = untilWords(until);

@@ -52,6 +52,8 @@ export interface Beside {
   readonly without?: FaultLeftOut;
   /** Its frame and its verdicts at the end of the last move. */
   readonly landed?: { readonly frame: Frame; readonly verdicts: readonly PageVerdict[] };
+  /** The events that were simulated for it so far, while that takes long. */
+  readonly simulated?: number | undefined;
   /** Null until it has been computed. */
   readonly comparison: BranchComparison | null;
 }

@@ -30,6 +30,7 @@ import './branches.css';
 
 /** The first difference explains the outcome. A later one is shown only if the user has stepped to it. */
 function selectShownDifference(state: UiState): BranchDifference | null {
+  if (state.beside?.simulated !== undefined) return null;
   const all = state.beside?.comparison?.differences ?? [];
   const differences = state.beside?.walkedTo === state.displayTime ? all : all.slice(0, 1);
   return shownDifference(differences, { cursor: selectCursor(state), at: state.displayTime });

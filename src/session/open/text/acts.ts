@@ -40,7 +40,7 @@ export function doneWords({ first, second, parts }: ActSummary): string {
 export function branchWords(visits: readonly { readonly act: ActSummary }[], isFirst: boolean): string {
   const done = visits.map(({ act }) => doneWords(act)).join('; ');
   if (isFirst) return done === '' ? 'the first run' : `the first run, and in it: ${done}`;
-  return done === '' ? 'nothing is done differently' : done;
+  return done;
 }
 
 /** A run that began anew: with another file's rows, with other rules, or with other numbers. */
