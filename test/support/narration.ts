@@ -134,6 +134,8 @@ export function findInventions(run: PageRun, captions: readonly Told[]): string[
     const unnamed = told.facts.filter(
       ({ kind, who }) =>
         kind !== 'violation' &&
+        // The losses of many senders share one sentence, which counts most of them.
+        !(kind === 'lost' && /\d others cannot cross/.test(told.text)) &&
         who.length <= 4 &&
         who.some((id) => typeof id === 'number' && !namedIn(told.text, run).includes(id)),
     );
@@ -182,6 +184,8 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
     const slot = effects.findLast(({ kind }) => kind === 'commit')?.slot ?? 0;
     if (slot <= decided || isLiar) continue;
     decided = slot;
+    // The moment of a corruption has a caption of its own, like the moments that a scenario tells.
+    if (captions.find(({ to }) => index < to)?.frame.corruption?.moment === 'corrupted') continue;
     const verb = /decide|deliver|commit|execute|finalise|confirm|chosen|back on/;
     demand(
       'decision',

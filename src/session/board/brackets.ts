@@ -1,7 +1,7 @@
 /** Counts the honest replicas that hold the same, where this decides what happens next. */
 
 import type { BoardVariable } from '../../core/kernel/board.ts';
-import type { Slot } from '../../core/kernel/ids.ts';
+import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { endpointNames } from '../../core/text/names.ts';
 import type { Bracket } from '../frames/board.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
@@ -121,15 +121,23 @@ function lossBrackets(
   focus: Slot,
   of: string,
 ): readonly Bracket[] {
+  const mayBeSaved = (slot: Slot, value: Digest): boolean =>
+    isSaved(lines, slot) &&
+    !listCommits(source).some((commit) => commit.slot === slot && commit.digest !== value);
   const gone = lines
     .flatMap(({ lost }) => lost)
-    .filter(({ slot, value }) => slot >= focus - 1 && !isHeld(lines, value));
+    .filter(({ slot, value }) => slot >= focus - 1 && !isHeld(lines, value) && !mayBeSaved(slot, value));
   const newest = gone.toSorted((a, b) => b.cursor - a.cursor)[0];
   if (newest === undefined) return [];
   const { slot, value } = newest;
   const replicas = [...new Set(gone.filter((entry) => entry.value === value).map(({ replica }) => replica))];
   const text = `${letterOf(source, value)} was held by ${replicas.length} ${of}, and is lost`;
   return [{ column: `slot ${slot}`, replicas, text }];
+}
+
+/** True if a replica has executed the slot, and keeps only the resulting state. No row can count it then. */
+function isSaved(lines: readonly ReplicaCells[], slot: Slot): boolean {
+  return lines.some((line) => line.executed >= slot && entryAt(line, slot) === undefined);
 }
 
 /** Each value's bracket holds the replicas where it came furthest. None once all that run have decided. */
@@ -152,7 +160,8 @@ function slotBrackets(
   });
   const isOpen = (line: ReplicaCells): boolean =>
     line.executed < slot && entryAt(line, slot)?.stage !== 'final';
-  if (valueGroups.length < 2 && !lines.some((line) => line.isUp && isOpen(line))) return [];
+  const isSettled = isSaved(lines, slot) || !lines.some((line) => line.isUp && isOpen(line));
+  if (valueGroups.length < 2 && isSettled) return [];
   return valueGroups.map(([name, valueGroup]) => {
     const at = (stage: string) => valueGroup.filter((line) => entryAt(line, slot)?.stage === stage);
     const [final, backed] = [at('final'), at('backed')];

@@ -79,6 +79,6 @@ export function replySummary({ type, view, tentative, timestamp, client }: Reply
 
 /** Shows only the type that the message claims. */
 export function malformedSummary(message: Message): MessageSummary {
-  const type = typeof message.type === 'string' ? message.type.slice(0, 32) : 'message';
+  const type = (typeof message.type === 'string' && message.type.slice(0, 32).trim()) || 'message';
   return { type, view: null, slot: null, digest: null, hollow: false, pips: 0, text: `malformed ${type}` };
 }

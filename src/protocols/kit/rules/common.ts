@@ -27,7 +27,7 @@ export const commonRules = {
     sentence: 'A message counts only if it is well formed and signed by the replica that it names.',
     line: { when: 'a message is malformed, or a signature in it is false', action: 'I drop it.' },
     refusals: {
-      malformed: 'not a well-formed message',
+      malformed: 'the message is not well formed',
       'bad-signature': 'the signature is not R{signer}’s',
       'bad-request-signature': 'the request is not signed by {client}',
       'not-from-a-client': 'a client may send requests only',
