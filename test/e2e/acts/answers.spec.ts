@@ -15,6 +15,7 @@ test(
       await expect(caption(page)).toHaveAttribute('data-says', 'rests');
     },
     'is replaced when one more payment waits': async (page) => {
+      await expect(button(page, 'Send one more payment')).not.toContainClass('primary');
       await button(page, 'Send one more payment').click();
       await expect(caption(page)).toContainText('Both requests');
     },

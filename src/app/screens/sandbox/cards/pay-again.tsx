@@ -15,7 +15,7 @@ export function PayAgainButton({ rest }: { readonly rest: IdleReason }) {
     if (await interveneAll(splits ? splitAndPay(frame) : [{ do: 'pay' }])) play();
   };
   return (
-    <Button look="primary caption-offer" onClick={() => void send()}>
+    <Button look="caption-offer" onClick={() => void send()}>
       {splits ? 'Split them, and pay again' : 'Send one more payment'}
     </Button>
   );
