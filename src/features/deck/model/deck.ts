@@ -105,6 +105,12 @@ export function toDeckFile({ title, slides }: Deck): object {
   return { version: VERSION, deck: { title, slides: written } };
 }
 
+/** A title begins with its protocol, which a list of slides names only where it changes. */
+export function shortenTitle(title: string, titleBefore: string): string {
+  const [protocol = ''] = /^[^:]+: /.exec(title) ?? [];
+  return titleBefore.startsWith(protocol) ? title.slice(protocol.length) : title;
+}
+
 export function withoutNotes(deck: Deck): Deck {
   return { ...deck, slides: deck.slides.map(({ note: _, ...slide }) => slide) };
 }

@@ -12,6 +12,7 @@ import { openStudio, type Studio } from '../../../app/studio/studio.tsx';
 import { DiagramFigure } from '../../../app/timeline/lazy-figure.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
+import type { Size } from '../../../app/widgets/use-size.ts';
 import { useTitle } from '../../../app/widgets/use-title.ts';
 import { usePlay } from '../../course/frame/ui/use-play.ts';
 import type { Deck, Slide } from '../model/deck.ts';
@@ -23,6 +24,11 @@ import './deck.css';
 /** In px. deck.css reduces it to the width of the paper. */
 const FIGURE = { width: 720, height: 380 };
 
+/** On a phone, a reduced figure could not be read, so its board stands below its ring. */
+function chooseFigureSize(): Size {
+  return innerWidth > 590 ? FIGURE : { width: Math.floor(0.9 * innerWidth), height: 560 };
+}
+
 interface PrintedSlide extends CaptionWords {
   readonly slide: Slide;
   /** Absent if the slide is broken. */
@@ -32,10 +38,11 @@ interface PrintedSlide extends CaptionWords {
 
 export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
   const [hasNotes, setHasNotes] = useState(false);
+  const [size] = useState(chooseFigureSize);
   const [drawn, setDrawn] = useState<readonly PrintedSlide[]>([]);
   const { state: slides, problem } = usePlay<readonly PrintedSlide[]>(
     JSON.stringify(deck),
-    (page, _from, left) => printSlides(page, deck, left, setDrawn),
+    (page, _from, left) => printSlides(page, deck, size, left, setDrawn),
     'deck',
     { isStill: true },
   );
@@ -60,21 +67,21 @@ export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
           <section key={index} className="handout-step handout-row deck-printed-slide">
             <div className="handout-text">
               <h2>
-                {index + 1}. {protocol}
+                {index + 1}. {protocol && `${protocol}: `}
+                {headline}
               </h2>
-              <p>
-                <strong>{headline}</strong> {rest}
-              </p>
-              {slide.hide && <h3>What happens next?</h3>}
+              <p>{rest}</p>
               {hasNotes && slide.note && <p className="deck-printed-note">{slide.note}</p>}
             </div>
             {figure && (
               <PrintedFigure
                 className="handout-figure"
+                data-upright={size !== FIGURE}
                 aria-label={`The run at slide ${index + 1}`}
                 print={figure}
               />
             )}
+            {slide.hide && <h3 className="deck-printed-question">What happens next?</h3>}
           </section>
         ))}
       </article>
@@ -85,10 +92,11 @@ export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
 async function printSlides(
   page: PageServices,
   { slides }: Deck,
+  size: Size,
   left: AbortSignal,
   onProgress: (drawn: readonly PrintedSlide[]) => void,
 ): Promise<readonly PrintedSlide[]> {
-  const studio = openStudio(page, FIGURE);
+  const studio = openStudio(page, size);
   const printed: PrintedSlide[] = [];
   left.addEventListener('abort', page.store.getState().actions.stopSearch);
   try {
@@ -111,7 +119,7 @@ async function printSlide(page: PageServices, studio: Studio, slide: Slide): Pro
   const state = { ...page.store.getState(), offersChoices: true };
   const { selection, reasonChoice, offersChoices, info } = state;
   const view = { selection, reasonChoice, offersChoices, hidesFuture: !!slide.hide, captioned: true };
-  await studio.show(pictureFor(state), view);
+  await studio.show(<div className="deck-figure">{pictureFor(state)}</div>, view);
   return { slide, protocol: info?.protocol.title, ...readCaption(state), figure: createPrint(studio) };
 }
 

@@ -15,6 +15,8 @@ import './presenting.css';
 
 const QrDialog = lazyPart(() => import('./qr-dialog.tsx'), 'QrDialog');
 
+const PREDICTION_NOTE = 'Let the class predict what happens next.';
+
 interface PresentingBarProps {
   readonly deck: Deck;
   readonly index: number;
@@ -101,7 +103,8 @@ function useCues({ title, slides }: Deck, index: number): Cues {
   const info = useUi((state) => state.info);
   const frame = useUi((state) => state.landed);
   const { headline, rest } = readCaption(page.store.getState());
-  const note = slides[index]?.note;
+  const { note, hide } = slides[index] ?? {};
+  const notes = [...(hide ? [PREDICTION_NOTE] : []), ...(note ? note.split(/\n+/) : [])];
   const next = slides[index + 1];
   const position = slides.length === 0 ? 'Lecture' : `Slide ${index + 1} of ${slides.length}: ${title}`;
   const still = info && frame && { title: position, caption: `${headline} ${rest}`, info, frame };
@@ -109,6 +112,6 @@ function useCues({ title, slides }: Deck, index: number): Cues {
   return {
     walk: (isBack) => void walk(page, isBack),
     speakerHash: (speaker) => routes.lesson.hash({ lesson: SANDBOX_LECTURE, speaker }),
-    current: still ? { still, notes: note ? note.split(/\n+/) : [], next: nextTitle } : undefined,
+    current: still ? { still, notes, next: nextTitle } : undefined,
   };
 }

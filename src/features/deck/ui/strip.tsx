@@ -8,7 +8,7 @@ import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
 import { useSize } from '../../../app/widgets/use-size.ts';
 import { formatCount } from '../../../core/text/names.ts';
-import { DECK_LIMITS, type Deck, type Slide } from '../model/deck.ts';
+import { DECK_LIMITS, type Deck, type Slide, shortenTitle } from '../model/deck.ts';
 import { addMoment, removeSlide, replaceSlide, showSlide, togglePresenting } from './actions.ts';
 import { editSlide, moveSlide, undoEdit, useLastEdit, useMistakes, useRecentDecks } from './decks.ts';
 import { deckRoute } from './route.ts';
@@ -32,10 +32,10 @@ export function Strip({ deck, index }: StripProps): ReactNode {
       {slide === undefined ? <Invitation /> : <Slides deck={deck} index={index} />}
       <div className="deck-commands">
         <Button title="Add this moment (m)" onClick={() => void addMoment(page)}>
-          <Plus size={16} /> Add this moment
+          <Plus size={16} /> <span>Add this moment</span>
         </Button>
         <Button title="Present (l)" onClick={() => void togglePresenting(page)}>
-          <Presentation size={16} /> Present
+          <Presentation size={16} /> <span>Present</span>
         </Button>
         <IconButton
           look="quiet"
@@ -90,7 +90,7 @@ function Slides({ deck, index: selected }: StripProps): ReactNode {
   };
   return (
     <ol className="deck-slides" aria-label="Slides" ref={list}>
-      {deck.slides.map(({ title, note, hide, link }, index) => (
+      {deck.slides.map(({ title = '', note, hide, link }, index) => (
         <li
           // biome-ignore lint/suspicious/noArrayIndexKey: slides have no id, and two may be equal.
           key={index}
@@ -110,7 +110,11 @@ function Slides({ deck, index: selected }: StripProps): ReactNode {
               {index + 1}
               {hide && <span title="The class predicts">?</span>}
             </strong>{' '}
-            <span>{link === '' ? 'Broken slide' : title || note}</span>
+            <span>
+              {link === ''
+                ? 'Broken slide'
+                : shortenTitle(title, deck.slides[index - 1]?.title ?? '') || note}
+            </span>
           </button>
         </li>
       ))}

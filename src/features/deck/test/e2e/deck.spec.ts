@@ -3,13 +3,14 @@ import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
 import { openCourse, releasedLesson } from '../../../../../test/e2e/support/course.ts';
 import { save } from '../../../../../test/e2e/support/figures.ts';
-import { resize, smallestText } from '../../../../../test/e2e/support/geometry.ts';
+import { resize, smallestText, stillBox } from '../../../../../test/e2e/support/geometry.ts';
 import { journey, test } from '../../../../../test/e2e/support/journey.ts';
 import { openPage } from '../../../../../test/e2e/support/open.ts';
 import {
   button,
   crash,
   expectCursor,
+  moreMoves,
   openFile,
   replica,
   savedBy,
@@ -52,7 +53,7 @@ test(
       await page.evaluate(() => location.assign('#/raft/raft-first?at=12'));
       await expect(button(page, 'Protocol: Raft')).toBeVisible();
       await button(page, 'Add this moment').click();
-      await expect(slides(page)).toHaveText([/^1 PBFT/, /^2\? PBFT/, /^3 Raft/]);
+      await expect(slides(page)).toHaveText([/^1 PBFT/, /^2\? (?!PBFT)/, /^3 Raft/]);
       await expectNoAxeViolations(page);
     },
     'a figure takes the title of its slide': async (page) => {
@@ -113,6 +114,8 @@ test(
         button(page, 'Speaker’s window').click(),
       ]);
       await expect(speaker.getByRole('region', { name: 'Notes' })).toContainText(NOTE);
+      // The reminder of the prediction stands above it.
+      await expect(speaker.getByRole('region', { name: 'Notes' }).locator('p')).toHaveCount(2);
       await expect(speaker.locator('.board text').first()).toBeVisible();
       await expectNoAxeViolations(speaker);
       await speaker.keyboard.press('ArrowDown');
@@ -129,7 +132,20 @@ test(
       await expect(page.getByText(NOTE)).toBeHidden();
       await page.getByRole('checkbox', { name: 'Add my notes' }).check();
       await expect(page.getByText(NOTE)).toBeVisible();
+      const printed = page.locator('.deck-printed-slide');
+      await expect(printed.locator('h2')).toHaveText([/^1\. PBFT: ./, /^2\. PBFT: ./, /^3\. Raft: ./]);
+      await expect(printed.last()).toHaveCSS('break-before', 'page');
+    },
+    'on a phone, the handout can be read, and a moment is added without scrolling': async (page) => {
+      await resize(page, 390, 664);
+      await page.reload();
+      await expect(page.getByRole('img', { name: /^The run at slide/ })).toHaveCount(3);
+      const figure = page.locator('.studio-print').first();
+      await expect(figure).toHaveCSS('zoom', '1');
+      expect((await stillBox(figure)).width).toBeLessThan(360);
       await page.getByRole('link', { name: 'Back to the sandbox' }).click();
+      await expect(slides(page)).toHaveCount(3);
+      await expect(button(page, 'Add this moment')).toBeInViewport({ ratio: 1 });
     },
     'a closed deck is offered where it was made, and its note fits': async (page) => {
       await button(page, 'Close the deck').click();
@@ -142,6 +158,10 @@ test(
       await expect(slides(page)).toHaveCount(3);
       await noteField(page).fill('One line\nand another');
       expect(await noteField(page).evaluate(hiddenHeight)).toBe(0);
+      await resize(page, 1366, 650);
+      const { height } = await stillBox(noteField(page));
+      await noteField(page).fill('A longer note\nmust not take\nthe room\nof the board');
+      expect((await stillBox(noteField(page))).height).toBe(height);
     },
     'the students’ file opens without the notes': async (page) => {
       await button(page, 'Share the deck').click();
@@ -202,6 +222,23 @@ test(
       await expect(page.locator('.board text', { hasText: /^Vote$/ })).toBeVisible();
       await expect(page.locator('.board text', { hasText: 'What each replica' })).toBeVisible();
       await page.keyboard.press('l');
+    },
+    'a projected prediction has room for the two slots of a view change': async (page) => {
+      await openPage(page, '#/pbft/first-light?at=30');
+      await crash(page, 0);
+      await (await moreMoves(page)).getByRole('slider', { name: 'Speed' }).fill('9');
+      await button(page, 'Play').click();
+      await button(page, 'Send one more payment').click();
+      await expect(caption(page)).toContainText('Both requests');
+      await page.keyboard.press('m');
+      await page.getByRole('checkbox', { name: 'Let the class predict' }).check();
+      await resize(page, 1920, 1080);
+      await button(page, 'Present').click();
+      await waitForSlide(page);
+      await expectLargePicture(page);
+      await expect(page.locator('.board text', { hasText: /^Slot \d+$/ })).toHaveCount(2);
+      await button(page, 'Stop').click();
+      await button(page, 'Close the deck').click();
     },
     'Present needs no slide, and a presented lesson has large text too': async (page) => {
       await openPage(page);
