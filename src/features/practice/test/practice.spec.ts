@@ -108,6 +108,7 @@ test(
       await page.getByRole('link', { name: /as a student/ }).click();
       await giveName(page);
       const answers = answersWith(await roundOf(NAME), 3);
+      await expect(mainButton(page)).toHaveText('Confirm');
       await decide(page, 0, answers[0]);
       await page.reload();
       await giveName(page);

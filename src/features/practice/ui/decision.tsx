@@ -29,7 +29,10 @@ export function DecisionStep(props: DecisionProps) {
   const back: Press = { label: 'Previous', act: at === 0 ? null : () => onGo(at - 1) };
   const main: Press =
     answer === undefined
-      ? { label: 'Check', act: selected === undefined ? null : () => onAnswer(selected) }
+      ? {
+          label: hidesKey ? 'Confirm' : 'Check',
+          act: selected === undefined ? null : () => onAnswer(selected),
+        }
       : { label: at + 1 < count ? 'Continue' : 'See the whole run', act: () => onGo(at + 1) };
   useKeys({ ArrowLeft: back.act, ArrowRight: main.act });
   const isJudged = answer !== undefined && !hidesKey;

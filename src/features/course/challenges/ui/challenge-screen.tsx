@@ -179,7 +179,7 @@ function Played({ game: played, course, isHomework, busy, change }: PlayedProps)
       here={challenge.title}
       language={challenge.language}
       up={course?.up}
-      aside={(outcome !== 'solved' || hidesForm) && <HandInButton game={played} change={change} />}
+      aside={<HandInButton game={played} change={change} isOffered={outcome !== 'solved' || hidesForm} />}
       head={
         <Head
           game={game}

@@ -43,11 +43,17 @@ interface HandInProps {
   readonly change: PlayState<GameView>['change'];
 }
 
-export function HandInButton({ game, change }: HandInProps) {
+interface ButtonProps extends HandInProps {
+  /** False while the column has a form of its own. An open form still stays, with what was typed into it. */
+  readonly isOffered: boolean;
+}
+
+export function HandInButton({ game, change, isOffered }: ButtonProps): ReactNode {
+  const [isOpen, setOpen] = useState(false);
   const siteMessage = useSiteMessage(game);
-  if (siteMessage !== null) return null;
+  if (siteMessage !== null || !(isOffered || isOpen)) return null;
   return (
-    <Popover.Root>
+    <Popover.Root open={isOpen} onOpenChange={setOpen}>
       <Popover.Trigger className="button">Hand in</Popover.Trigger>
       <Popover.Portal>
         <Popover.Content className="act-menu" aria-label="Hand in" sideOffset={6} collisionPadding={8}>

@@ -70,7 +70,13 @@ export function Narration({ game, naming }: Pick<TaskProps, 'game' | 'naming'>):
   const named = useNamed();
   const { turns, standing, challenge } = game;
   const { how } = standing.words;
-  if (standing.outcome === 'solved') return <Prediction game={game} />;
+  if (standing.outcome === 'solved')
+    return (
+      <>
+        <Prediction game={game} />
+        {challenge.seedOf !== undefined && <RunNote game={game} naming={naming} />}
+      </>
+    );
   const isStart = turns.length === 0 && !naming.isAsked;
   return (
     <>
@@ -114,7 +120,7 @@ function Prediction({ game }: Pick<TaskProps, 'game'>) {
   );
 }
 
-/** Before the first move: whose run this is. The name may come from another challenge. */
+/** Says whose run this is, because the name may come from another challenge or another student. */
 function RunNote({ game, naming }: Pick<TaskProps, 'game' | 'naming'>) {
   if (isPreview()) return <p className="hint">Students first type their name, which chooses their run.</p>;
   const isOwn = !isPractice(game);

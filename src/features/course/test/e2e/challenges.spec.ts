@@ -241,8 +241,15 @@ test(
       await page.goto('./#/challenge/stop-progress');
       await expect(page.locator('.crumbs')).toContainText(challenge('stop-progress').title);
       await waitUntilIdle(page);
-      await pressTurns(page, ['R2: Crash', 'R3: Crash', 'Run to the end']);
+      await pressTurns(page, ['R2: Crash', 'R3: Crash']);
+      // A form that is open when the run is won stays open.
+      await button(page, 'Hand in').click();
+      const name = page.getByRole('dialog', { name: 'Hand in' }).getByRole('textbox');
+      await name.fill('Bo');
+      await button(page, 'Run to the end').dispatchEvent('click');
       await expectOutcome(page, 'solved');
+      await expect(name).toHaveValue('Bo');
+      await page.keyboard.press('Escape');
     },
     'solved homework leads to Hand in, and only its second button leads away': async (page) => {
       await page.goto('./#/challenge/stop-progress?homework=1');

@@ -132,6 +132,10 @@ test(
       await expect(page).toHaveURL(/own\/3\?present=1/);
       await expect(page.getByRole('link', { name: 'A report' })).toHaveAttribute('href', /example\.org/);
       expect(await player(page)).toMatchObject({ viewer: 1 });
+      const text = page.getByRole('region', { name: 'Text' });
+      await text.press('Shift');
+      await expect(text).toHaveCSS('outline-color', 'rgba(0, 0, 0, 0)');
+      await expect(text).not.toHaveCSS('box-shadow', 'none');
       await page.keyboard.press('Escape');
       await expect(page.getByRole('banner')).toBeVisible();
     },
