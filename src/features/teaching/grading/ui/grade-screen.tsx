@@ -134,6 +134,8 @@ interface InvitationProps {
 
 function Invitation({ inputs, add, forget }: InvitationProps) {
   const { challenges: set, isSet } = inputs.assignment;
+  const lacksFiles = inputs.list === null || inputs.found.length === 0;
+  const isNextStep = lacksFiles && !lacksHomeworkLink(inputs.found, inputs.assignment);
   return (
     <div className="index-head">
       <div>
@@ -143,7 +145,7 @@ function Invitation({ inputs, add, forget }: InvitationProps) {
       <div className="actions">
         <FileButton
           label="Choose files"
-          {...((inputs.list === null || inputs.found.length === 0) && { look: 'primary' })}
+          {...(isNextStep && { look: 'primary' })}
           multiple
           aria-label="Submissions, assignment or class list"
           onPick={(...files) => add(files.map((file) => ({ path: file.name, file })))}

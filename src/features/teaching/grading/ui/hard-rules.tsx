@@ -11,12 +11,13 @@ import { useFirst } from './table.tsx';
 const FIRST_RULES = 6;
 
 export function HardRules({ reports }: { readonly reports: readonly RuleReport[] }) {
-  const [hardest] = reports.flatMap(({ rules }) => rules).sort(compareRules);
+  const [hardest, ...easier] = reports.flatMap(({ rules }) => rules).sort(compareRules);
   if (hardest === undefined) return null;
+  const subject = easier.length > 0 ? 'The hardest rule' : 'The only rule that came up';
   return (
     <section className="grading-rules surface box" aria-label="What the class found hard">
       <div>
-        <h2>{hardest.failed > 0 ? `The hardest rule was “${hardest.title}”.` : 'Nobody missed a rule.'}</h2>
+        <h2>{hardest.failed > 0 ? `${subject} was “${hardest.title}”.` : 'Nobody missed a rule.'}</h2>
         {hardest.failed > 0 && hardest.says && <p className="muted">{hardest.says}</p>}
       </div>
       {reports.map((report) => (

@@ -10,7 +10,7 @@ import type { Challenge } from '../../../course/challenges/model/challenge.ts';
 import { scoreWords } from '../../../course/challenges/model/score.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import { isBank } from '../../banks/model/bank-challenge.ts';
-import type { Assignment } from '../model/assignment.ts';
+import { type Assignment, lacksHomeworkLink } from '../model/assignment.ts';
 import type { ClassList } from '../model/class/class-list.ts';
 import { resolveDecisions } from '../model/decisions.ts';
 import { buildGradebook, createPointsOf, listItems } from '../model/gradebook/gradebook.ts';
@@ -60,7 +60,8 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
     [rows, list, assignment, points, columns, missing],
   );
   const reports = useMemo(() => buildRuleReports(rows, assignment.challenges), [rows, assignment]);
-  const unknown = unknownChallengeWords(all);
+  // A form above asks for the link of personal homework.
+  const unknown = lacksHomeworkLink(inputs.found, inputs.assignment) ? null : unknownChallengeWords(all);
   const ungraded = guessedAssignmentWords(rows, assignment, 'under “What did you assign?”');
   const guess = guessedEncodingWords(rows, list, 'under Change, beside the list’s name');
   const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
