@@ -37,6 +37,16 @@ test(
       await restartWith(page, { 'Replicas (n)': '0' });
       await expect(settings.getByRole('alert')).toBeVisible();
     },
+    'on a tablet the header keeps to two lines while the run keeps paying': async (page) => {
+      await resize(page, 820, 1180);
+      await openPage(page, '#/tendermint/tendermint-payment');
+      await button(page, 'More ways to pay').tap();
+      await page.getByRole('checkbox', { name: /^Keep paying/ }).tap();
+      await expect(button(page, 'Stop paying')).toBeVisible();
+      expect((await stillBox(page.locator('.hdr'))).height).toBeLessThan(3 * FINGER);
+      await page.keyboard.press('Escape');
+      await button(page, 'Stop paying').tap();
+    },
     'the button at the end of a run is whole': async (page) => {
       await resize(page, 390, 664);
       await openPage(page);

@@ -49,6 +49,13 @@ test(
       expect(stage.y + stage.height).toBeLessThan((await stillBox(page.locator('.transport'))).y);
       await button(page, 'Algorithm').click();
     },
+    'a tablet shows the logs below the ring': async (page) => {
+      await resize(page, 820, 1180);
+      await visit(page, '#/sandbox');
+      await expect(page.locator('.picture-ring')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('.board')).toBeInViewport({ ratio: 1 });
+      await expectReadable(page, 'the sandbox on a tablet');
+    },
     'the chart of a view is whole on a small laptop': async (page) => {
       await resize(page, 1366, 650);
       await visit(page, '#/sandbox');

@@ -30,6 +30,7 @@ import { useMedia } from '../../../widgets/use-media.ts';
 import { CardSwitch, EnlargeButton } from './card-buttons.tsx';
 import {
   SMALL_WINDOW,
+  selectFitsLogs,
   selectFloatsQuestion,
   selectHasListing,
   selectHasLongTab,
@@ -40,6 +41,7 @@ import {
   selectOnlyCard,
   selectShowsRing,
   TALL_WINDOW,
+  UPRIGHT_TABLET,
 } from './layout.ts';
 import './cards.css';
 
@@ -110,12 +112,13 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
   const isSmall = useMedia(SMALL_WINDOW);
   const floatsQuestion = useUi((state) => selectFloatsQuestion(state, isSmall));
   const isBoardMain = useUi(selectMainPart) === 'board';
-  const fitsBoth = useMedia(TALL_WINDOW) && isBoardMain;
+  const fitsLogs = useUi(selectFitsLogs);
+  const fitsBoth = useMedia(isBoardMain ? TALL_WINDOW : UPRIGHT_TABLET) && (isBoardMain || fitsLogs);
   const showsBoth = fitsBoth && showsRing && only !== null && only !== 'panel';
   const Card = { stage: StageContent, board: BoardCard, panel: QuestionAndPanel }[only ?? 'stage'];
   const Content = showsBoth ? RingAndBoard : Card;
   // The tools stay beside a chain, because picking one brings the ring.
-  const hasTools = only === 'board' ? isBoardMain : only !== 'panel' && !isCovered;
+  const hasTools = only === 'board' ? isBoardMain || showsBoth : only !== 'panel' && !isCovered;
   return (
     // biome-ignore lint/a11y/useSemanticElements: it is no form. Its name follows "Skip to the stage".
     <div className="sandbox-stage surface" id={STAGE_ID} tabIndex={-1} role="group" aria-label="The run">

@@ -52,6 +52,9 @@ export function selectHasLongTab(state: UiState): boolean {
 /** A narrow card of a window as high as this has room for the ring and a chain, one above the other. */
 export const TALL_WINDOW = 'screen and (min-height: 900px)';
 
+/** The same for the ring and a few logs. */
+export const UPRIGHT_TABLET = 'screen and (min-width: 761px) and (max-width: 900px) and (min-height: 1000px)';
+
 /** The card that is shown where they take turns. A chain gives way to the ring while a move needs it. */
 export function selectOnlyCard(state: UiState): CardName {
   if (state.side !== null) return 'panel';
@@ -86,6 +89,11 @@ export function selectListsBelowDiagram(state: UiState, isSmall: boolean): boole
 
 /** The most replicas whose rows fit above the panel on a laptop. */
 const MAX_ROWS = 5;
+
+/** True if the logs are few enough to stand below the ring, and no listing takes their room. */
+export function selectFitsLogs({ frame, panels }: Pick<UiState, 'frame' | 'panels'>): boolean {
+  return !panels.algorithm && (frame?.replicas.length ?? 0) <= MAX_ROWS;
+}
 
 /** True if the board needs the panel's room, and no replica is selected whose inside the panel shows. */
 export function selectIsCrowded({ frame, selection }: Pick<UiState, 'frame' | 'selection'>): boolean {
