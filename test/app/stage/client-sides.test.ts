@@ -84,3 +84,11 @@ it('puts a client that pays through one replica on the side of that replica', as
   const sides = findClientSides(frame, stageLayout(3, frame.clients.length, 690, 340, 0, false, true));
   expect(sides.slice(-2)).toEqual([[2], [0, 1]]);
 });
+
+it('the clients that stay close their row below their name', () => {
+  const usual = stageLayout(4, 3, 690, 340, 0, false, true);
+  const [left, middle] = usual.clients;
+  expect(placeClientsOnSides(usual, [[0], [1], null]).clients[2]).toEqual(middle);
+  const [first, , third] = placeClientsOnSides(usual, [null, [1], null]).clients;
+  expect([third.x - first.x, (first.x + third.x) / 2]).toEqual([middle.x - left.x, middle.x]);
+});

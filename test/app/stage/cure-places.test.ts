@@ -59,3 +59,18 @@ it('a button for the whole network leaves room for one more line of each label',
     expect(layout.labels.filter((label) => intersects(inset(box, -6), label))).toEqual([]);
   }
 });
+
+it.each([3, 5])('on a phone, a button among %i replicas touches no client and no reply', (n) => {
+  for (const clients of [1, 3, 6]) {
+    const layout = stageLayout(n, clients, 372, 255, 0, false, true);
+    const wanted = layout.replicas.flatMap((near) => [
+      { near, width: 65, isOwned: true },
+      { near, width: 116, isOwned: false },
+    ]);
+    for (const button of wanted) {
+      const [box] = placeButtons([button], layout, []);
+      expect(layout.replyRow.top - box.bottom).toBeGreaterThan(3);
+      for (const at of layout.clients) expect(gapTo(box, at)).toBeGreaterThan(layout.clientRadius);
+    }
+  }
+});

@@ -2,12 +2,14 @@
 
 import { expect, it } from 'vitest';
 import { createLetterLookup } from '../../../src/app/format/values.ts';
+import { fateMarks } from '../../../src/app/stage/messages/fates.ts';
 import { MAX_SPREAD } from '../../../src/app/stage/messages/spread.ts';
 import { gapTo } from '../../../src/app/widgets/geometry/boxes.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import type { Flight } from '../../../src/session/frames/frame.ts';
 import { placeMarks } from '../../support/app/place-marks.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
 /** The ring's box on a phone and on a laptop. */
@@ -75,4 +77,23 @@ it('messages that pile up on a link share a mark, unless their sender is selecte
   expect(placeMarks(scene).map(({ count }) => count)).toEqual([7]);
   expect(placeMarks({ ...scene, selected: 'm3' }).map(({ count }) => count)).toEqual([6, 1]);
   expect(placeMarks({ ...scene, focus: 0 })).toHaveLength(7);
+});
+
+it('no message lies on the cross of a dropped one', async () => {
+  const page = await sandbox('pbft-log');
+  await page.play(3);
+  for (const { id } of page.now().frame.inFlight.slice(0, 6)) await page.use('drop', id);
+  const { frame } = page.now();
+  for (const [width, height] of BOXES) {
+    const scene = { ...STILL, frame, layout: stageLayout(4, 1, width, height), letters: new Map() };
+    const crosses = fateMarks(scene, Infinity);
+    expect(crosses).toHaveLength(6);
+    for (let share = 0; share < 1; share += 0.05)
+      for (const mark of placeMarks({
+        ...scene,
+        time: frame.at + share * (frame.inFlight[0].dueAt - frame.at),
+      }))
+        for (const { x, y } of crosses)
+          expect(Math.hypot(mark.x - x, mark.y - y)).toBeGreaterThan(mark.size / 2 + 3);
+  }
 });

@@ -69,10 +69,13 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
   const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : undefined));
   const cures = [...listCures(scene.frame, selected), ...(canChoose ? listTakeovers(scene.frame) : [])];
   const places = usePlaces(scene, cures);
-  const { zoom } = scene.layout;
+  const { zoom, width } = scene.layout;
+  // A button that is wider than its estimate grows towards the middle, so the edge never cuts it off.
   const styleOf = (box?: Box): CSSProperties | undefined =>
     box && {
-      left: Math.round(box.left * zoom),
+      ...(box.left + box.right > width
+        ? { right: Math.round((width - box.right) * zoom) }
+        : { left: Math.round(box.left * zoom) }),
       top: Math.round(box.top * zoom),
       minWidth: Math.round((box.right - box.left) * zoom),
     };

@@ -30,6 +30,8 @@ interface Shape extends Box {
 export const BUTTON = 24;
 /** The room around the middle of a cross. */
 const CROSS = 8;
+/** The least distance from a client's figure, and from the row of replies. */
+const APART = 4;
 /** The pitch of the grid that is searched. */
 const PITCH = 3;
 /** How far a button may be from its replica's rim, or from the place of any other fault. */
@@ -54,7 +56,11 @@ export function placeButtons(
 ): ButtonPlace[] {
   const radius = BUTTON / 2 / layout.zoom;
   const rim = layout.level.glyph / 2;
-  const solid = [...layout.replicas.map((at) => circle(at, rim)), ...crosses.map((at) => circle(at, CROSS))];
+  const solid = [
+    ...layout.replicas.map((at) => circle(at, rim)),
+    ...crosses.map((at) => circle(at, CROSS)),
+    ...layout.clients.map((at) => ({ ...boxAround(at, layout.clientRadius), radius: APART })),
+  ];
   const used = [...textRoom(layout, reserved), ...messageRoom(layout)];
   const fits = (box: Box, overlap: number): boolean => {
     const shape = rounded(box, radius);
@@ -86,7 +92,8 @@ export function placeButtons(
 /** The places to try, the nearest first. Those that face away from the ring count as nearer. */
 function candidates({ near, isOwned }: WantedPlace, width: number, reach: number, layout: Layout): Box[] {
   const { zoom, centre, foot, replicas, level } = layout;
-  const room = { ...foot, top: 0, bottom: (layout.replyRow ?? layout.dock ?? foot).top };
+  const margin = layout.replyRow ? APART : 0;
+  const room = { ...foot, top: 0, bottom: (layout.replyRow ?? layout.dock ?? foot).top - margin };
   const limit = isOwned ? level.glyph / 2 + reach : REACH.unowned;
   const steps = Math.ceil((limit + width / 2 / zoom) / PITCH);
   const found: { readonly box: Box; readonly distance: number }[] = [];

@@ -45,6 +45,7 @@ export function Clients(props: ClientsProps) {
   const hidden = frame.clients.length - layout.clients.length;
   const hasPeople = frame.names?.clients !== undefined;
   const staying = listStaying(frame, layout);
+  const rows = layout.showsReplies ? Math.round((clientLabel.bottom - clientLabel.top) / LEADING) : Infinity;
   return (
     <>
       {layout.clients.map(({ x, y }, index) => {
@@ -104,10 +105,10 @@ export function Clients(props: ClientsProps) {
           const near = { x: (box.left + box.right) / 2, y: 0 };
           return <Label key={client.id} lines={ownLines(client, frame)} box={below} near={near} />;
         })}
-        {layout.clientRows?.map((row, index, rows) => {
+        {layout.clientRows?.map((row, index, all) => {
           const [client, ...others] = frame.clients.slice(
             index,
-            index < rows.length - 1 ? index + 1 : undefined,
+            index < all.length - 1 ? index + 1 : undefined,
           );
           if (client === undefined || layout.movedClients?.has(index)) return null;
           const lines = others.length === 0 ? ownLines(client, frame) : groupLines([client, ...others]);
@@ -120,7 +121,10 @@ export function Clients(props: ClientsProps) {
             lines={
               isQuiet
                 ? [nameLine(staying, frame)]
-                : [...clientLines({ ...frame, clients: staying }), ...(namesReplies ? replyLines(frame) : [])]
+                : [
+                    ...clientLines({ ...frame, clients: staying }, rows),
+                    ...(namesReplies ? replyLines(frame) : []),
+                  ]
             }
             box={clientLabel}
             near={{ x: 0, y: clientLabel.bottom }}
@@ -205,8 +209,11 @@ export function describeClient(client: ClientFrame, hasSeats: boolean): string {
   return `Client ${client.id}: ${request.text}, ${outcome}${replies}`;
 }
 
-/** A single client also says whom it cannot reach, and what it asks for until the board names payments. */
-export function clientLines(frame: Frame): LabelLine[] {
+/**
+ * A single client also says whom it cannot reach, and what it asks for until the board names payments.
+ * @param rows if there are more clients than this, those that are done come last
+ */
+export function clientLines(frame: Frame, rows: number = Infinity): LabelLine[] {
   const { clients, cuts, board } = frame;
   const [first, second] = clients;
   if (first === undefined) return [];
@@ -216,6 +223,8 @@ export function clientLines(frame: Frame): LabelLine[] {
     // Once one client has a reply, it matters who still waits.
     const waiting = clients.filter(({ request }) => request?.equal.length === 0);
     const shown = [...answered, ...waiting];
+    const isDone = ({ request }: ClientFrame): number => Number(request?.state !== 'waiting');
+    if (shown.length > rows) shown.sort((a, b) => isDone(a) - isDone(b));
     const [common, ...others] = shown.map((client) =>
       stateLine(client, [referToPayer(shown, frame) ?? formatCount(shown.length, 'client')]),
     );

@@ -46,7 +46,8 @@ export function findClientSides(frame: Pick<Frame, 'cuts' | 'clients'>, layout: 
 export function placeClientsOnSides(layout: Layout, sides: ClientSides): Layout {
   if (sides.every((side) => side === null)) return layout;
   const { clientRadius } = layout;
-  const staying = layout.clients.filter((_, client) => !sides[client]);
+  const usualPlaces = closeRow(layout, sides);
+  const staying = usualPlaces.filter((_, client) => !sides[client]);
   const taken = staying.flatMap((at) => [layout.clientLabel, boxAround(at, clientRadius + HALO)]);
   const tight = {
     ...layout,
@@ -56,7 +57,7 @@ export function placeClientsOnSides(layout: Layout, sides: ClientSides): Layout 
   for (const [client, side] of sides.entries()) {
     if (side !== null) movedClients.set(client, findPlace(side, tight, [...taken, ...movedClients.values()]));
   }
-  const clients = layout.clients.map((usual, client) => {
+  const clients = usualPlaces.map((usual, client) => {
     const box = movedClients.get(client);
     return box ? figureIn(box, layout) : usual;
   });
@@ -67,6 +68,15 @@ export function placeClientsOnSides(layout: Layout, sides: ClientSides): Layout 
     return covering ? shortenLabel(narrow, covering) : narrow;
   });
   return { ...layout, clients, labels, movedClients };
+}
+
+/** The clients that stay in a row move to its middle, where their name and their replies are. */
+function closeRow({ clients, clientRows, hasClientColumn }: Layout, sides: ClientSides): readonly Point[] {
+  const [first, second] = clients;
+  if (!hasClientColumn || clientRows || first === undefined || second === undefined) return clients;
+  const staying = clients.filter((_, client) => !sides[client]);
+  const indent = (clients.length - staying.length) / 2;
+  return clients.map((at) => ({ ...at, x: first.x + (indent + staying.indexOf(at)) * (second.x - first.x) }));
 }
 
 /** A wide label beside its replica may give its far end to a client. */

@@ -18,16 +18,17 @@ import {
   letterOfRequest,
   valueKey,
 } from '../../format/values.ts';
-import type { Box } from '../../widgets/geometry/boxes.ts';
+import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
 import { type Curve, linkCurve } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { DENSE_FROM } from '../../widgets/geometry/level.ts';
 import { lineBetween } from '../../widgets/geometry/link-curves.ts';
+import { fateMarks } from './fates.ts';
 import { groupFlights, isBetweenReplicas, listQueues, type Singled, type Stack } from './groups.ts';
 import { asBursts, assignLanes, burstPositions } from './lanes.ts';
 import type { Chip, MessageMark } from './mark.ts';
 import { createWalker, type DisplayTime, type MessagePath, positionOnPath } from './message-path.ts';
-import { separateMarks } from './spread.ts';
+import { MAX_SPREAD, separateMarks } from './spread.ts';
 
 export interface MessageScene extends Singled, DisplayTime {
   readonly frame: Frame;
@@ -52,6 +53,8 @@ interface MovingMark {
 export interface MessageLayout {
   readonly marks: readonly MessageMark[];
   readonly moving: readonly MovingMark[];
+  /** The signs of lost messages, which the others leave in sight. */
+  readonly crosses: readonly Box[];
 }
 
 /** Id of the next message to be delivered; null in a local view, which cannot know it. */
@@ -77,6 +80,8 @@ const TOTALS_FROM = 5;
 const QUEUE_GAP = 30;
 /** Offset of a duplicate from the first copy, px. */
 const COPY_ASIDE = 7;
+/** The room around the middle of a cross, px. */
+const CROSS_REACH = 5;
 
 export function layoutMessages(scene: StillScene): MessageLayout {
   const queues = listQueues(scene);
@@ -84,7 +89,11 @@ export function layoutMessages(scene: StillScene): MessageLayout {
   const inFlight = scene.frame.inFlight.filter((flight) => !queued.has(flight));
   const onLinks = layOutLinks(queued.size === 0 ? scene : { ...scene, frame: { ...scene.frame, inFlight } });
   const moving = [...queues.map((queue) => layOutQueue(queue, scene)), ...onLinks];
-  return { marks: moving.map(({ mark }) => mark), moving };
+  const crosses = fateMarks(scene, Infinity)
+    .filter(({ kind }) => kind === 'dropped')
+    .slice(0, MAX_SPREAD)
+    .map((at) => boxAround(at, CROSS_REACH));
+  return { marks: moving.map(({ mark }) => mark), moving, crosses };
 }
 
 /** A queue is one grey stack, which waits in front of its sender. */
@@ -246,7 +255,7 @@ export function moveMessages(
     mark.y += COPY_ASIDE;
   }
   const fullSize = placement.marks.filter(({ isDot }) => !isDot);
-  separateMarks(fullSize, when.layout, reserved);
+  separateMarks(fullSize, when.layout, [...reserved, ...placement.crosses]);
 }
 
 /** Returns how often the same key was asked for before. */
