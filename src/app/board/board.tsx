@@ -1,8 +1,9 @@
 /** The board: what each replica holds at the playhead. It fills its box. */
 
-import { type ReactNode, useContext, useMemo, useRef } from 'react';
+import { type ReactNode, useContext, useMemo, useRef, useState } from 'react';
 import type { Board as BoardData, GraphBoard, GridBoard, TreeBoard } from '../../session/frames/board.ts';
 import { KEY, STATE, speaksOf } from '../../session/frames/step-focus.ts';
+import { WEIGHT_NOTE } from '../../session/frames/text/weight-note.ts';
 import { useShownBoard } from '../store/hooks/hide-answers.ts';
 import { useDescription } from '../store/hooks/use-description.ts';
 import { useIsLaterTerm, useUnused } from '../store/hooks/use-focus.ts';
@@ -130,6 +131,7 @@ function useShowsStrip({ isLarge }: ZoomedSize): boolean {
 function Tree({ board, size }: DrawingProps<TreeBoard>) {
   const showsStrip = useShowsStrip(size);
   const pinned = useUi((state) => state.pinnedSlot);
+  const [showsWeights, setShowsWeights] = useState(true);
   const executed = showsStrip ? board.strip : undefined;
   const logs = executed && withEqualLogsJoined({ ...executed, focus: pinned ?? executed.focus });
   // A tree says below each block what it pays, so its foot has only the note.
@@ -147,7 +149,8 @@ function Tree({ board, size }: DrawingProps<TreeBoard>) {
   const leftOut = strip
     ? strip.fit.leftOut && `Log: ${strip.fit.leftOut}.`
     : logs && 'Enlarge this panel to see the logs.';
-  const notes = leftOut ? [leftOut, ...board.notes] : board.notes;
+  const ownNotes = board.notes.filter((note) => showsWeights || note !== WEIGHT_NOTE);
+  const notes = leftOut ? [leftOut, ...ownNotes] : ownNotes;
   return (
     <Sheet
       title={board.title}
@@ -158,7 +161,13 @@ function Tree({ board, size }: DrawingProps<TreeBoard>) {
       isUntitled={isUntitled}
     >
       {board.epochs ? (
-        <SlotsView board={tree} isCentred={size.isLarge} epochs={board.epochs} room={treeRoom} />
+        <SlotsView
+          board={tree}
+          isCentred={size.isLarge}
+          epochs={board.epochs}
+          room={treeRoom}
+          onWeights={setShowsWeights}
+        />
       ) : (
         <TreeView board={tree} isCentred={size.isLarge} room={treeRoom} />
       )}

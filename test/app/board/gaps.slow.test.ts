@@ -1,6 +1,8 @@
 /** Failed views leave a gap in a chain, the commit rule begins again after it, and a user's fork is drawn. */
 import { expect, it } from 'vitest';
+import { chooseColumns } from '../../../src/app/board/tree/columns.ts';
 import { fitTree } from '../../../src/app/board/tree/fit.ts';
+import { layoutHeads } from '../../../src/app/board/tree/heads.ts';
 import { listPlaces } from '../../../src/app/board/tree/places.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
 
@@ -49,4 +51,33 @@ it('a block that claims a distant view takes two columns', () => {
     'gap',
     'blocks',
   ]);
+});
+
+it('the bracket of a commit rule never begins at a fold', async () => {
+  const page = await sandbox('hotstuff-payment');
+  await page.play(12);
+  await page.use('crash', 2);
+  for (let press = 0; press < 2 * MAX_PRESSES; press++) {
+    if (press % 8 === 0) await page.act([{ do: 'pay' }]);
+    await page.play(1);
+    for (const room of [LAPTOP, PHONE]) {
+      const { brackets, items } = fitTree(page.now().frame.board, room).tree;
+      const starts = brackets.filter(({ filled }) => filled === undefined).map(({ left }) => left);
+      expect(items.filter(({ isFold, left }) => isFold && starts.includes(left))).toEqual([]);
+    }
+  }
+});
+
+it('the view of a rival that is left out gets no column of its own', () => {
+  const places = Array.from({ length: 8 }, (_, view) => ({ first: view, last: view, kind: 'blocks' }));
+  const depths = [0, 1, 2, 7];
+  const chain = { blocks: depths.map((id) => ({ id })), depths, depth: 0, from: null, weight: 3 };
+  const columns = chooseColumns([chain], { places, brackets: [] }, (some) => some.length <= 5);
+  expect(columns.filter(({ isFold }) => !isFold).map(({ from }) => from)).toEqual(depths);
+});
+
+it('a fold has a heading even if its views have no room', () => {
+  const fold = { left: 0, right: 30, isFold: true, span: { first: 1168, last: 1175, kind: 'blocks' } };
+  const [head] = layoutHeads({ axis: 'epoch', blocks: [] }, [fold], { gap: 10, font: 12, lines: 1 });
+  expect(head.texts).toEqual(['…']);
 });

@@ -1,12 +1,13 @@
 /** The first run of each chain or graph, alone and with one fault. No label may overlap or be cut off. */
 import { expect, type Page } from '@playwright/test';
+import { WEIGHT_NOTE } from '../../../src/session/frames/text/weight-note.ts';
 import { everyNth } from '../../support/suite.ts';
 import { watchCanvases } from '../support/canvas-words.ts';
 import { clickOn, resize } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { expectReadable } from '../support/layout-faults.ts';
 import { openPage } from '../support/open.ts';
-import { button } from '../support/page.ts';
+import { button, side } from '../support/page.ts';
 
 const PROTOCOLS = ['hotstuff', 'jolteon', 'streamlet', 'simplex', 'mysticeti', 'gasper', 'nakamoto'];
 const TOOLS = ['Lie', 'Crash', 'Inspect'];
@@ -59,3 +60,23 @@ async function deliver(page: Page): Promise<void> {
     for (let frames = 0; frames < 3; frames++) await new Promise(requestAnimationFrame);
   });
 }
+
+test('the key explains weights only while blocks show them', async ({ page }) => {
+  await resize(page, 1920, 1080);
+  await openPage(page, '#/gasper/gasper-payment');
+  for (let done = 0; done < 4; done++) await deliver(page);
+  const note = page.locator('.board').getByText(WEIGHT_NOTE);
+  await expect(note).toBeVisible();
+  await resize(page, 1366, 540);
+  await side(page, 'Verdicts');
+  await expect(page.locator('.slot-weight').filter({ hasText: /\d/ })).toHaveCount(0);
+  await expect(note).toHaveCount(0);
+});
+
+test('the edge of a large stage cuts off no button', async ({ page }) => {
+  await resize(page, 1920, 1080);
+  await openPage(page, '#/mysticeti/mysticeti-payment');
+  await button(page, 'Crash').click();
+  await clickOn(page, 1);
+  await expect(page.locator('.fault-overlay .cure')).toBeInViewport({ ratio: 1 });
+});

@@ -55,7 +55,7 @@ export function layOutLegend(
     const omittedValues = Math.max(0, omitted - notes.length);
     const more: readonly Piece[] = omittedValues > 0 ? [{ text: `(${omittedValues} not listed)` }] : [];
     const pieces = [
-      ...values.slice(omittedValues),
+      ...withoutRepeatedWords(values.slice(omittedValues)),
       ...more,
       ...notes.slice(0, Math.max(0, notes.length - omitted)),
     ];
@@ -70,6 +70,13 @@ export function layOutLegend(
   return outlook ? layOutLegend({ key, notes: sentences }, width, font, lines) : [];
 }
 
+/** Equal payments in a row share their words, which follow the last of their letters. */
+function withoutRepeatedWords(values: readonly Piece[]): readonly Piece[] {
+  return values.map((value, index) =>
+    value.text === values[index + 1]?.text ? { ...value, text: '' } : value,
+  );
+}
+
 export function countLines(placed: readonly PlacedPiece[]): number {
   return (placed.at(-1)?.line ?? -1) + 1;
 }
@@ -77,15 +84,24 @@ export function countLines(placed: readonly PlacedPiece[]): number {
 function flow(pieces: readonly Piece[], width: number, font: number): readonly PlacedPiece[] {
   const placed: PlacedPiece[] = [];
   let [x, line] = [0, 0];
-  for (const piece of pieces.flatMap((whole) => wrapPiece(whole, width, font))) {
+  const parts = pieces.flatMap((whole) => wrapPiece(whole, width, font));
+  for (const [index, piece] of parts.entries()) {
     const ownWidth = pieceWidth(piece, font);
     const last = placed.at(-1);
     const startsLine = last?.isOutlook;
-    if (x > 0 && (x + ownWidth > width || startsLine)) [x, line] = [0, line + 1];
+    const needed = last?.text === '' ? ownWidth : widthUpToWords(parts.slice(index), font);
+    if (x > 0 && (x + needed > width || startsLine)) [x, line] = [0, line + 1];
     placed.push({ ...piece, x, line });
-    x += ownWidth + (piece.isNote && !piece.isMark ? 0.6 : 1.2) * font;
+    const gap = piece.isNote && !piece.isMark ? 0.6 : 1.2;
+    x += ownWidth + (piece.text === '' ? 0 : gap * font);
   }
   return placed;
+}
+
+/** Letters stay in one line with the words that they share. */
+function widthUpToWords(pieces: readonly Piece[], font: number): number {
+  const end = pieces.findIndex(({ text }) => text !== '');
+  return pieces.slice(0, end + 1).reduce((sum, piece) => sum + pieceWidth(piece, font), 0);
 }
 
 /** A piece that is longer than a line breaks between its words. */

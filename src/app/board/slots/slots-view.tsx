@@ -1,6 +1,6 @@
 /** The board of a tree with epochs: a column for each slot, weights in the blocks, and arcs for the votes. */
 
-import { useMemo } from 'react';
+import { useLayoutEffect, useMemo } from 'react';
 import type { BoardEpochs, TreeBoard } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColour } from '../../parts/value-chip.tsx';
@@ -25,9 +25,12 @@ interface SlotsProps {
   readonly epochs: BoardEpochs;
   readonly room: Room;
   readonly isCentred?: boolean;
+  /** Reports whether any block shows its weight. */
+  readonly onWeights?: (areShown: boolean) => void;
 }
 
-export function SlotsView({ board: whole, epochs, isCentred, room: { width, height, font } }: SlotsProps) {
+export function SlotsView({ board: whole, epochs, isCentred, room, onWeights }: SlotsProps) {
+  const { width, height, font } = room;
   const board = useBeatTree(whole);
   const subject = useUi(selectToldSubject);
   const isNarrated = useUi(selectIsNarrated);
@@ -43,6 +46,8 @@ export function SlotsView({ board: whole, epochs, isCentred, room: { width, heig
     [board, subject, named, epochs, width, height, font],
   );
   const { marks, lines, rows, small } = layout;
+  const showsWeights = marks.some(({ texts: [, weight] }) => weight !== '');
+  useLayoutEffect(() => onWeights?.(showsWeights), [onWeights, showsWeights]);
   const cells = marks.map((mark) => ({
     id: mark.block.id,
     words: `${[letterOf(mark), ...mark.texts].filter(Boolean).join(' ')}: ${blockWords(mark.block)}`,

@@ -34,6 +34,8 @@ export function layoutBrackets(
     const first = findItem(drawn.items, from);
     const last = findItem(drawn.items, to);
     if (first === undefined || last === undefined) return [];
+    // A commit rule counts a few views, so its bracket must not take in all the views of a fold.
+    if (first.isFold && board.turns?.leaders !== undefined && !isSecret) return [];
     return [{ text, outlook, isSecret, lane: last.lane, left: first.left, right: last.right }];
   });
   const oneForEachLane = met.filter((stretch) => stretch === met.find(({ lane }) => lane === stretch.lane));

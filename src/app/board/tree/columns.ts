@@ -76,6 +76,9 @@ function wantedDepths(
   );
   const rivals =
     places.length > 0 ? branches.filter(({ from }) => from !== null).map(({ depth }) => depth) : [];
+  // The view of a rival that is left out would be an empty column.
+  const isDrawn = (depth: number): boolean =>
+    places[depth]?.kind !== 'blocks' || all.some((drawn) => drawn.depth === depth);
   return new Set([
     ...where(({ id }) => id === opened).flatMap((depth) => [depth, Math.max(0, depth - 1)]),
     ...inCaption,
@@ -97,7 +100,7 @@ function wantedDepths(
     ...where(({ id }) => brackets.some(({ from, to }) => id === from || id === to)),
     ...forks.toReversed().flatMap((depth) => [depth - 1, depth]),
     ...Array.from({ length: Math.min(2, last - newest) }, (_, ahead) => newest + ahead + 1),
-    ...Array.from({ length: Math.min(MAX_COLUMNS, newest + 1) }, (_, back) => newest - back),
+    ...Array.from({ length: Math.min(MAX_COLUMNS, newest + 1) }, (_, back) => newest - back).filter(isDrawn),
   ]);
 }
 

@@ -42,7 +42,7 @@ export function layoutHeads(
     const { first, last, kind } = span;
     const leader = last === 0 ? undefined : findLeader(span, leaders);
     const names = [
-      fitting(column, first === 0 ? [] : nameSpan(span, axis), true),
+      fitting(column, first === 0 ? [] : [...nameSpan(span, axis), ...(isFold ? ['…'] : [])], true),
       fitting(column, leader === undefined ? [] : [`led by R${leader}`, `R${leader}`], false),
     ];
     const isPast = leaders !== undefined && !isFold && last > 0 && last < current && !voted.has(first);

@@ -10,9 +10,10 @@ import type { Frame } from '../../../session/frames/frame.ts';
 import { endpointName, endpointNames } from '../../format/names.ts';
 import { valueName } from '../../format/payments.ts';
 import { valueColour } from '../../format/value-colours.ts';
-import { createLetterLookup, letterOfValue, valueKey } from '../../format/values.ts';
+import { createLetterLookup, letterOfValue } from '../../format/values.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { SeatBox } from '../../parts/signers.tsx';
+import { ValueChip } from '../../parts/value-chip.tsx';
 import { useNamed } from '../../widgets/names.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 
@@ -29,7 +30,13 @@ export function VoteGrid({ frame, replica }: VoteGridProps) {
   const glyph = frame.replicas[replica]?.glyph ?? null;
   const seats = frame.replicas.map(({ id }) => id);
   const letters = createLetterLookup(frame);
-  const slots = (glyph?.slots ?? []).filter(({ rings }) => rings.some(isDrawn)).slice(-maxSlots);
+  const slots = (glyph?.slots ?? [])
+    .filter(({ rings }) => rings.some(isDrawn))
+    .slice(-maxSlots)
+    .map((held) => ({
+      ...held,
+      letter: held.digest && letterOfValue(frame, letters, held.slot, held.digest),
+    }));
   return (
     <section className="insp-section">
       <h3>Votes that {named(endpointName(replica))} holds</h3>
@@ -43,15 +50,12 @@ export function VoteGrid({ frame, replica }: VoteGridProps) {
                 named,
               )}
             />
-            {slots.map(({ slot, digest, rings }) => (
-              <tbody
-                key={slot}
-                data-colour={valueColour(frame, digest && letterOfValue(frame, letters, slot, digest))}
-              >
+            {slots.map(({ slot, digest, rings, letter }) => (
+              <tbody key={slot} data-colour={valueColour(frame, letter)}>
                 <tr>
                   <th scope="rowgroup" colSpan={seats.length + 2}>
                     <strong>{named(frame.task ? 'For' : `Slot ${slot}:`)}</strong>{' '}
-                    {frame.task ? '' : letters.get(valueKey(slot, digest))}{' '}
+                    {letter && !frame.task && <ValueChip name={letter} />}{' '}
                     {named(valueName(digest, frame.payments))}
                   </th>
                 </tr>

@@ -13,6 +13,7 @@ import type {
   VoteCount,
 } from '../../frames/board.ts';
 import { equalRowsJoined } from '../../frames/equal-rows.ts';
+import { WEIGHT_NOTE } from '../../frames/text/weight-note.ts';
 import { createBlockNamer, DUMMY_BLOCK } from '../../history/block-names.ts';
 import { letterOf } from '../key.ts';
 import { buildRows } from '../rows.ts';
@@ -196,7 +197,7 @@ function epochsKey(
       has((block) => block.weight?.boost && hasRival(block)) &&
       'A timely new block gets a boost.',
     has(({ isSecret }) => isSecret) && 'Only liars have the dashed blocks.',
-    hasWeights && 'Below each name is the block’s weight.',
+    hasWeights && WEIGHT_NOTE,
     // The arcs of an offence take the place of the links.
     !offence && links.length > 0 && 'A solid arc has enough votes.',
     !isSplit && has(({ form }) => form === 'backed') && 'A justified block is halfway to final.',
