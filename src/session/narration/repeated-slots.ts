@@ -73,9 +73,16 @@ function advance(progress: Progress, { kind, weight }: Fact): Progress {
 }
 
 /** What a fact has in common with its like in another slot. A refused payment is unlike one that is paid. */
-function patternOf({ kind, code, because, message, event: index }: Fact, run: PageRun): string {
+function patternOf(fact: Fact, run: PageRun): string {
+  const { kind, code, because, message, event: index } = fact;
   const event = kind === 'answer' ? run.recording.glance(index) : undefined;
   const reply = event?.kind === 'client' && event.action.kind === 'received' ? event.action : undefined;
   const outcome = reply?.accepted && resultWords(reply.accepted.result, run.wording);
-  return JSON.stringify([kind, code, because?.case, message?.type, outcome]);
+  return JSON.stringify([kind, code, because?.case, message?.type, outcome, executesRefusal(fact, run)]);
+}
+
+function executesRefusal({ kind, slot, event }: Fact, { recording, assembly }: PageRun): boolean {
+  if (kind !== 'decision' || slot === undefined) return false;
+  const receipts = recording.log.work.decisionsIn(slot, event + 1).at(-1)?.receipts ?? [];
+  return receipts.some((receipt) => (assembly.application.readReceipt(receipt)?.code ?? 0) !== 0);
 }

@@ -1,6 +1,7 @@
 /** The narrator tells the life of a log, and the trace bears out every sentence. */
 import { expect, it } from 'vitest';
 import { DELIVER } from '../../support/app/narrated.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
 import { listPassedSlots } from '../../support/narration/log.ts';
 import {
   auditTold,
@@ -101,4 +102,12 @@ it('no longer calls a sender out of reach once the network has healed', async ()
 it('does not say that a replica leads a round before it is in it', async () => {
   const log = await openLog('tendermint-hidden-lock');
   expectTrueClaims(log, await deliverAll(log, 10), ['leader behind']);
+});
+
+it('stops at the slot in which the ledger refuses the rival of a lie', async () => {
+  const page = await sandbox('pbft-log');
+  await page.use('lie', 0);
+  const isRefused = () => page.now().frame.board.key.some(({ refused }) => refused);
+  while (!isRefused() && (await page.play(1)) > 0);
+  expect(page.now().frame.narration.facts[0]).toMatchObject({ kind: 'decision', slot: 2 });
 });

@@ -159,7 +159,7 @@ it('names the slot of a lie, and shows the votes on which its victim executes', 
   const page = await sandbox('pbft-log');
   await act(page, ...concurrent(1));
   await page.use('lie', 0);
-  const [lie, , quorum, decision] = await deliver(page, 8);
+  const [lie, , quorum, decision] = await deliver(page, 9);
   for (const sentence of [lie.sentences[0], quorum.sentences[0], decision.sentences[1]])
     expect(sentence).toContain('slot 1');
   const { frame } = page.now();

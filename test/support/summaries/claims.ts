@@ -201,7 +201,8 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
   ],
   [
     'leader',
-    String.raw`R(\d+) is the new leader in \w+ (\d+)(?: of slot (\d+))?(?:, after (\d+) changes of leader)?`,
+    String.raw`R(\d+) (?:is the new leader(?! in \w+ \d+ of)|took over) in \w+ (\d+)(?: of slot (\d+))?` +
+      String.raw`(?:, after (\d+) changes of leader)?`,
     ({ own: { leaders, replicas } }, replica, view, slot = '0', count = '1') => {
       const last = leaders.at(-1);
       const isLast = `${[last?.replica, last?.slot]}` === `${[replica, slot]}`;

@@ -256,11 +256,13 @@ function describeLeader({ leaders, leaderChanges, isLeaderUnstable, replicas, vi
   if (isLeaderUnstable) return 'the leader is deposed again and again';
   const leader = leaders.at(-1);
   if (leaderChanges === 0 || leader === undefined) return 'the leader is not replaced';
-  const place = `${viewWord} ${leader.view}${leader.slot === 0 ? '' : ` of slot ${leader.slot}`}`;
+  const place = `${viewWord} ${leader.view}`;
   const count = leaderChanges === 1 ? '' : `, after ${formatLeaderChanges(leaderChanges)}`;
+  // Where leaders take turns by slot, somebody else may lead by now.
+  if (leader.slot > 0) return `R${leader.replica} took over in ${place} of slot ${leader.slot}${count}`;
   const change = `R${leader.replica} is the new leader in ${place}${count}`;
   const former = leaders.findLast(({ replica }) => replica !== leader.replica)?.replica;
-  if (former === undefined || leader.slot > 0 || !replicas[former]?.isCutOff) return change;
+  if (former === undefined || !replicas[former]?.isCutOff) return change;
   return `${change}, while the old leader R${former} is cut off and can commit nothing`;
 }
 
