@@ -34,7 +34,7 @@ export const loadingService = (session: OpenSession) => ({
     full: async (id: string): Promise<CatalogueEntry | null> => (await loading()).findCatalogueEntry(id),
     local: 'same',
   }),
-  /** The session before stays open meanwhile. If the call is ended early, the run opens where it has got to. */
+  /** The session before stays open meanwhile. Ended early, the call opens the run where it has got to. */
   open: defineCall({
     full: (source: SessionSource, host: HostKind, wanted?: number) =>
       openSource(session, source, host, wanted),
