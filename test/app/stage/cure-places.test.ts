@@ -74,3 +74,11 @@ it.each([3, 5])('on a phone, a button among %i replicas touches no client and no
     }
   }
 });
+
+it('a button leaves room for the last line below large seats', () => {
+  const layout = stageLayout(4, 1, 694, 360, 0, false, true);
+  const [box] = placeButtons([{ near: { x: 498, y: 96 }, width: 117, isOwned: false }], layout, []);
+  const label = layout.labels[1];
+  expect(box.hasText).toBe(true);
+  expect(intersects(box, { ...label, top: label.bottom - 3, bottom: label.bottom + 5 })).toBe(false);
+});

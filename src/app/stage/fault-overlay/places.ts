@@ -3,10 +3,11 @@
  * plays, unless it would cover the sign of a lost message. A button that has no room for its text shrinks to
  * an icon on its replica's rim.
  */
-import { type Box, boxAround, boxWithin, gapTo } from '../../widgets/geometry/boxes.ts';
+import { type Box, boxAround, boxWithin, gapTo, SEATS_HEIGHT } from '../../widgets/geometry/boxes.ts';
 import { type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { clientBoxes, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { curveForLink } from '../../widgets/geometry/link-curves.ts';
+import { LARGE_SEATS } from '../glyphs/label.tsx';
 
 export interface WantedPlace {
   readonly near: Point;
@@ -122,11 +123,12 @@ function isInside({ left, top, right, bottom }: Box, { replicas }: Layout): bool
 function textRoom(layout: Layout, reserved: readonly Box[]): Shape[] {
   const { replicas, labels, clients, clientRadius, level } = layout;
   const rim = level.glyph / 2;
+  const growth = level.glyph >= LARGE_SEATS.from ? (LARGE_SEATS.scale - 1) * SEATS_HEIGHT : 0;
   const texts = [...reserved, ...clientBoxes(layout)];
   return [
     ...texts.map((box) => ({ ...box, radius: 1 })),
-    // A label's box has a margin.
-    ...labels.map((box) => ({ ...box, radius: -3 })),
+    // A label's box has a margin, but large seats push its last line beyond that.
+    ...labels.map((box) => ({ ...box, bottom: box.bottom + 2 * growth, radius: -3 })),
     ...clients.map((at) => circle(at, clientRadius + HALO)),
     ...replicas.flatMap(({ x, y }) =>
       level.crowd

@@ -33,7 +33,7 @@ export function Label({ lines, box, near }: LabelProps) {
 
 const MAX_LINES = 2;
 /** How much larger seats may be drawn, and the least diameter of a replica beside which they are. */
-const LARGE_SEATS = { scale: 1.25, from: 44 } as const;
+export const LARGE_SEATS = { scale: 1.25, from: 44 } as const;
 
 interface PlacedLabel {
   readonly votes: ShownVotes | null;
