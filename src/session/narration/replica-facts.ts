@@ -35,7 +35,10 @@ export function replicaFacts(run: PageRun, event: ReplicaEvent, tallies: Tallies
   const { manifest } = run.assembly;
   const sendings = listSendings(manifest, event.sent);
   const quorums = countVotes(run, event, sendings, tallies);
-  const rules = ruleFacts(manifest, event, sendings);
+  // A lying leader whose proposals are all malformed has proposed nothing.
+  const proposals = sendings.filter(({ message }) => styleOf(manifest, message)?.hue === 'proposal');
+  const isGarbled = proposals.length > 0 && proposals.every(({ message }) => isMalformed(message));
+  const rules = ruleFacts(manifest, event, sendings).filter(({ kind }) => !isGarbled || kind !== 'takeover');
   const changes = [
     ...stateFacts(manifest, event),
     ...gapFacts(run, event),
@@ -49,6 +52,10 @@ export function replicaFacts(run: PageRun, event: ReplicaEvent, tallies: Tallies
   const found = [...changes, ...sent, ...refusalFacts(manifest, event)];
   const input = inputFacts(manifest, event).filter(({ kind }) => kind === 'refusal' || found.length === 0);
   return [...found, ...input].map((fact) => ({ ...fact, event: event.index, who: [event.replica] }));
+}
+
+function isMalformed({ view, slot, digest }: MessageSummary): boolean {
+  return view === null && slot === null && digest === null;
 }
 
 /** The protocol's words for a rule, for the case of it that the blanks name, or for the code of a refusal. */
