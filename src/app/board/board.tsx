@@ -188,9 +188,11 @@ function hasFork({ blocks }: TreeBoard): boolean {
 function Graph({ board, size }: DrawingProps<GraphBoard>) {
   const room = innerRoom(size, size.height < TALL ? 1 : 2);
   const height = Math.max(LOW_GRAPH * room.font, Math.min(room.height, TREE * room.font));
+  const [letters, setLetters] = useState<readonly string[]>();
+  const key = board.key.filter(({ letter }) => letters?.includes(letter) ?? true);
   return (
-    <Sheet title={board.title} foot={board} size={size} room={room} height={height}>
-      <GraphView board={board} room={{ ...room, height }} />
+    <Sheet title={board.title} foot={{ ...board, key }} size={size} room={room} height={height}>
+      <GraphView board={board} room={{ ...room, height }} onLetters={setLetters} />
     </Sheet>
   );
 }

@@ -80,3 +80,20 @@ test('the edge of a large stage cuts off no button', async ({ page }) => {
   await clickOn(page, 1);
   await expect(page.locator('.fault-overlay .cure')).toBeInViewport({ ratio: 1 });
 });
+
+test('the key of a long graph lists only the letters that are drawn', async ({ page }) => {
+  await resize(page, 1920, 1080);
+  await openPage(page, '#/mysticeti/mysticeti-log');
+  for (let paid = 0; paid < 8; paid++) {
+    await button(page, 'Pay').click();
+    for (let done = 0; done < 3; done++) await deliver(page);
+  }
+  const lettersIn = async (part: string) => {
+    const texts = await page.locator(`.board ${part} text`).allTextContents();
+    return [...new Set(texts.filter((text) => /^[A-Z]$/.test(text)))].sort();
+  };
+  await expect(async () => {
+    expect(await lettersIn('')).toEqual(await lettersIn('.graph'));
+    expect(await lettersIn('')).not.toEqual([]);
+  }).toPass();
+});

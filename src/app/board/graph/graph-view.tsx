@@ -1,6 +1,6 @@
 /** The board of a protocol in which every replica proposes. A click on a leader marks what decides it. */
 
-import { useMemo } from 'react';
+import { useLayoutEffect, useMemo } from 'react';
 import type { GraphBoard } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColour } from '../../parts/value-chip.tsx';
@@ -11,13 +11,20 @@ import { useCellFocus } from '../grid/use-cell-focus.ts';
 import { padBox } from '../parts/cell-box.tsx';
 import type { Room } from '../parts/measure.ts';
 import { BlockGrid } from '../tree/block-cells.tsx';
-import { chooseLeader, fitLabel, layoutGraph, listLabels, WIDE } from './layout.ts';
-import { Logs } from './logs.tsx';
+import { chooseLeader, fitLabel, type GraphLayout, layoutGraph, listLabels, WIDE } from './layout.ts';
+import { type LogPlaces, Logs, useLogPlaces } from './logs.tsx';
 import { Authors, BlockMark, backedLetter, blockRoles, LeftOut, References, Rounds, Tags } from './marks.tsx';
 import { nodeWords } from './words.ts';
 import './graph.css';
 
-export function GraphView({ board, room }: { readonly board: GraphBoard; readonly room: Room }) {
+interface GraphViewProps {
+  readonly board: GraphBoard;
+  readonly room: Room;
+  /** Is told the letters that are drawn, which the key must explain. */
+  readonly onLetters?: (letters: readonly string[]) => void;
+}
+
+export function GraphView({ board, room, onLetters }: GraphViewProps) {
   const { width, height, font } = room;
   const told = useUi(selectToldSubject);
   const focused = useUi((state) => state.focus?.marks);
@@ -38,6 +45,9 @@ export function GraphView({ board, room }: { readonly board: GraphBoard; readonl
   const active = placed[focus.column]?.block;
   const layout =
     focus.isAsking && active?.leads ? layoutGraph(board, room, active.round, told, knowsCertificates) : usual;
+  const places = useLogPlaces(layout, width);
+  const drawn = listLetters(board, layout, places).join();
+  useLayoutEffect(() => onLetters?.(drawn.split(',')), [onLetters, drawn]);
   // The marks of a leader stand on its right.
   const beside = width > WIDE * font ? 'left' : undefined;
   const roles = blockRoles(layout);
@@ -67,7 +77,13 @@ export function GraphView({ board, room }: { readonly board: GraphBoard; readonl
       <Rounds board={board} layout={layout} />
       <BlockGrid cells={cells} focus={focus} enter="says why" beside={beside} />
       <LeftOut board={board} layout={layout} />
-      <Logs board={board} layout={layout} width={width} />
+      <Logs board={board} layout={layout} width={width} places={places} />
     </g>
   );
+}
+
+function listLetters(board: GraphBoard, { boxes, rows, logs }: GraphLayout, places: LogPlaces): string[] {
+  const inGraph = board.blocks.filter((_, index) => boxes[index]);
+  const inLogs = rows.slice(0, logs).flatMap(({ log }) => log.filter(({ place }) => places.has(place)));
+  return [...inGraph, ...inLogs].flatMap(({ letter }) => letter ?? []);
 }

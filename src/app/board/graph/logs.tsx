@@ -10,28 +10,34 @@ import { useNamed } from '../../widgets/names.ts';
 import { textWidth } from '../parts/measure.ts';
 import { endWidth, hasHashes, hasOtherState, RowEndView } from '../parts/row-parts.tsx';
 import { standingWords } from '../tree/notes.ts';
-import { fitLabel, LOG, labelWidth, logLabel, WIDE } from './layout.ts';
+import { fitLabel, type GraphLayout, LOG, labelWidth, logLabel, WIDE } from './layout.ts';
 import { BlockMark, type GraphProps } from './marks.tsx';
 
 interface LogsProps extends GraphProps {
   readonly width: number;
+  readonly places: LogPlaces;
 }
+
+/** The places of the log that are drawn. */
+export type LogPlaces = ReadonlyMap<number, { readonly x: number; readonly width: number }>;
+
+/** The height of a block in the log, in font sizes. */
+const BLOCK = 1.4;
 
 /** This many places stay in view after the first one at which logs differ. */
 const AFTER_FORK = 5;
 
-export function Logs({ board, layout: { rows, logs, font, small, logsTop }, width }: LogsProps) {
-  const named = useNamed();
-  const mark = useMarks();
+export function useLogPlaces({ rows, font }: GraphLayout, width: number): LogPlaces {
   const marks = useFocus()?.marks;
   const told = useUi(selectToldSubject)?.namedBlocks;
-  const size = 1.4 * font;
-  const places = layoutLogPlaces(
-    rows,
-    size,
-    width,
-    (id) => marks?.[markKey.block(id)] === true || told?.includes(id) === true,
-  );
+  const isNamed = (id: string): boolean => marks?.[markKey.block(id)] === true || told?.includes(id) === true;
+  return layoutLogPlaces(rows, BLOCK * font, width, isNamed);
+}
+
+export function Logs({ board, layout: { rows, logs, font, small, logsTop }, width, places }: LogsProps) {
+  const named = useNamed();
+  const mark = useMarks();
+  const size = BLOCK * font;
   const hidden = board.rows
     .filter((row) => !row.lies && !rows.includes(row))
     .flatMap(({ replicas }) => replicas).length;
