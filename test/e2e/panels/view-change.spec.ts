@@ -58,6 +58,13 @@ test(
       const view = page.getByRole('tabpanel', { name: 'Log and ledger' });
       await expect(view.getByRole('heading', { name: 'Votes that R1 holds' })).toBeVisible();
       await expect(view.getByRole('row', { name: /^COMMIT/ }).first()).toContainText('/3');
+      // The log, after which the view is named, comes first.
+      await expect(
+        view
+          .getByRole('table')
+          .first()
+          .getByRole('row', { name: /^COMMIT/ }),
+      ).toHaveCount(0);
     },
     'the verdicts name the liar by two signed statements': async (page) => {
       const verdicts = await side(page, 'Verdicts');

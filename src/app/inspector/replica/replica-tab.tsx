@@ -4,7 +4,7 @@
  */
 
 import { Crown, type LucideIcon, Pause } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { repliesWords, timerName } from '../../../core/text/names.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
@@ -75,7 +75,6 @@ export function ReplicaTab({ onCertificate }: { readonly onCertificate: (place: 
       {client === undefined && replica !== undefined && (
         <>
           <ReplicaHead frame={frame} replica={replica} />
-          <VoteGrid frame={frame} replica={chosen} />
           <label className="field insp-compare">
             Mark what differs from
             <Select<number | ''>
@@ -84,7 +83,9 @@ export function ReplicaTab({ onCertificate }: { readonly onCertificate: (place: 
               onChange={(id) => setAgainst(id === '' ? null : id)}
             />
           </label>
-          <ReplicaState id={chosen} against={compared} onCertificate={onCertificate} />
+          <ReplicaState id={chosen} against={compared} onCertificate={onCertificate}>
+            <VoteGrid frame={frame} replica={chosen} />
+          </ReplicaState>
         </>
       )}
     </>
@@ -95,9 +96,11 @@ interface ReplicaStateProps {
   readonly id: number;
   readonly against: number | null;
   readonly onCertificate: (place: CertificatePlace) => void;
+  /** Follows the log. */
+  readonly children: ReactNode;
 }
 
-function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
+function ReplicaState({ id, against, onCertificate, children }: ReplicaStateProps) {
   const named = useNamed();
   const cursor = useCursor();
   const run = useRunKey();
@@ -110,7 +113,7 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
   const { value } = now;
   if (value === null || value.replica !== id)
     return <p className="hint insp-section">Reading {named(endpointName(id))} …</p>;
-  if (value.detail === null) return null;
+  if (value.detail === null) return children;
   const fits = compared.value?.replica === other && !compared.loading && !now.loading;
   const changes = diffDetails(value, fits ? compared.value : null);
   const versus = against === null ? 'was' : endpointName(against);
@@ -134,6 +137,7 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
           onCell={(slot, column) => onCertificate({ replica: id, slot, column })}
         />
       )}
+      {children}
       <ReplicaVariables chart={value.detail} changes={changes} versus={versus} />
       {hasCharts && <ChartHistory replica={id} />}
       {hasLedger && (
