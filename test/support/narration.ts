@@ -134,8 +134,8 @@ export function findInventions(run: PageRun, captions: readonly Told[]): string[
     const unnamed = told.facts.filter(
       ({ kind, who }) =>
         kind !== 'violation' &&
-        // The losses of many senders share one sentence, which counts most of them.
-        !(kind === 'lost' && /\d others cannot cross/.test(told.text)) &&
+        // In a graph, the blocks of many replicas share one sentence, which counts most of them.
+        !(['lost', 'received'].includes(kind) && /\d others (cannot cross|receive blocks)/.test(told.text)) &&
         who.length <= 4 &&
         who.some((id) => typeof id === 'number' && !namedIn(told.text, run).includes(id)),
     );
