@@ -8,7 +8,7 @@ import { element, FONT } from '../../../src/app/parts/export/svg-text.ts';
 import { drawMarks } from '../../../src/app/stage/messages/draw-marks.ts';
 import { drawFates, type FateMark } from '../../../src/app/stage/messages/fates.ts';
 import type { MessageMark } from '../../../src/app/stage/messages/mark.ts';
-import type { MessageScene } from '../../../src/app/stage/messages/placement.ts';
+import type { MessageScene } from '../../../src/app/stage/messages/scene.ts';
 import type { WordPlaces } from '../../../src/app/stage/messages/word-places.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';
 import type { Manifest } from '../../../src/core/kernel/protocol.ts';

@@ -16,7 +16,7 @@ import { legAt } from '../../widgets/geometry/legs.ts';
 import { curveForLink } from '../../widgets/geometry/link-curves.ts';
 import type { FocusScene } from './in-focus.ts';
 import type { Target } from './mark.ts';
-import type { MessageScene } from './placement.ts';
+import type { MessageScene } from './scene.ts';
 import type { WordPlaces } from './word-places.ts';
 
 const BOUNCE_MS = 160;

@@ -20,7 +20,8 @@ import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
 import { createHold, type Held, NOTHING_HELD } from './hold.ts';
 import { byFocus, type FocusScene, PALE, uncoveredMarks } from './in-focus.ts';
 import { type MessageMark, markAt, type Target } from './mark.ts';
-import { layoutMessages, type MessageLayout, type MessageScene, moveMessages } from './placement.ts';
+import { layoutMessages, type MessageLayout, moveMessages } from './placement.ts';
+import type { MessageScene } from './scene.ts';
 import { measureWidth, WordPlaces } from './word-places.ts';
 
 /** Half the side of the square around a leader's crown. */

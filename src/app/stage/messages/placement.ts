@@ -5,42 +5,25 @@
  */
 
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import type { MessageStyle, MessageSummary } from '../../../core/kernel/present.ts';
+import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { endpointName, formatCount, groupDigits, joinWithAnd, pluralOf } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
-import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { describeMessage } from '../../format/value-names.ts';
-import {
-  carriedLetters,
-  type Letters,
-  letterOfMessage,
-  letterOfRequest,
-  valueKey,
-} from '../../format/values.ts';
+import { carriedLetters, letterOfMessage, letterOfRequest, valueKey } from '../../format/values.ts';
 import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
 import { type Curve, linkCurve } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { DENSE_FROM } from '../../widgets/geometry/level.ts';
 import { lineBetween } from '../../widgets/geometry/link-curves.ts';
 import { fateMarks } from './fates.ts';
-import { groupFlights, isBetweenReplicas, listQueues, type Singled, type Stack } from './groups.ts';
+import { groupFlights, isBetweenReplicas, listQueues, type Stack } from './groups.ts';
 import { asBursts, assignLanes, burstPositions } from './lanes.ts';
 import type { Chip, MessageMark } from './mark.ts';
 import { createWalker, type DisplayTime, type MessagePath, positionOnPath } from './message-path.ts';
+import type { MessageScene } from './scene.ts';
 import { MAX_SPREAD, separateMarks } from './spread.ts';
-
-export interface MessageScene extends Singled, DisplayTime {
-  readonly frame: Frame;
-  readonly layout: Layout;
-  readonly styles: ReadonlyMap<string, MessageStyle>;
-  /** By type: the plain word that a lesson uses for it. */
-  readonly typeWords?: Readonly<Record<string, string>> | undefined;
-  readonly letters: Letters;
-  /** True if the message that arrives next stands in a box. */
-  readonly boxesNext?: boolean | undefined;
-  readonly stepFocus?: StepFocus | null;
-}
 
 type StillScene = Omit<MessageScene, keyof DisplayTime>;
 
