@@ -1,5 +1,6 @@
 /** Which reasons open by themselves, and what a click on a replica shows. */
 import { expect, it } from 'vitest';
+import { partitionOff } from '../../../src/session/frames/fault-tools.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 
 function click(page: Sandbox, replica: number) {
@@ -26,6 +27,27 @@ it('leaves a failed lie to the seats', async () => {
     await page.play(1);
     expect(opensByItself(page)).toBe(false);
   }
+});
+
+it('leaves votes that are missing behind a partition to the seats, until the replica is clicked', async () => {
+  const page = await sandbox('tendermint-first');
+  await page.play(3);
+  const split = { commands: [partitionOff([2, 3], page.now().frame)] };
+  await page.press(page.engine.applyFault(page.now().frame.cursor, split));
+  const { replica, parts } = page.now().frame.narration.reason;
+  expect(parts[0].missing.map(({ cause }) => cause)).toEqual(['in-flight', 'cut', 'cut']);
+  expect(opensByItself(page)).toBe(false);
+  const asked = await click(page, replica);
+  expect((asked.wait ?? asked).parts).toEqual(parts);
+});
+
+it('opens a bubble for votes that are missing because their senders have crashed', async () => {
+  const page = await sandbox('tendermint-first');
+  await page.play(1);
+  for (const replica of [2, 3]) await page.use('crash', replica);
+  await page.play(2);
+  expect(page.now().frame.narration.reason.parts).toMatchObject([{ form: 'wait' }]);
+  expect(opensByItself(page)).toBe(true);
 });
 
 it('shows the proposal that a replica has never seen, except in its own view', async () => {

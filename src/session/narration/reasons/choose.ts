@@ -5,7 +5,7 @@ import type { ShownPart, ShownReason, Wait } from '../../frames/reason.ts';
 import { limits } from '../../limits.ts';
 import type { Telling } from '../sentences/facts.ts';
 import { factReason } from './fact-reason.ts';
-import { findUnseenProposal, findWait, isBlocked, showWait } from './wait.ts';
+import { findUnseenProposal, findWait, isBlocked, isFencedOff, showWait } from './wait.ts';
 
 /**
  * The reason of a told fact, or a wait that a fault causes, if the seats cannot show it. Otherwise it is a
@@ -29,7 +29,8 @@ export function mainReason(told: readonly Fact[], telling: Telling): ShownReason
   // While the caption tells of progress, the wait of a replica that it does not name would distract.
   const waiting = given.length > 0 ? named : [...new Set([...named, ...honest])];
   const blocked = findFirst(waiting, (replica) => waitReason(replica, telling, isBlocked));
-  if (blocked !== undefined) return blocked;
+  if (blocked !== undefined)
+    return blocked.parts.every(isFencedOff) ? { ...blocked, isRoutine: true } : blocked;
 
   const news = ranked.filter(({ weight }) => weight !== 'routine');
   const listeners = told.flatMap(listListeners).filter((end) => typeof end === 'number');

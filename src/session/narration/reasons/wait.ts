@@ -97,6 +97,12 @@ export function isBlocked(wait: Wait): boolean {
   return weightOf(wait, [...wait.voters, ...coming]) < wait.needed;
 }
 
+/** True if only a partition keeps votes away. The seats and the fence then show all that a bubble would. */
+export function isFencedOff(part: ShownPart): boolean {
+  if (part.form !== 'wait' || part.needed === 1) return false;
+  return part.missing.every(({ cause }) => cause === 'cut' || HARMLESS.includes(cause));
+}
+
 export function showWait(replica: ReplicaId, wait: Wait, telling: Telling): ShownReason {
   const has = `has ${weightOf(wait, wait.voters)} of ${wait.needed}, so it waits`;
   const verb = telling.frame.replicas[replica]?.waiting ? 'waits for' : 'still lacks';
