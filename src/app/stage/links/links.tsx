@@ -73,7 +73,7 @@ export function Links({ frame, layout, hovered, showsDirections }: LinksProps) {
         computeFences(sides, layout).map((fence, index) => (
           <g key={toSvgPath(fence)}>
             <path className="fence" d={toSvgPath(fence)} />
-            {index === 0 && <Scissors {...placeScissors(fence)} />}
+            {index === 0 && <Scissors {...placeScissors(fence, layout)} />}
           </g>
         ))}
     </g>

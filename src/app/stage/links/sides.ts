@@ -1,9 +1,9 @@
 /** The sides into which cuts and partitions divide the replicas, and the fences between them. Pure. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
+import { type Box, boxAround, gapTo } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
-import { type Layout, onRing, replicaAngle } from '../../widgets/geometry/geometry.ts';
+import { crownBox, HALO, type Layout, onRing, replicaAngle } from '../../widgets/geometry/geometry.ts';
 import { linkExists, linkKey } from '../../widgets/geometry/link-words.ts';
 
 const SCISSORS_REACH = 12;
@@ -40,16 +40,18 @@ export function computeFences(sides: readonly ReplicaId[], layout: Layout): Curv
   });
 }
 
-/** Only the first fence has scissors. */
-export function placeScissors(fence: Curve): Point {
-  return pointAt(fence, 0.3);
+/** Only the first fence has scissors. They keep off the place of every crown, so that they stand still. */
+export function placeScissors(fence: Curve, { replicas, level }: Layout): Point {
+  const crowns = replicas.map((at) => crownBox(at, level.glyph / 2 + HALO));
+  const usual = pointAt(fence, 0.3);
+  return crowns.some((crown) => gapTo(crown, usual) < SCISSORS_REACH) ? pointAt(fence, 0.7) : usual;
 }
 
 /** The room that words leave to the scissors of a partition. */
 export function scissorBoxes(frame: Pick<Frame, 'cuts'>, layout: Layout): Box[] {
   if (frame.cuts.length === 0) return [];
   const [fence] = computeFences(computeSides(frame, layout), layout);
-  return fence === undefined ? [] : [boxAround(placeScissors(fence), SCISSORS_REACH)];
+  return fence === undefined ? [] : [boxAround(placeScissors(fence, layout), SCISSORS_REACH)];
 }
 
 function fenceBefore(first: ReplicaId, length: number, { centre, radii, replicas, level }: Layout): Curve {

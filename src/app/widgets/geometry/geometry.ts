@@ -320,6 +320,11 @@ interface Seating {
   readonly taken: readonly Box[];
 }
 
+/** The room for a crown above a replica whose timer reaches this far. */
+export function crownBox({ x, y }: Point, reach: number): Box {
+  return boxAround({ x, y: y - reach }, CROWN_ROOM - 1);
+}
+
 /**
  * Finds a box for the words of each replica, outside the ring. The boxes do not depend on the words, so
  * nothing moves while a run plays. One box per replica; null if one of them has no room.
@@ -327,7 +332,7 @@ interface Seating {
 function labelBoxes(seating: Seating, width: number, height: number): Box[] | null {
   const { replicas, reach, taken, room } = seating;
   const boxes: Box[] = [];
-  const crowns = replicas.map(({ x, y }) => boxAround({ x, y: y - reach }, CROWN_ROOM - 1));
+  const crowns = replicas.map((at) => crownBox(at, reach));
   for (const place of replicas) {
     const isFree = (box: Box) =>
       replicas.every((at) => gapTo(box, at) >= (at === place ? reach - 0.5 : gapTo(box, place) + APART)) &&
