@@ -82,3 +82,15 @@ it('a button leaves room for the last line below large seats', () => {
   expect(box.hasText).toBe(true);
   expect(intersects(box, { ...label, top: label.bottom - 3, bottom: label.bottom + 5 })).toBe(false);
 });
+
+it('a button with large text keeps clear of the replies and of every replica', () => {
+  const layout = stageLayout(3, 1, 820, 640, 30, false, true);
+  const height = 37;
+  for (const { x, y } of layout.replicas) {
+    const wanted = { near: { x: x + 50, y: y + 20 }, width: 210, height, isOwned: false };
+    const [box] = placeButtons([wanted], layout, []);
+    expect((box.bottom - box.top) * layout.zoom).toBeCloseTo(height);
+    expect(box.bottom).toBeLessThan(layout.replyRow.top);
+    for (const at of layout.replicas) expect(gapTo(box, at)).toBeGreaterThan(layout.level.glyph / 2 + 4);
+  }
+});

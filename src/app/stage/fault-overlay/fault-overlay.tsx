@@ -9,7 +9,10 @@ import {
   type ReactNode,
   type RefObject,
   useEffect,
+  useLayoutEffect,
   useMemo,
+  useRef,
+  useState,
 } from 'react';
 import { type Cure, listCures, listTakeovers, nameCure } from '../../../session/frames/cures.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -20,7 +23,7 @@ import { Button } from '../../widgets/button.tsx';
 import { CURE_ICONS } from '../../widgets/fault-icons.ts';
 import { type Box, gapTo } from '../../widgets/geometry/boxes.ts';
 import type { Curve, Point } from '../../widgets/geometry/curve.ts';
-import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { endpointPosition, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
@@ -39,13 +42,19 @@ interface FaultOverlayProps extends StageScene {
   readonly onPlaced?: (boxes: readonly Box[]) => void;
 }
 
-/** The room for a character, in px. */
-const CHARACTER = 5.8;
+/** The room for a character and the height of a button with text, in font sizes. */
+const [CHARACTER, LINE] = [0.483, 1.55];
 
 export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode {
   const active = useUi(({ activeTool }) => (activeTool?.isBusy ? null : activeTool));
   const { frame, layout } = scene;
   const isChoosing = useOpenChoice() !== null;
+  const overlay = useRef<HTMLDivElement>(null);
+  const [font, setFont] = useState(TEXT);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the text grows with the stage on a projector.
+  useLayoutEffect(() => {
+    if (overlay.current) setFont(Number.parseFloat(getComputedStyle(overlay.current).fontSize) || TEXT);
+  }, [layout]);
   const showsButtons = active === null ? !isChoosing : active.isUsed === true;
   const targets =
     active &&
@@ -55,20 +64,21 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
       <MatrixTargets {...{ active, frame }} />
     ));
   return (
-    <div className={layer ? 'fault-overlay' : 'fault-overlay is-list'} data-not-in-figure>
+    <div ref={overlay} className={layer ? 'fault-overlay' : 'fault-overlay is-list'} data-not-in-figure>
       {targets}
-      {showsButtons && <StageButtons {...scene} />}
+      {showsButtons && <StageButtons {...scene} font={font} />}
     </div>
   );
 }
 
-function StageButtons(scene: FaultOverlayProps): ReactNode {
+/** @param font the size of the buttons' text, in px */
+function StageButtons({ font, ...scene }: FaultOverlayProps & { readonly font: number }): ReactNode {
   const named = useNamed();
   const { applyFault } = useActions();
   const canChoose = useUi(selectCanChoose);
   const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : undefined));
   const cures = [...listCures(scene.frame, selected), ...(canChoose ? listTakeovers(scene.frame) : [])];
-  const places = usePlaces(scene, cures);
+  const places = usePlaces(scene, cures, font);
   const { zoom, width } = scene.layout;
   // A button that is wider than its estimate grows towards the middle, so the edge never cuts it off.
   const styleOf = (box?: Box): CSSProperties | undefined =>
@@ -111,12 +121,14 @@ function StageButtons(scene: FaultOverlayProps): ReactNode {
 function usePlaces(
   { frame, info, layout, onPlaced }: FaultOverlayProps,
   cures: readonly Cure[],
+  font: number,
 ): readonly ButtonPlace[] {
   const [fence] = onPlaced ? computeFences(computeSides(frame, layout), layout) : [];
   const scissors = onPlaced ? scissorBoxes(frame, layout) : [];
   const wanted: WantedPlace[] = cures.map((cure) => ({
     near: faultPosition(cure, frame, layout, fence),
-    width: BUTTON + shortName(cure).length * CHARACTER,
+    width: BUTTON + shortName(cure).length * CHARACTER * font,
+    height: Math.max(BUTTON, LINE * font),
     isOwned: cure.replicas.length === 1,
   }));
   const lost = onPlaced

@@ -13,6 +13,8 @@ export interface WantedPlace {
   readonly near: Point;
   /** The width with its text, in px. Absent for a button that is always an icon. */
   readonly width?: number;
+  /** The height with its text, in px, if that is more than an icon's. */
+  readonly height?: number;
   /** True if only its place tells which replica it belongs to. */
   readonly isOwned: boolean;
 }
@@ -72,7 +74,7 @@ export function placeButtons(
     );
   };
   const asIcon = (button: WantedPlace): Box => {
-    const boxes = candidates(button, BUTTON, REACH.icon, layout);
+    const boxes = candidates({ ...button, height: BUTTON }, BUTTON, REACH.icon, layout);
     for (const overlap of OVERLAPS) {
       const found = boxes.find((box) => fits(box, overlap));
       if (found !== undefined) return found;
@@ -81,7 +83,8 @@ export function placeButtons(
   };
   return wanted.map((button) => {
     const wide = button.width === undefined ? [] : candidates(button, button.width, REACH.text, layout);
-    const free = wide.filter((box) => gapTo(box, button.near) >= rim + HALO);
+    const avoided = [button.near, ...layout.replicas];
+    const free = wide.filter((box) => avoided.every((at) => gapTo(box, at) >= rim + HALO));
     const clear = button.isOwned ? undefined : free.find((box) => fits(box, -EXTRA_LINE));
     const withText = clear ?? free.find((box) => fits(box, 0));
     const box = withText ?? asIcon(button);
@@ -91,7 +94,8 @@ export function placeButtons(
 }
 
 /** The places to try, the nearest first. Those that face away from the ring count as nearer. */
-function candidates({ near, isOwned }: WantedPlace, width: number, reach: number, layout: Layout): Box[] {
+function candidates(button: WantedPlace, width: number, reach: number, layout: Layout): Box[] {
+  const { near, isOwned, height = BUTTON } = button;
   const { zoom, centre, foot, replicas, level } = layout;
   const margin = layout.replyRow ? APART : 0;
   const room = { ...foot, top: 0, bottom: (layout.replyRow ?? layout.dock ?? foot).top - margin };
@@ -101,7 +105,7 @@ function candidates({ near, isOwned }: WantedPlace, width: number, reach: number
   for (let column = -steps; column <= steps; column += 1) {
     for (let row = -steps; row <= steps; row += 1) {
       const middle = { x: near.x + column * PITCH, y: near.y + row * PITCH };
-      const box = boxWithin(room, middle, width / zoom, BUTTON / zoom);
+      const box = boxWithin(room, middle, width / zoom, height / zoom);
       const gap = gapTo(box, near);
       if (gap > limit) continue;
       if (isOwned && replicas.some((other) => gapTo(box, other) < gap)) continue;
