@@ -68,8 +68,16 @@ export function Board() {
   const spacing = useTextSpacing();
   useMeasuredNames();
   const zoom = useMemo(() => (size === null ? 1 : minimalText(box.current) / MIN_FONT || 1), [size]);
+  const isWide = board?.kind === 'logs' && board.columns.filter(({ slot }) => slot === undefined).length > 1;
   return (
-    <section className="board" ref={box} aria-label="Board" data-figure="Board" data-kind={board?.kind}>
+    <section
+      className="board"
+      ref={box}
+      aria-label="Board"
+      data-figure="Board"
+      data-kind={board?.kind}
+      data-wide={isWide || undefined}
+    >
       {board !== undefined && size !== null && size.width > 0 && (
         <Drawing
           key={spacing}

@@ -94,6 +94,21 @@ it('low rows get narrower boxes for the slots that a lesson names', () => {
   );
 });
 
+it('a narrow board shows both slots of a short log with their terms, unless a lesson chooses', async () => {
+  const page = await sandbox('raft-first');
+  await page.play(8);
+  const board = getGrid(page.now().frame);
+  const room = { width: 350, height: 160, font: 12 };
+  const slotsOf = ({ columns }) => columns.filter(({ slot }) => slot);
+  const fit = fitGrid(board, room);
+  const words = slotsOf(fit).map((box) => cellFit({ ...fit, cell: column(board, box.name)[0], box }).words);
+  expect(words.map((lines) => lines.join(''))).toEqual(
+    [1, 2].map((slot) => column(board, `slot ${slot}`)[0].view),
+  );
+  expect(fit.width).toBeLessThanOrEqual(room.width + 0.01);
+  expect(slotsOf(fitGrid(board, room, []))).toHaveLength(1);
+});
+
 it('the ends of the rows give their room to columns in focus, unless they are in focus too', () => {
   const board = gridAt(first, first.length);
   const columns = ['slot 1', 'slot 2'];

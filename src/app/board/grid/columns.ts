@@ -19,6 +19,8 @@ export interface PlacedColumn extends Column {
 export interface GridStyle extends RowShape {
   readonly isTall: boolean;
   readonly isTight: boolean;
+  /** True if the boxes of tall rows have room only for a letter above its view. */
+  readonly isNarrow?: boolean;
   /** The size of the text in the rows. */
   readonly font: number;
 }
@@ -36,8 +38,8 @@ export interface Fit extends GridStyle {
 /** In font sizes: the lowest rows with one and with two lines. */
 export const [LOW_ROW, TALL_ROW] = [1.42, 2.8];
 export const GAP = 0.55;
-/** The least widths of a box in a tall row, and of one without words. */
-export const [NARROW_BOX, LETTER_BOX] = [4.6, 3.3];
+/** The least widths of a box in a tall row, of one that names only its view, and of one without words. */
+export const [NARROW_BOX, VIEW_BOX, LETTER_BOX] = [4.6, 4, 3.3];
 
 /** Of the rows' names and ends, and of these columns between them. */
 export function usedWidth(board: GridBoard, columns: readonly Column[], look: GridStyle): number {
@@ -58,7 +60,8 @@ export function isBoxed(board: GridBoard, index: number): boolean {
   return columnCells(board, index).some(({ form }) => form !== 'plain');
 }
 
-export function leastBox({ isTall }: GridStyle): number {
+export function leastBox({ isTall, isNarrow }: GridStyle): number {
+  if (isNarrow) return VIEW_BOX;
   return isTall ? NARROW_BOX : LETTER_BOX;
 }
 

@@ -23,6 +23,7 @@ import {
   NARROW_BOX,
   TALL_ROW,
   usedWidth,
+  VIEW_BOX,
 } from './columns.ts';
 import { fitCompact } from './compact-fit.ts';
 import { listLogMarks } from './log-marks.tsx';
@@ -83,14 +84,15 @@ export function computeRowHeight({ rows }: GridBoard, { height, font }: Room): n
 
 /**
  * To fit, it narrows the boxes, then shrinks the text, and last leaves columns out.
- * @param named the columns that go last, the most needed first
+ * @param chosen the columns that go last, the most needed first. Absent if nobody has made a choice.
  */
 export function fitGrid(
   board: GridBoard,
   room: Room,
-  named: readonly string[] = [],
+  chosen?: readonly string[],
   row = computeRowHeight(board, room),
 ): Fit {
+  const named = chosen ?? [];
   if (board.compact) return fitCompact(board, room, named, row);
   // It must not depend on what the cells say, or the rows' ends would change their form during a run.
   const isTight = room.width < NARROW_BELOW * room.font || board.kind === 'table';
@@ -129,13 +131,17 @@ export function fitGrid(
     usedSlots(look),
     Math.min(namedSlots.length, fitting(leastBox(look), look)),
   );
-  const count = Math.max(1, boxes);
+  // A box's fill tells its phase, so that word gives way to a second slot, as long as the view stays.
+  const lacksSlot = chosen === undefined && boxes < 2 && used.length > 1;
+  const isNarrow = lacksSlot && isTall && hasViews && fitting(VIEW_BOX, look) > 1;
+  const style = { ...look, isNarrow };
+  const count = isNarrow ? 2 : Math.max(1, boxes);
   // A lesson may name a slot whose entry has just been deleted.
   const lastSlot = Math.max(board.lastSlot, namedSlots.at(-1)?.slot ?? 0);
   const shown = [...kept, ...slotsAround({ ...board, lastSlot }, slots, count)];
   return {
-    ...look,
-    ...placeColumns(board, shown, look, spare(shown, look)),
+    ...style,
+    ...placeColumns(board, shown, style, spare(shown, style)),
     leftOut: describeOmitted(board, shown, gone),
   };
 }
@@ -202,7 +208,7 @@ function lettersIn(cells: readonly BoardCell[]): ReadonlySet<string | undefined>
 
 /** The key and the note for the columns that are shown. */
 export function footerText(board: GridBoard, fit: Fit, hasDots = false): LegendContent {
-  const { columns, isTall } = fit;
+  const { columns, isTall, isNarrow } = fit;
   const cells = columns.flatMap(({ index }) => columnCells(board, index));
   // A deleted entry is grey, and matters only if it is part of a fork.
   const letters = lettersIn(cells.filter(({ past, isBroken }) => past === undefined || isBroken));
@@ -212,7 +218,7 @@ export function footerText(board: GridBoard, fit: Fit, hasDots = false): LegendC
     ...board.notes,
     board.rows.some(({ status, end }) => status === 'down' && end !== null && !end.balances) &&
       'A grey row shows what is on disk.',
-    !isTall &&
+    (!isTall || isNarrow === true) &&
       !board.compact &&
       board.kind === 'logs' &&
       cells.some(({ form, view }) => form === 'final' && view !== undefined) &&

@@ -13,8 +13,11 @@ import {
   moreMoves,
   openFile,
   replica,
+  round,
   savedBy,
+  side,
   textOf,
+  useTool,
 } from '../../../../../test/e2e/support/page.ts';
 
 const NOTE = '<b>Who</b> leads now?';
@@ -239,6 +242,18 @@ test(
       await expect(page.locator('.board text', { hasText: /^Slot \d+$/ })).toHaveCount(2);
       await button(page, 'Stop').click();
       await button(page, 'Close the deck').click();
+    },
+    'a projected Raft log shows both slots and their terms beside an open tab': async (page) => {
+      await openPage(page, '#/raft/raft-first?at=22&rests=1');
+      await resize(page, 1920, 1080);
+      await useTool(page, 'Partition', 1);
+      await round(page);
+      await page.keyboard.press('l');
+      await expect(bar(page)).toBeVisible();
+      await side(page, 'Faults');
+      await expect(replica(page, 1)).toHaveAccessibleName(/candidate/);
+      await expect(page.locator('.board text', { hasText: /^term 1$/ })).toHaveCount(6);
+      await button(page, 'Stop').click();
     },
     'Present needs no slide, and a presented lesson has large text too': async (page) => {
       await openPage(page);
