@@ -56,6 +56,17 @@ test(
       await expect(page.locator('.board')).toBeInViewport({ ratio: 1 });
       await expectReadable(page, 'the sandbox on a tablet');
     },
+    'a button below the ring keeps clear of its card’s edge and of a tablet’s board': async (page) => {
+      const wait = button(page, 'Let time pass');
+      await resize(page, 1366, 650);
+      await visit(page, '#/pbft/first-light?at=34&rests=1');
+      const [card, low] = [await stillBox(page.locator('.sandbox-stage')), await stillBox(wait)];
+      expect(card.y + card.height - low.y - low.height).toBeGreaterThan(5);
+      await resize(page, 820, 1180);
+      await expect(page.locator('[data-only] .board')).toBeVisible();
+      const [board, high] = [await stillBox(page.locator('.board')), await stillBox(wait)];
+      expect(high.y - board.y - board.height).toBeGreaterThan(5);
+    },
     'the chart of a view is whole on a small laptop': async (page) => {
       await resize(page, 1366, 650);
       await visit(page, '#/sandbox');
