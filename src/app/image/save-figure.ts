@@ -29,7 +29,7 @@ interface ExportRequest {
 
 /**
  * Returns the result as one sentence.
- * @param observer of the outcome that the title tells, which may take long
+ * @param observer follows the computation of the title’s outcome, which may take long
  */
 export async function saveFigure(
   { figure, format, layout }: ExportRequest,
