@@ -1,7 +1,15 @@
-/** The least size of text in a drawing. A lecture sets it, in `picture.css`. */
+/** The sizes of text that the style sheets give to a drawing, in CSS px. They are 0 if there is none. */
 
-/** In CSS px; 0 if the element has none. */
+/** A lecture sets it, in `picture.css`. */
 export function minimalText(element: Element | null): number {
+  return readPixels(element, '--least-text');
+}
+
+export function readFontSize(element: Element | null): number {
+  return readPixels(element, 'font-size');
+}
+
+function readPixels(element: Element | null, property: string): number {
   if (element === null) return 0;
-  return Number(getComputedStyle(element).getPropertyValue('--least-text').replace('px', '')) || 0;
+  return Number(getComputedStyle(element).getPropertyValue(property).replace('px', '')) || 0;
 }

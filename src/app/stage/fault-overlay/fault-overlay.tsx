@@ -24,6 +24,7 @@ import { CURE_ICONS } from '../../widgets/fault-icons.ts';
 import { type Box, gapTo } from '../../widgets/geometry/boxes.ts';
 import type { Curve, Point } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
+import { readFontSize } from '../../widgets/least-text.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
@@ -52,9 +53,7 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
   const overlay = useRef<HTMLDivElement>(null);
   const [font, setFont] = useState(TEXT);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text grows with the stage on a projector.
-  useLayoutEffect(() => {
-    if (overlay.current) setFont(Number.parseFloat(getComputedStyle(overlay.current).fontSize) || TEXT);
-  }, [layout]);
+  useLayoutEffect(() => setFont(readFontSize(overlay.current) || TEXT), [layout]);
   const showsButtons = active === null ? !isChoosing : active.isUsed === true;
   const targets =
     active &&
