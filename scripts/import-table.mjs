@@ -92,15 +92,7 @@ export const IMPORT_TABLE = [
   {
     files: 'core/scenario',
     imports: ['core/kernel', 'core/sim (types)'],
-    packages: [
-      'valibot',
-      '@valibot/to-json-schema',
-      'papaparse',
-      'jsonc-parser',
-      'fflate',
-      'isutf8',
-      '@exodus/bytes',
-    ],
+    packages: ['valibot', '@valibot/to-json-schema', 'papaparse', 'jsonc-parser', 'fflate', '@exodus/bytes'],
   },
   { files: 'core/run', imports: ['core'], packages: [] },
   { files: 'protocols/registry.ts', imports: ['protocols/*/pack.ts'], packages: [], alone: true },

@@ -90,7 +90,7 @@ class Output {
   write(text: string | Uint8Array): void {
     this.step(() => {
       if (this.old !== null) this.file ??= fs.openSync(this.path, 'wx', fs.statSync(this.old).mode);
-      for (let bytes = Buffer.from(text); this.file !== null && bytes.length > 0; ) {
+      for (let bytes = Buffer.from(text); this.file !== null && bytes.length > 0;) {
         const count = fs.writeSync(this.file, bytes);
         const end = bytes.subarray(0, count).lastIndexOf('\n');
         if (end >= 0) this.sizeOfLines = this.size + end + 1;

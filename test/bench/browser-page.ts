@@ -111,7 +111,7 @@ export function eventsOf(page: Page): Promise<{ readonly at: number; readonly of
 
 /** Goes on by `until quiet` until so many events are done, or nothing is left to happen. */
 export async function runTo(page: Page, events: number): Promise<void> {
-  for (let before = -1, now = (await eventsOf(page)).of; now < events && now > before; ) {
+  for (let before = -1, now = (await eventsOf(page)).of; now < events && now > before;) {
     before = now;
     // A goal that was not reached leaves the playhead where it was; the next look begins at the end.
     await toEnd(page);

@@ -39,7 +39,7 @@ async function measure(id: string): Promise<void> {
   const engine = createEngine();
   let moved = await engine.open({ kind: 'json', value: longScenario(id) }, 'inline');
   if ('problem' in moved) throw new Error(moved.problem);
-  for (let from = -1; moved.frame.cursor > from && moved.frame.cursor < Number(values.events); ) {
+  for (let from = -1; moved.frame.cursor > from && moved.frame.cursor < Number(values.events);) {
     from = moved.frame.cursor;
     moved = await engine.move(from, { kind: 'event', target: from + EVENTS_PER_MOVE });
   }

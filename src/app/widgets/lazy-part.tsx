@@ -87,6 +87,7 @@ export function lazyPart<M, S extends Selector<M>>(
     return () => listeners.delete(changed);
   };
   // It takes the props of the part that it stands for.
+  // biome-ignore lint/correctness/noComponentHookFactories: each part is made once, when its module loads.
   return function LazyPart(props: object) {
     const Part = useSyncExternalStore(subscribe, getLoaded, getLoaded);
     return Part === null ? waiting : <PartBoundary>{createElement(Part, props)}</PartBoundary>;

@@ -38,7 +38,9 @@ export function bareObject<const E extends v.ObjectEntries>(entries: E): ObjectO
 }
 
 /** An object with these keys and any others. The library alone would drop `constructor` and `prototype`. */
-export function openObject<const E extends v.ObjectEntries>(entries: E) {
+export function openObject<const E extends v.ObjectEntries>(
+  entries: E,
+): v.ObjectWithRestSchema<E, v.UnknownSchema, Words> {
   const schema = v.objectWithRest(entries, v.unknown(), createIssueFormatter(entries));
   const validate: (typeof schema)['~run'] = (dataset, config) => {
     const given = dataset.value;
@@ -58,7 +60,7 @@ export function record<K extends v.GenericSchema<string>, S extends v.GenericSch
   key: K,
   value: S,
   words = 'an object',
-) {
+): v.RecordSchema<K, S, string> {
   const schema = v.record(key, value, words);
   const entries = v.map(key, value, words);
   const validate: (typeof schema)['~run'] = (dataset, config) => {

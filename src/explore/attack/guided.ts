@@ -71,7 +71,7 @@ async function harass(situation: AdversarySituation): Promise<void> {
   const withLastingFaults = drawLastingFaults(situation);
   const max = limits.hostileEvents * question.replicas ** 2;
   let acts = openingActs(situation);
-  for (let rounds = rng.whole('rounds', 2, 32); rounds > 0 && harness.engine.state.events < max; ) {
+  for (let rounds = rng.whole('rounds', 2, 32); rounds > 0 && harness.engine.state.events < max;) {
     const events = await harness.instant(acts);
     if (harness.engine.ended !== null) return;
     const sent = events.flatMap((event) => (event.kind === 'command' ? [] : event.sent));

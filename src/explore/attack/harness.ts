@@ -163,7 +163,7 @@ export class Harness {
   async followFlood(minMessages: number): Promise<void> {
     const { engine, parts } = this;
     if (parts.manifest.source === undefined) return;
-    for (let usual = minMessages; engine.state.inFlight > usual; ) {
+    for (let usual = minMessages; engine.state.inFlight > usual;) {
       usual = limits.floodGrowth * engine.state.inFlight;
       const end = engine.state.now + 1000 * limits.floodMs;
       while (engine.ended === null && (engine.nextTime ?? Infinity) <= end) await this.instant();

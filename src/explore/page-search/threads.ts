@@ -16,9 +16,7 @@ interface HelperJob {
 }
 
 type JobNews =
-  | { readonly tally: SearchTotals }
-  | { readonly result: BatchResult }
-  | { readonly error: unknown };
+  { readonly tally: SearchTotals } | { readonly result: BatchResult } | { readonly error: unknown };
 
 interface StoppableRunner extends Runner {
   /** Abandons the current batch. */

@@ -103,8 +103,7 @@ export interface Repair {
 
 /** The replica or the payment to which captions and Deliver keep. A payment is a request of a client. */
 export type Followed =
-  | { readonly replica: ReplicaId }
-  | { readonly client: ClientId; readonly timestamp: number };
+  { readonly replica: ReplicaId } | { readonly client: ClientId; readonly timestamp: number };
 
 export interface Narration {
   /** The facts that the sentences tell. The first is that of the headline. */

@@ -47,7 +47,7 @@ export class NumberColumn<A extends Numbers> {
       this.count = values.length;
       return;
     }
-    for (let from = 0; from < values.length; ) {
+    for (let from = 0; from < values.length;) {
       this.push(values[from++] as number);
       if (this.open === null) continue;
       const at = this.count & (pieceLength - 1);
@@ -85,7 +85,7 @@ export class NumberColumn<A extends Numbers> {
   since(from: number, to = this.count): A {
     const end = Math.min(to, this.count);
     const rows = new this.make(Math.max(0, end - from));
-    for (let at = from; at < end; ) {
+    for (let at = from; at < end;) {
       const begins = at & -pieceLength;
       const next = Math.min(begins + pieceLength, end);
       unpack(this.pieces[at >> pieceBits] as Piece, at - begins, next - begins, rows, at - from);

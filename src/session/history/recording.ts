@@ -145,7 +145,7 @@ export class Recording {
   /** The events `from` … `to` − 1, as far as they exist. */
   slice(from: number, to: number = this.length): readonly TraceEvent[] {
     const events: TraceEvent[] = [];
-    for (let at = Math.max(0, from); at < Math.min(to, this.length); ) {
+    for (let at = Math.max(0, from); at < Math.min(to, this.length);) {
       const range = this.rangeOf(this.segmentAt(at));
       for (const event of range.slice(at, to)) events.push(event);
       at = range.end;
@@ -162,7 +162,7 @@ export class Recording {
 
   /** The events from `from` on. Forgotten ranges are not held afterwards. */
   *read(from: number): Generator<TraceEvent> {
-    for (let at = Math.max(0, from); at < this.length; ) {
+    for (let at = Math.max(0, from); at < this.length;) {
       const range = this.rangeToRead(this.segmentAt(at));
       for (; at < range.end; at++) yield range.event(at) as TraceEvent;
     }

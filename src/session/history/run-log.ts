@@ -248,7 +248,7 @@ export class RunLog {
   /** The copies of a broadcast are consecutive and count as one message. */
   private addSent(event: TraceEvent): void {
     const { sent, index } = event;
-    for (let first = 0; first < sent.length; ) {
+    for (let first = 0; first < sent.length;) {
       const { message } = sent[first] as Envelope;
       const isSecret = this.isAmongLyingMiners(event, message);
       let copies = 0;

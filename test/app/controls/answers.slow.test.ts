@@ -66,7 +66,7 @@ it.each(['crash', 'pause'])('Play at full speed also says why the run rests afte
   const page = await sandbox('first-light');
   await page.act(page.menu(0, fault));
   const stride = createStride(page.engine);
-  for (let before = -1; page.now().frame.cursor > before; ) {
+  for (let before = -1; page.now().frame.cursor > before;) {
     before = page.now().frame.cursor;
     await page.press(stride(before, page.now().info.length));
   }

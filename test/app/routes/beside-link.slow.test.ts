@@ -106,7 +106,7 @@ describe('the run without a fault', () => {
       await actions.applyFault({ commands: replicas.map(({ id: replica }) => ({ do: 'crash', replica })) });
       const fault = (await listSentences({ engine })).at(-1);
       await actions.compareWithout(fault.id);
-      for (let before = -1; getState().displayTime > before; ) {
+      for (let before = -1; getState().displayTime > before;) {
         before = getState().displayTime;
         await actions.move({ kind: 'round' });
       }

@@ -7,6 +7,7 @@ import { useSubmit } from '../../../src/app/widgets/use-submit.ts';
 /** A form's handler, as a component gets it. */
 function handlerOf(send: () => unknown): () => Promise<void> {
   let onSubmit: ReturnType<typeof useSubmit> | null = null;
+  // biome-ignore lint/correctness/noComponentHookFactories: it is rendered once, to reach the hook.
   const Form = () => {
     onSubmit = useSubmit(send);
     return null;

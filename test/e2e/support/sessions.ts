@@ -48,7 +48,7 @@ export function sandboxRested(page: Page): Promise<void> {
   return page.evaluate(async () => {
     const { store, engine } = quorumscope;
     // The engine answers in order. An act of several parts asks again after each answer.
-    for (let calm = 0; calm < 2; ) {
+    for (let calm = 0; calm < 2;) {
       await (store.getState().info === null ? new Promise(requestAnimationFrame) : engine.frame(0));
       const { info, busy, mode } = store.getState();
       calm = info === null || busy || mode === 'moving' ? 0 : calm + 1;

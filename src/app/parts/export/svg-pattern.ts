@@ -29,7 +29,7 @@ export function createTilePattern(
 ): TilePattern {
   const runs: string[] = [];
   for (let y = 0; y < height; y += 1) {
-    for (let x = 0; x < width; ) {
+    for (let x = 0; x < width;) {
       const fill = colourAt(pixels, y * width + x);
       let end = x + 1;
       while (end < width && colourAt(pixels, y * width + end) === fill) end += 1;

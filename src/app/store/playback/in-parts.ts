@@ -22,7 +22,7 @@ export function inParts(engine: EngineApi, observer: CallObserver): EngineApi {
   const ask = async (name: string, asked: unknown[]): Promise<unknown> => {
     const ticket = tickets++;
     const begun = performance.now();
-    for (let isLast = false; ; ) {
+    for (let isLast = false; ;) {
       const answer = await engine.answerPart(ticket, name, asked, isLast);
       if (!isUnfinished(answer)) return answer;
       if (!observer.isStopped() && performance.now() - begun > SHOWN_AFTER_MS)

@@ -5,7 +5,7 @@
  */
 
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
-import isUtf8 from 'isutf8';
+import { utf8toString } from '@exodus/bytes/utf8.js';
 import { accept, type Checked, refuse } from '../problem.ts';
 import { isUnicode } from './encodings.ts';
 import { isJson, placeOf } from './json.ts';
@@ -29,4 +29,13 @@ export function detectEncoding(bytes: Uint8Array): string {
   if (marked === 'utf-16le' || bytes[1] === 0) return 'utf-16le';
   if (marked === 'utf-16be' || bytes[0] === 0) return 'utf-16be';
   return isUtf8(bytes) ? 'utf-8' : 'windows-1252';
+}
+
+function isUtf8(bytes: Uint8Array): boolean {
+  try {
+    utf8toString(bytes);
+    return true;
+  } catch {
+    return false;
+  }
 }

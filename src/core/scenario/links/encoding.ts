@@ -15,8 +15,7 @@ export const LINK_KIND = 3;
 
 /** The session is inside an object, because a link can contain null. */
 export type DecodedLink =
-  | { readonly session: unknown }
-  | { readonly problem: string; readonly isTooLarge?: true };
+  { readonly session: unknown } | { readonly problem: string; readonly isTooLarge?: true };
 
 const CHECK_BYTES = 3;
 /** Characters reserved for the kind and for the page's part of the link. */

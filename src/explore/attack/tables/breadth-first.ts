@@ -169,7 +169,7 @@ export class BreadthFirst {
 
   private scheduleOf(last: number): Schedule {
     const steps: Schedule['steps'][number][] = [];
-    for (let index = last; ; ) {
+    for (let index = last; ;) {
       const row = this.seen.at(index);
       const parent = row[this.processes + 1] ?? -1;
       if (parent < 0) return { root: index, steps: steps.reverse() };

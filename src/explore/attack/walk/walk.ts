@@ -117,7 +117,7 @@ class Walker {
     const isBroadcast = question.hasInputs && steps.parts.manifest.spec?.solves === 'broadcast';
     const seeksDelivery =
       isBroadcast && question.goal === 'any' && !steps.keepsTime && rng.chance('delivery', 0.5);
-    for (this.due += limits.workPerRun; steps.work < this.due; ) {
+    for (this.due += limits.workPerRun; steps.work < this.due;) {
       let finding: ViolatingRun | null;
       if (seeksDelivery) finding = await attackBroadcast(this.harness, steps, question.liars, rng);
       else finding = await (question.byViews ? this.seekByViews() : this.seekFork());

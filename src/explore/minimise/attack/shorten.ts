@@ -108,7 +108,7 @@ async function shrunk(start: FailingRun, isSchedule: boolean, bounds: ShrinkBoun
     maxRuns: limits.minimiseRuns,
   });
   let best = start;
-  for (let left: number = limits.attack.events; shrinker.question !== null && left > 0 && !isStopped(); ) {
+  for (let left: number = limits.attack.events; shrinker.question !== null && left > 0 && !isStopped();) {
     const { candidate } = shrinker.question;
     const maxEvents = Math.min(patienceFor(start), patienceFor(best));
     const until = isSchedule ? lastTimeOf(candidate) : undefined;

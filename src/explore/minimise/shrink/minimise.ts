@@ -65,7 +65,7 @@ function* reduceCase<C, T, P>(
           items.filter((item) => chosen.has(item)),
         );
   };
-  for (let trial = trials.next(); ; ) {
+  for (let trial = trials.next(); ;) {
     if (trial.done === true) return only(trial.value);
     trial = trials.next(yield { candidate: only(trial.value), trialLength: 'long' });
   }
@@ -77,7 +77,7 @@ function* simplest<C, T>(start: C, candidates: Candidates<C, T>): TrialGenerator
   for (;;) {
     const before = current;
     for (const place of candidates.places(before)) {
-      for (let next: C | null = current; next !== null; ) {
+      for (let next: C | null = current; next !== null;) {
         current = next;
         next = yield* firstSimpler(current, place, candidates);
       }

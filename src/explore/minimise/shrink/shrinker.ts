@@ -51,7 +51,7 @@ export function createShrinker<C, T>(
 
   /** Skips the trials whose results are known. */
   function advance(given: ReturnType<typeof dialogue.next>): TrialRequest<C> | null {
-    for (let step = given; ; ) {
+    for (let step = given; ;) {
       if (step.done === true) {
         ended = true;
         best = step.value;

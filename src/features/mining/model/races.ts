@@ -29,7 +29,7 @@ export function undoneByChance(power: number, confirmations: number, runs: numbe
   let won = 0;
   for (let run = 0; run < runs; run++) {
     let behind = 0;
-    for (let honest = 0; honest < confirmations; ) {
+    for (let honest = 0; honest < confirmations;) {
       if (isAttacker()) behind--;
       else {
         honest++;

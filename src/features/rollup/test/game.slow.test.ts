@@ -69,7 +69,7 @@ it('each answer halves the stretch, until the unsigned payment is left', () => {
 it.each([0, 1, 2, 3, 4, 5])('a challenger whose answer %i is wrong loses, and is told so', (mistaken) => {
   const game = startGame('false-root', 'watcher', 64);
   let mistake = null;
-  for (let answers = 0; game.moment.end === null; ) {
+  for (let answers = 0; game.moment.end === null;) {
     const { choices, searches } = game.moment;
     if (choices[0] !== 'right') {
       game.choose(choices[0]);

@@ -38,8 +38,7 @@ export interface Reading {
 
 /** `isHistory`: the text tells events and not a state, so the sandbox is the place to play it. */
 export type TextResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | (Refused & { readonly isHistory?: true });
+  { readonly ok: true; readonly value: T } | (Refused & { readonly isHistory?: true });
 
 /** A cell that says that the replica holds nothing here. */
 export const NOTHING = '-';
@@ -55,8 +54,7 @@ export interface Place {
 }
 
 export type SituationResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | (Refused & { readonly place?: Place });
+  { readonly ok: true; readonly value: T } | (Refused & { readonly place?: Place });
 
 /** What the page needs to draw the table of one protocol. */
 export interface SituationForm {

@@ -146,14 +146,7 @@ export type TimeoutCertificate = MessageOf<typeof timeoutCertificate>;
 export type Block = MessageOf<typeof block>;
 export type Status = MessageOf<typeof status>;
 export type CertifiedMessage =
-  | Request
-  | Propose
-  | CertifiedVote
-  | Timeout
-  | TimeoutCertificate
-  | FetchBlock
-  | Block
-  | Status;
+  Request | Propose | CertifiedVote | Timeout | TimeoutCertificate | FetchBlock | Block | Status;
 
 export type QC = readonly CertifiedVote[];
 

@@ -47,7 +47,7 @@ export function withMember<T>(list: Chunked<T>, index: number, member: T): Chunk
 export function padList<T>(list: Chunked<T>, length: number, filler: T): Chunked<T> {
   if (length <= list.length) return list;
   const chunks = list.chunks.slice();
-  for (let index = list.length; index < length; ) {
+  for (let index = list.length; index < length;) {
     const chunk = chunks[rowIndex(index)] ?? [];
     const added = Math.min(sizeAt(index) - chunk.length, length - index);
     chunks[rowIndex(index)] = chunk.concat(new Array<T>(added).fill(filler));

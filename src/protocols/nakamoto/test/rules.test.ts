@@ -58,7 +58,7 @@ describe('a miner', () => {
   it('names the block with the wrong height, if that came before its parent or is on its disk', () => {
     const wrong = { ...blockOn(a, 1), height: 5 };
     const digestAt = createNonceHasher(wrong);
-    for (wrong.nonce = 0; !hasWork(digestAt(wrong.nonce)); ) wrong.nonce++;
+    for (wrong.nonce = 0; !hasWork(digestAt(wrong.nonce));) wrong.nonce++;
     const refusals = (effects: readonly Effect[]) => effects.filter(({ kind }) => kind === 'refuse');
     const [early, late] = [new LoneReplica(nakamoto), new LoneReplica(nakamoto)];
     const named = [{ why: 'wrong-height', kept: wrong }];

@@ -184,7 +184,7 @@ function findMentions(lines: readonly Line[], notation: Notation, remarks: Remar
   const others: Phrase[] = [];
   const filled = lines.filter(({ text }) => text !== '');
   const firstName = filled.findIndex(({ text }) => LONE_NAME.test(text));
-  for (let at = 0; at < filled.length; ) {
+  for (let at = 0; at < filled.length;) {
     const { text = '' } = filled[at] ?? {};
     // What stands below a name is that replica's, and not the headings of a table.
     const isOwnRow = firstName >= 0 && at > firstName && (/^\s/.test(text) || NUMBER_ROW.test(text));

@@ -105,7 +105,7 @@ export async function solveWith(begun: GameState, moves: readonly RecordedMove[]
 async function repeatMove(from: GameState, move: RecordedMove, isEarly: boolean): Promise<GameState | null> {
   const { run, cursor } = from.start;
   const due = move.at - run.recording.log.index.timeOf(cursor - 1);
-  for (let game = from; game.outcome === null && game.turns.length < MAX_TURNS; ) {
+  for (let game = from; game.outcome === null && game.turns.length < MAX_TURNS;) {
     if (game.elapsed >= due) return makeMove(game, move);
     const next = await afterTurn(game, DELIVER);
     const early = isEarly && next.elapsed > due ? await makeMove(game, move) : null;

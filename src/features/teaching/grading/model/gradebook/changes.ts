@@ -12,15 +12,7 @@ import type { GradeScale } from './scale.ts';
 import { type Sheet, studentCells } from './sheet.ts';
 
 type KeepReason =
-  | 'locked'
-  | 'excused'
-  | 'unread'
-  | 'open'
-  | 'doubt'
-  | 'kept'
-  | 'same'
-  | 'higher'
-  | 'off scale';
+  'locked' | 'excused' | 'unread' | 'open' | 'doubt' | 'kept' | 'same' | 'higher' | 'off scale';
 export type ChangeReason = KeepReason | 'solved' | 'partly right' | 'not solved' | 'missing' | 'replayed';
 
 export interface GradeChange {
