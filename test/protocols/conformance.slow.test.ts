@@ -3,7 +3,7 @@
  * them: the messages, votes and words are those of its own drawn runs, so a further protocol is held to all
  * of it from its first day.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
 import { protocols } from '../../src/assembly/protocols.ts';
@@ -116,9 +116,9 @@ describe.each(Object.entries(protocols))('%s', (id, manifest) => {
     }
   });
 
-  it('bears anything at all', () => {
+  it('bears anything at all', async () => {
     const [sample] = samples as [Sample];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything({ withNullPrototype: true, withBigInt: true }), (value) => {
         hear(manifest, sample, value);
       }),

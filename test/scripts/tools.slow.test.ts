@@ -12,7 +12,7 @@ import { fromRoot } from '../../scripts/run.mjs';
 
 const CONFIGURATION = ['biome.json', '.gitignore', '.dependency-cruiser.mjs', 'scripts', 'package.json'];
 const BIOME = 'node_modules/@biomejs/biome/bin/biome';
-const CRUISER = 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs';
+const CRUISER = 'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs';
 
 let folder = '';
 

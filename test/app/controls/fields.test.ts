@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { detectFileKind, readUserFile } from '../../../src/app/controls/files/file-kind.ts';
 import { type FieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';
@@ -86,8 +86,8 @@ describe('the fields of Settings', () => {
     expect(readFields(unknown, unknown, {})).toEqual({ changes: {} });
   });
 
-  it('read any text without throwing', () => {
-    fc.assert(
+  it('read any text without throwing', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const value = readTyped(text, { min: 1, max: 100 });
         if (typeof value === 'number') expect(value >= 1 && value <= 100).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   emptyWindow,
@@ -64,8 +64,8 @@ describe('the window of the feed', () => {
     expect(grown.lines.map(({ event }) => event)).toEqual(lines(500, 500).map(({ event }) => event));
   });
 
-  it('always ends at or after the playhead, without gaps and within its limit', () => {
-    fc.assert(
+  it('always ends at or after the playhead, without gaps and within its limit', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 20_000 }), { maxLength: 30 }), (cursors) => {
         let held = emptyWindow;
         for (const cursor of cursors) {

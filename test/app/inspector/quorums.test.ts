@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quorumSentence, weightedQuorumSentence } from '../../../src/app/format/quorums.ts';
 import {
@@ -69,12 +69,12 @@ describe('two certificates', () => {
     expect(intersectCertificates(first, second, 4, 1, 'epoch').conclusion).toContain('in one epoch');
   });
 
-  it('really share at least the sum, whoever signed', () => {
+  it('really share at least the sum, whoever signed', async () => {
     const sets = fc.integer({ min: 4, max: 16 }).chain((n) => {
       const ids = Array.from({ length: n }, (_, id) => id);
       return fc.tuple(fc.constant(n), fc.subarray(ids), fc.subarray(ids));
     });
-    fc.assert(
+    await fc.assert(
       fc.property(sets, ([n, a, b]) => {
         const found = intersectCertificates(
           certificate({ signers: a }),

@@ -3,7 +3,7 @@
  * written now, as what differs from the catalogue, says exactly the session.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NOWHERE } from '../../../src/app/routes/place.ts';
 import { encodeSessionHash, readHash } from '../../../src/app/routes/session-link.ts';
@@ -82,8 +82,8 @@ describe('differences', () => {
   );
   const members = fc.dictionary(names, fc.oneof(leaf, fc.dictionary(names, leaf)));
 
-  it('lead from anything to anything exactly, or there are none', () =>
-    fc.assert(
+  it('lead from anything to anything exactly, or there are none', async () =>
+    await fc.assert(
       fc.property(members, members, (base, whole) => {
         const patch = diffAsPatch(base, whole);
         expect(diffAsPatch(base, structuredClone(base))).toEqual({});

@@ -1,5 +1,5 @@
 /** The table of routes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { defineRoute, numberAmong, settingNames, wordAmong } from '../../../src/app/routes/route.ts';
@@ -67,8 +67,8 @@ it('a route may begin with two fixed words', () => {
   expect(['#/teach', '#/teach/tools'].map((hash) => route.read(hash))).toEqual([null, null]);
 });
 
-it('never throws', () => {
-  fc.assert(fc.property(fc.string(), (text) => void routes.lesson.read(`#/lesson/${text}`)));
+it('never throws', async () => {
+  await fc.assert(fc.property(fc.string(), (text) => void routes.lesson.read(`#/lesson/${text}`)));
 });
 
 it('finds the settings after a value with a question mark', () => {

@@ -1,5 +1,5 @@
 /** Links: what is written can be read again, and nothing that a link holds can do harm. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync, Inflate, strToU8 } from 'fflate';
 import { describe, expect, it, vi } from 'vitest';
 import { type LinkedView, NOWHERE } from '../../../src/app/routes/place.ts';
@@ -63,18 +63,18 @@ describe('the address', () => {
     for (const hash of ['', '#', '#/']) expect(await readHash(hash, catalogue)).toBeNull();
   });
 
-  it('gives back any session', () =>
-    fc.assert(
-      fc.asyncProperty(fc.jsonValue(), fc.nat(1_000_000), async (session, at) => {
+  it('gives back any session', async () =>
+    await fc.assert(
+      fc.property(fc.jsonValue(), fc.nat(1_000_000), async (session, at) => {
         const found = await read(await write(session, { ...NOWHERE, at }));
         expect(found.source).toEqual({ kind: 'json', value: JSON.parse(JSON.stringify(session)) });
         expect(found.place.at).toBe(at);
       }),
     ));
 
-  it('keeps selection, tab, panels and the pinned slot', () =>
-    fc.assert(
-      fc.asyncProperty(places, async (place) => {
+  it('keeps selection, tab, panels and the pinned slot', async () =>
+    await fc.assert(
+      fc.property(places, async (place) => {
         const found = await read(await write(untouched, place));
         expect(found.place).toEqual(place);
         expect(found.remark).toBeNull();
@@ -111,9 +111,9 @@ describe('the address', () => {
 });
 
 describe('a hostile address', () => {
-  it('never throws and always says something', () =>
-    fc.assert(
-      fc.asyncProperty(fc.string(), async (text) => {
+  it('never throws and always says something', async () =>
+    await fc.assert(
+      fc.property(fc.string(), async (text) => {
         const found = await readHash(`#${text}`, catalogue);
         if (found !== null && 'problem' in found) expect(found.problem.length).toBeGreaterThan(20);
       }),

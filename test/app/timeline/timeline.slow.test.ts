@@ -2,7 +2,7 @@
  * The space-time diagram: folded time goes both ways, rows are culled, the view stays on the run.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_FILTER } from '../../../src/app/store/state/filter.ts';
 import { splitAtHyphens } from '../../../src/app/timeline/drawing/ink.ts';
@@ -74,11 +74,11 @@ describe('the folded time axis', () => {
     expect(timeMap(busy, DELAY).folds).toEqual([]);
   });
 
-  it('never goes back, and finds the time under a place again', () => {
+  it('never goes back, and finds the time under a place again', async () => {
     const stretch = fc
       .tuple(fc.nat(5_000_000), fc.nat(60_000))
       .map(([from, long]) => [from, from + long] as const);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(stretch, { minLength: 1, maxLength: 30 }), (busy) => {
         const map = timeMap(busyOf(...busy.toSorted((a, b) => a[1] - b[1])), DELAY);
         const times = busy.flat().sort((a, b) => a - b);
@@ -270,12 +270,12 @@ describe('what is in sight', () => {
     expect(near.k).toBeCloseTo(4 * view.k, 6);
   });
 
-  it('never leaves the run, however one pans and zooms', () => {
+  it('never leaves the run, however one pans and zooms', async () => {
     const act = fc.oneof(
       fc.tuple(fc.constant('pan'), fc.double({ min: -5_000, max: 5_000, noNaN: true })),
       fc.tuple(fc.constant('zoom'), fc.double({ min: 0.05, max: 20, noNaN: true })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(act, { maxLength: 30 }), (acts) => {
         let view = fitView(500, geometry, 64);
         for (const [kind, by] of acts) {

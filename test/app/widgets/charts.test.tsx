@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fitLabelledChart } from '../../../src/app/inspector/at-work/fit.ts';
 import { fitCharts } from '../../../src/app/inspector/inside/fit.ts';
@@ -84,8 +84,8 @@ function expectNoOverlaps(graph: ChartGraph) {
   }
 }
 
-it('lays out any chart without overlaps', () => {
-  fc.assert(fc.property(anyChart, expectNoOverlaps), { seed: 1 });
+it('lays out any chart without overlaps', async () => {
+  await fc.assert(fc.property(anyChart, expectNoOverlaps), { seed: 1 });
 });
 
 describe.each(Object.values(protocols))('the charts of $id', ({ charts = [], chartNumbers }) => {

@@ -2,7 +2,7 @@
  * Both kinds of signatures: one's own is accepted, every other is refused, and nothing that is sent makes
  * them throw.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Authenticator, createAuthenticator } from '../../../src/core/kernel/crypto/authenticator.ts';
 import { digestText } from '../../../src/core/kernel/crypto/hash.ts';
@@ -50,7 +50,7 @@ describe.each(['simulated', 'ed25519'] as const)('%s signatures', (kind) => {
       ...Array.from({ length: 16 }, (_, i) => flip(i * 4)),
     ];
     for (const signature of hostile) expect(keys.verify(0, digest, signature)).toBe(false);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), (value) => !keys.verify(0, digest, value)),
       { numRuns: 60 },
     );

@@ -1,5 +1,5 @@
 /** The canonical encoding gives every value bytes, equal ones the same and different ones different bytes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   asciiBytes,
@@ -73,8 +73,8 @@ function reverseKeys(value: unknown): unknown {
 }
 
 describe('the canonical encoding', () => {
-  it('is injective on plain data', () => {
-    fc.assert(
+  it('is injective on plain data', async () => {
+    await fc.assert(
       fc.property(plain, plain, (a, b) => (canonicalText(a) === canonicalText(b)) === same(a, b)),
       { numRuns: 2_000 },
     );
@@ -106,8 +106,10 @@ describe('the canonical encoding', () => {
     expect(new Set(values.map(canonicalText)).size).toBe(values.length);
   });
 
-  it('does not depend on the order in which members were added', () => {
-    fc.assert(fc.property(plain, (value) => canonicalText(reverseKeys(value)) === canonicalText(value)));
+  it('does not depend on the order in which members were added', async () => {
+    await fc.assert(
+      fc.property(plain, (value) => canonicalText(reverseKeys(value)) === canonicalText(value)),
+    );
     const many = Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`k${(i * 7) % 40}`, i]));
     expect(canonicalText(reverseKeys(many))).toBe(canonicalText(many));
     expect(sortedKeys(many)).toEqual(Object.keys(many).sort());
@@ -117,7 +119,7 @@ describe('the canonical encoding', () => {
     expect(canonicalText({ a: undefined, b: 1 })).toBe(canonicalText({ b: 1 }));
   });
 
-  it('is total: anything gets ASCII text, and nothing throws', () => {
+  it('is total: anything gets ASCII text, and nothing throws', async () => {
     const circle: Record<string, unknown> = {};
     circle['self'] = circle;
     let deep: unknown = 0;
@@ -125,7 +127,7 @@ describe('the canonical encoding', () => {
     for (const value of [circle, deep, () => 0, Symbol('x'), new Map([[1, 2]]), new Date(0), undefined]) {
       expect(canonicalText(value)).toMatch(/^[\x20-\x7e]+$/);
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything({ withBigInt: true, withDate: true, withNullPrototype: true }), (value) =>
         /^[\x20-\x7e]*$/.test(canonicalText(value)),
       ),
@@ -138,8 +140,8 @@ describe('the canonical encoding', () => {
     expect(canonicalText(nest(last, 1))).not.toBe(canonicalText(nest(last, 2)));
   });
 
-  it('has one byte per character, and the fingerprint counts them', () => {
-    fc.assert(
+  it('has one byte per character, and the fingerprint counts them', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         const text = canonicalText(value);
         expect(asciiBytes(text)).toEqual(new TextEncoder().encode(text));
@@ -151,9 +153,9 @@ describe('the canonical encoding', () => {
   });
 });
 
-it('knows the length of a text without writing it', () => {
+it('knows the length of a text without writing it', async () => {
   const deep = Array.from({ length: limits.canonicalDepth + 2 }).reduce((inner) => [inner], {});
   const examples = [[deep], [{ gone: undefined }], [[undefined, () => 1]]] as [unknown][];
   const isEqual = (value: unknown) => canonicalLength(value) === canonicalText(value).length;
-  fc.assert(fc.property(plain, isEqual), { examples });
+  await fc.assert(fc.property(plain, isEqual), { examples });
 });

@@ -1,5 +1,5 @@
 /** Chance by counter: reproducible, independent per name, and spread as chance should be. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawAt, integerBetween, streamKey } from '../../../src/core/kernel/random.ts';
 
@@ -66,8 +66,8 @@ describe('a stream', () => {
 });
 
 describe('integerBetween', () => {
-  it('reaches both ends and nothing beyond', () => {
-    fc.assert(
+  it('reaches both ends and nothing beyond', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: -1000, max: 1000 }),
         fc.nat(1000),

@@ -1,5 +1,5 @@
 /** A map whose copies share pages behaves as a plain map, and so do its copies. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SharedMap } from '../../../src/core/kernel/maps/shared-map.ts';
 
@@ -16,8 +16,8 @@ const step: fc.Arbitrary<Step> = fc.record({
 });
 
 describe('a map that shares', () => {
-  it('is a map, and no copy sees what another writes', () => {
-    fc.assert(
+  it('is a map, and no copy sees what another writes', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 50, maxLength: 400 }), (steps) => {
         const pairs = [{ map: new SharedMap<number, number>(), model: new Map<number, number>() }];
         for (const [time, { do: what, key, which }] of steps.entries()) {

@@ -1,5 +1,5 @@
 /** The proof of one account: its steps lead from the record to the state root, and to no other. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AccountProof } from '../../../src/core/kernel/application.ts';
 import { innerHash } from '../../../src/core/ledger/trie/trie.ts';
@@ -14,8 +14,8 @@ function climb({ leaf, steps }: AccountProof): string {
 }
 
 describe('the proof of one account', () => {
-  it('leads to the state root, of whichever account, those that do not exist included', () => {
-    fc.assert(
+  it('leads to the state root, of whichever account, those that do not exist included', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 200 }), (account) => {
         const proof = ledger.prove(ledger.genesis, account);
         expect(climb(proof)).toBe(ledger.root(ledger.genesis));

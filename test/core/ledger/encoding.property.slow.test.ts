@@ -1,5 +1,5 @@
 /** Writing and reading are inverse: one value, one byte string (invariant I14). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { list, map, option } from '../../../src/core/ledger/bytes/composites.ts';
 import {
@@ -76,8 +76,8 @@ const event: fc.Arbitrary<LedgerEvent> = fc.oneof(
 );
 
 describe('decode(encode(x)) = x', () => {
-  it('for transactions', () => {
-    fc.assert(
+  it('for transactions', async () => {
+    await fc.assert(
       fc.property(envelope, authorisations, (sample, signed) => {
         const decoded = transactions.read(transactions.write(sample, signed));
         expect(decoded).toMatchObject({ ok: { envelope: sample, authorisations: signed } });
@@ -85,14 +85,14 @@ describe('decode(encode(x)) = x', () => {
     );
   });
 
-  it('for receipts', () => {
+  it('for receipts', async () => {
     const receipt = fc.record({
       index: number32,
       txId: hexOf(32),
       code: fc.constant(0),
       events: fc.array(event, { maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         receipt,
         (sample) => void expect(receipts.read(receipts.write(sample))).toEqual({ ok: sample }),
@@ -100,20 +100,22 @@ describe('decode(encode(x)) = x', () => {
     );
   });
 
-  it('for the composed types', () => {
+  it('for the composed types', async () => {
     const entries = fc
       .uniqueArray(fc.tuple(number16, fc.option(big64)), { selector: ([key]) => key, maxLength: 8 })
       .map((all) => all.sort(([a], [b]) => a - b));
     const codec: Codec<unknown> = map(u16, option(u64));
-    fc.assert(
+    await fc.assert(
       fc.property(entries, (all) => void expect(decode(codec, codec.write(all))).toEqual({ ok: all })),
     );
     const signed = fc.bigInt(-(1n << 127n), (1n << 127n) - 1n);
-    fc.assert(
+    await fc.assert(
       fc.property(signed, (value) => void expect(decode(i128, i128.write(value))).toEqual({ ok: value })),
     );
     const name = fc.stringMatching(/^[a-z0-9._-]{0,20}$/);
-    fc.assert(fc.property(name, (text) => void expect(decode(str, str.write(text))).toEqual({ ok: text })));
+    await fc.assert(
+      fc.property(name, (text) => void expect(decode(str, str.write(text))).toEqual({ ok: text })),
+    );
   });
 });
 
@@ -127,9 +129,9 @@ describe('encode(decode(b)) = b for whatever is accepted, and nothing throws', (
     ['amounts', (digits) => rewrite(u128, digits)],
   ];
 
-  it.each(rewrites)('%s, from arbitrary bytes', (_, again) => {
+  it.each(rewrites)('%s, from arbitrary bytes', async (_, again) => {
     const digits = fc.uint8Array({ maxLength: 60 }).map((all) => Buffer.from(all).toString('hex'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(digits, fc.string(), fc.anything()), (input) => void again(input)),
       {
         numRuns: 500,
@@ -137,9 +139,9 @@ describe('encode(decode(b)) = b for whatever is accepted, and nothing throws', (
     );
   });
 
-  it('transactions and receipts, from true ones with one byte changed, added or removed', () => {
+  it('transactions and receipts, from true ones with one byte changed, added or removed', async () => {
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         envelope,
         authorisations,
@@ -154,7 +156,7 @@ describe('encode(decode(b)) = b for whatever is accepted, and nothing throws', (
       { numRuns: 2_000 },
     );
     expect(accepted).toBeGreaterThan(100);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(event, { maxLength: 2 }),
         fc.nat(),

@@ -3,7 +3,7 @@
  * operation has a receipt, the root kept along the way is the root of the content, and where the state came
  * from does not matter.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ledgerModules } from '../../../src/assembly/ledger-modules.ts';
 import type { Snapshot } from '../../../src/core/kernel/application.ts';
@@ -68,7 +68,7 @@ describe('whatever is submitted', () => {
     const audits = await Promise.all(ledgerModules.map((module) => module.loadAudit()));
     const audited = { ...ledger, ...transactions, ledgerOf: () => ledger, authenticator, records: [] };
     const verdicts = audits.flatMap((audit) => audit.invariants?.(audited) ?? []);
-    fc.assert(
+    await fc.assert(
       fc.property(slots, (all) => {
         let before = ledger.genesis;
         for (const [index, operations] of all.entries()) {
@@ -85,8 +85,8 @@ describe('whatever is submitted', () => {
     expect(moved).toBeGreaterThan(50);
   });
 
-  it('the root kept along the way is the root rebuilt from the content', () => {
-    fc.assert(
+  it('the root kept along the way is the root rebuilt from the content', async () => {
+    await fc.assert(
       fc.property(slots, (all) => {
         const last = run(all).at(-1) as Snapshot;
         const rebuilt = entries(snapshotToTrie(last)).reduce(
@@ -99,8 +99,8 @@ describe('whatever is submitted', () => {
     );
   });
 
-  it('a replica that goes on from a copied snapshot ends where the others end', () => {
-    fc.assert(
+  it('a replica that goes on from a copied snapshot ends where the others end', async () => {
+    await fc.assert(
       fc.property(slots, fc.nat(), (all, cut) => {
         const states = run(all);
         const from = cut % states.length;
@@ -113,8 +113,8 @@ describe('whatever is submitted', () => {
     );
   });
 
-  it('how operations fall into slots changes numbers of receipts, not the state', () => {
-    fc.assert(
+  it('how operations fall into slots changes numbers of receipts, not the state', async () => {
+    await fc.assert(
       fc.property(slots, (all) => {
         const flat = all.flat();
         const together = ledger.execute(ledger.genesis, 1, flat).state;
@@ -124,8 +124,8 @@ describe('whatever is submitted', () => {
     );
   });
 
-  it('arbitrary values get a receipt too, and change nothing', () => {
-    fc.assert(
+  it('arbitrary values get a receipt too, and change nothing', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.anything(), fc.string()), (junk) => {
         const { state, receipts } = ledger.execute(ledger.genesis, 1, [junk as Hex]);
         expect(state).toBe(ledger.genesis);
@@ -135,8 +135,8 @@ describe('whatever is submitted', () => {
     );
   });
 
-  it('replaying a whole day changes nothing but what had been refused for its nonce', () => {
-    fc.assert(
+  it('replaying a whole day changes nothing but what had been refused for its nonce', async () => {
+    await fc.assert(
       fc.property(slots, (all) => {
         const once = run(all).at(-1) as Snapshot;
         const used = new Set<string>();

@@ -1,5 +1,5 @@
 /** A row with extreme values is refused when its file is read, or gets a receipt. It never ends the run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { ledgerModules } from '../../../src/assembly/ledger-modules.ts';
@@ -54,7 +54,7 @@ it.each([[[]], ...rollups.map((module) => [[module]])])('ledger %#', async (modu
   );
   const refusals = new Set<string>();
   for (let seed = 0; seed < Number(process.env['RUNS'] ?? 10); seed++) {
-    const rows = fc.sample(anyRow, { seed, numRuns: 100 }).filter((row) => read([row]).ok);
+    const rows = (await fc.sample(anyRow, { seed, numRuns: 100 })).filter((row) => read([row]).ok);
     const file = read([...start, ...rows]);
     if (!file.ok) throw new Error(file.problem);
     const { clients, verdicts } = await runScenario(file.value, file.value.workload.commands, {

@@ -2,7 +2,7 @@
  * The state trie against a plain map: one root per content whatever the history, proofs, foreign snapshots,
  * differences.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyTrie, entries, get, put, remove, type Trie } from '../../../src/core/ledger/trie/trie.ts';
 import { difference } from '../../../src/core/ledger/trie/trie-difference.ts';
@@ -39,8 +39,8 @@ function fromModel(map: ReadonlyMap<string, string>): Trie {
 }
 
 describe('content, not history', () => {
-  it('a trie holds what a map holds, and its root is that of a trie built from the content alone', () => {
-    fc.assert(
+  it('a trie holds what a map holds, and its root is that of a trie built from the content alone', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const [trie, map] = [build(all), model(all)];
         expect(entries(trie).map((leaf) => [leaf.key, leaf.value])).toEqual(
@@ -52,12 +52,12 @@ describe('content, not history', () => {
     );
   });
 
-  it('any order of insertion, with detours, gives one structure', () => {
+  it('any order of insertion, with detours, gives one structure', async () => {
     const sets = fc.uniqueArray(fc.record({ key, value }), { selector: (entry) => entry.key, maxLength: 25 });
     const shuffles = sets.chain((set) =>
       fc.tuple(fc.constant(set), fc.shuffledSubarray(set, { minLength: set.length }), steps),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffles, ([set, shuffled, detour]) => {
         const straight = build(set);
         const wandered = build(detour);
@@ -74,8 +74,8 @@ describe('content, not history', () => {
     );
   });
 
-  it('two contents never share a root', () => {
-    fc.assert(
+  it('two contents never share a root', async () => {
+    await fc.assert(
       fc.property(steps, steps, (a, b) => {
         const same = JSON.stringify([...model(a)].sort()) === JSON.stringify([...model(b)].sort());
         expect(build(a).hash === build(b).hash).toBe(same);
@@ -85,8 +85,8 @@ describe('content, not history', () => {
 });
 
 describe('proofs', () => {
-  it('show every key’s value or absence, under this root and no other content', () => {
-    fc.assert(
+  it('show every key’s value or absence, under this root and no other content', async () => {
+    await fc.assert(
       fc.property(steps, key, (all, asked) => {
         const trie = build(all);
         const proof = prove(trie, asked);
@@ -98,8 +98,8 @@ describe('proofs', () => {
     );
   });
 
-  it('never show anything false, however they are changed', () => {
-    fc.assert(
+  it('never show anything false, however they are changed', async () => {
+    await fc.assert(
       fc.property(steps, key, key, fc.nat(), fc.nat(63), (all, asked, other, where, digit) => {
         const trie = build(all);
         const truth = get(trie, asked);
@@ -113,8 +113,8 @@ describe('proofs', () => {
     );
   });
 
-  it('are judged without throwing, whatever they are', () => {
-    fc.assert(
+  it('are judged without throwing, whatever they are', async () => {
+    await fc.assert(
       fc.property(fc.anything(), fc.anything(), (siblings, terminal) => {
         expect(checkProof('0'.repeat(64), '00', { siblings: [siblings], terminal })).toBeNull();
         expect(
@@ -126,8 +126,8 @@ describe('proofs', () => {
 });
 
 describe('foreign snapshots', () => {
-  it('verify to the root that their content has', () => {
-    fc.assert(
+  it('verify to the root that their content has', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const trie = build(all);
         expect(recomputeRoot(structuredClone(trie))).toBe(trie.hash);
@@ -135,8 +135,8 @@ describe('foreign snapshots', () => {
     );
   });
 
-  it('are refused once a single digit or node of them changed', () => {
-    fc.assert(
+  it('are refused once a single digit or node of them changed', async () => {
+    await fc.assert(
       fc.property(
         fc.array(step, { minLength: 1, maxLength: 20 }),
         fc.nat(),
@@ -153,7 +153,7 @@ describe('foreign snapshots', () => {
     );
   });
 
-  it('that are not even tries are refused without throwing', () => {
+  it('that are not even tries are refused without throwing', async () => {
     const junk = fc.letrec((tie) => ({
       node: fc.oneof(
         fc.anything(),
@@ -161,13 +161,13 @@ describe('foreign snapshots', () => {
         fc.record({ kind: fc.constant('inner'), hash: value, left: tie('node'), right: tie('node') }),
       ),
     })).node;
-    fc.assert(fc.property(junk, (candidate) => void expect(recomputeRoot(candidate)).toBeNull()));
+    await fc.assert(fc.property(junk, (candidate) => void expect(recomputeRoot(candidate)).toBeNull()));
   });
 });
 
 describe('difference', () => {
-  it('lists exactly the keys whose values differ, in order', () => {
-    fc.assert(
+  it('lists exactly the keys whose values differ, in order', async () => {
+    await fc.assert(
       fc.property(steps, steps, (a, b) => {
         const [before, after] = [model(a), model([...a, ...b])];
         const keys = [...new Set([...before.keys(), ...after.keys()])].sort();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type AnyStateMachine,
@@ -111,9 +111,9 @@ function eventNames(machine: AnyStateMachine): string[] {
   return [...new Set(chartNodes(machine).flatMap((node) => [...node.transitions.keys()]))].concat('unknown');
 }
 
-function expectEqual<V extends object>(chart: Chart<V>, variables: V): void {
+async function expectEqual<V extends object>(chart: Chart<V>, variables: V): Promise<void> {
   const events = fc.array(fc.constantFrom(...eventNames(chart.machine)), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(events, (sequence) => {
       expect(runnerRun(chart, variables, sequence)).toEqual(publicRun(chart.machine, variables, sequence));
     }),
@@ -121,8 +121,8 @@ function expectEqual<V extends object>(chart: Chart<V>, variables: V): void {
   );
 }
 
-it('the runner gives what transition() gives, on random sequences of events', () => {
-  expectEqual(lamp, { timeout: 400_000 });
+it('the runner gives what transition() gives, on random sequences of events', async () => {
+  await expectEqual(lamp, { timeout: 400_000 });
 });
 
 describe('timers', () => {

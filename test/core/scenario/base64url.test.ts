@@ -1,5 +1,5 @@
 /** Base64url without the browser's help reads what the browser's reads, and refuses what it refuses. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fromBase64Url, toBase64Url } from '../../../src/core/scenario/links/base64url.ts';
 
@@ -19,8 +19,8 @@ const byUs = (text: string): string | null => {
   }
 };
 
-it('writes what the browser writes, without padding', () =>
-  fc.assert(
+it('writes what the browser writes, without padding', async () =>
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       const plain = btoa(String.fromCharCode(...bytes));
       const text = toBase64Url(bytes);
@@ -29,8 +29,8 @@ it('writes what the browser writes, without padding', () =>
     }),
   ));
 
-it('reads whatever letters the browser reads, and nothing else', () =>
-  fc.assert(
+it('reads whatever letters the browser reads, and nothing else', async () =>
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...'AZaz09-_+/= \n%é'), maxLength: 24 }), (text) => {
       // Padding in odd places is the one thing that we need not tell apart.
       fc.pre(!/=/.test(text.replace(/={1,2}$/, '')) && !/=/.test(text));

@@ -1,5 +1,5 @@
 /** Files of any content: nothing throws, what is accepted survives printing, what is drawn is accepted. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { workloadRows } from '../../../src/assembly/workload.ts';
 import { byzantineCluster, crashCluster } from '../../../src/core/kernel/cluster.ts';
@@ -139,8 +139,8 @@ const sound = fc
   .map((parts) => ({ ...leastScenario, ...parts }));
 
 describe('any value', () => {
-  it('is accepted or refused in one sentence', () => {
-    fc.assert(
+  it('is accepted or refused in one sentence', async () => {
+    await fc.assert(
       fc.property(fc.oneof(scenario, fc.anything()), (value) => {
         const checked = validateScenario(value, known);
         if (!checked.ok) expect(checked.problem).toMatch(/^expected .+, found .+, at \/[^\n\r]*$/);
@@ -149,8 +149,8 @@ describe('any value', () => {
     );
   });
 
-  it('that is accepted means the same after printing, and after a second reading', () => {
-    fc.assert(
+  it('that is accepted means the same after printing, and after a second reading', async () => {
+    await fc.assert(
       fc.property(sound, (value) => {
         const checked = validateScenario(value, known);
         if (!checked.ok) throw new Error(checked.problem);
@@ -171,8 +171,8 @@ describe('any text', () => {
       return text.slice(0, i) + piece + text.slice(i + 1);
     });
 
-  it('is accepted or refused in one sentence', () => {
-    fc.assert(
+  it('is accepted or refused in one sentence', async () => {
+    await fc.assert(
       fc.property(fc.oneof(broken, fc.string(), fc.json()), (text) => {
         const parsed = parseFile(text, known);
         if (!parsed.ok) expect(parsed.problem).toMatch(/^expected .+, found .+, at [^\n\r]+$/);
@@ -181,7 +181,7 @@ describe('any text', () => {
     );
   });
 
-  it('is rows or a refusal in one sentence', () => {
+  it('is rows or a refusal in one sentence', async () => {
     const cell = fc.oneof(
       fc.constantFrom('deposit', 'transfer', '1', 'USD', '2.5', '', '"', '"a', 'x\ny'),
       fc.string(),
@@ -191,7 +191,7 @@ describe('any text', () => {
       .map((rows) =>
         ['kind,account,to,asset,amount,nonce,id', ...rows.map((row) => row.join(','))].join('\n'),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(csv, fc.json(), fc.string()), (text) => {
         const parsed = parseRows(text);
         if (!parsed.ok)

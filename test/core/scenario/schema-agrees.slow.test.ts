@@ -1,7 +1,7 @@
 /** An independent validator reads the published JSON Schema, and judges changed files as the parser does. */
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { catalogue } from '../../../src/assembly/catalogue/catalogue.ts';
@@ -101,7 +101,7 @@ it('differs after one change only by the checks that the manual names', () => {
   for (const name of beyond) expect(manual).toContain(`| ${name} |`);
 }, 120_000);
 
-it('differs in nothing else after several changes', () => {
+it('differs in nothing else after several changes', async () => {
   const steps = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 2, maxLength: 4 });
   const property = fc.property(fc.constantFrom(...samples), steps, ({ file }, drawn) => {
     let changed: unknown = file;
@@ -113,5 +113,5 @@ it('differs in nothing else after several changes', () => {
       if (isValid(next) && differenceOf(next) === null) changed = next;
     }
   });
-  fc.assert(property, { numRuns: 1_000, seed: 1 });
+  await fc.assert(property, { numRuns: 1_000, seed: 1 });
 }, 120_000);

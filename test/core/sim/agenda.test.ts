@@ -1,7 +1,7 @@
 /**
  * The agenda hands out what a stable sort by time would, whatever is put in, taken out or removed on the way.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Agenda } from '../../../src/core/sim/agenda.ts';
 
@@ -65,8 +65,8 @@ function drain(agenda: Agenda<Entry>, model: Model): void {
 }
 
 describe('the agenda', () => {
-  it('equals a stable sort', () => {
-    fc.assert(
+  it('equals a stable sort', async () => {
+    await fc.assert(
       fc.property(actions, (given) => {
         const agenda = new Agenda<Entry>();
         const model = new Model();
@@ -77,8 +77,8 @@ describe('the agenda', () => {
     );
   });
 
-  it('goes on separately in a clone', () => {
-    fc.assert(
+  it('goes on separately in a clone', async () => {
+    await fc.assert(
       fc.property(actions, actions, (before, after) => {
         const agenda = new Agenda<Entry>();
         const model = new Model();

@@ -1,5 +1,5 @@
 /** Clients: one request out at a time, due times, retries, latency, and what they make of hostile replies. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createSimulated } from '../../../src/core/kernel/crypto/authenticator.ts';
 import { replyDigest } from '../../../src/core/kernel/crypto/signed.ts';
@@ -204,8 +204,8 @@ describe('a reply is refused', () => {
     }
   });
 
-  it('whatever it is', () => {
-    fc.assert(fc.property(fc.anything(), (value) => take(waiting, value).action.refused !== null));
+  it('whatever it is', async () => {
+    await fc.assert(fc.property(fc.anything(), (value) => take(waiting, value).action.refused !== null));
   });
 });
 

@@ -3,7 +3,7 @@
  * again.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drive } from '../../../src/core/run/drive.ts';
 import type { SavedProcess } from '../../../src/core/run/replica-process.ts';
@@ -56,7 +56,7 @@ function outcome(run: ToyRun): unknown {
 describe('a mark', () => {
   it('leads to the same end, in the same engine and in a new one, whatever happened in between', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.nat(500), fc.nat(6), fc.nat(1000), async (seed, pace, choice) => {
+      fc.property(fc.nat(500), fc.nat(6), fc.nat(1000), async (seed, pace, choice) => {
         const plan = toyPlan(drawnToy(seed));
         const run = toyRun(plan);
         const marks = await collectMarks(run, (rest) => rest % (3 + pace) === 0);

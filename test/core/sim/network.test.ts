@@ -2,7 +2,7 @@
  * The channel: delays in range, losses and duplicates at their rates, cuts, groups, and a fate per link and
  * number.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Endpoint } from '../../../src/core/kernel/ids.ts';
 import type { Envelope } from '../../../src/core/kernel/trace.ts';
@@ -33,8 +33,8 @@ describe('a copy', () => {
     expect(envelope?.message).toBe(message);
   });
 
-  it('takes a whole number of microseconds within the bounds of its link, both reached', () => {
-    fc.assert(
+  it('takes a whole number of microseconds within the bounds of its link, both reached', async () => {
+    await fc.assert(
       fc.property(fc.nat(50), fc.nat(30), fc.nat(1000), (min, span, seed) => {
         const delay = { min: min + 1, max: min + 1 + span };
         const delays = sendMany(network({ delay }, seed), 200).map(({ dueAt, sentAt }) => dueAt - sentAt);
@@ -91,8 +91,8 @@ describe('loss and duplication', () => {
 describe('chance of one link', () => {
   const rates = { lossRate: 0.3, duplicateRate: 0.3 };
 
-  it('does not depend on what other links carry', () => {
-    fc.assert(
+  it('does not depend on what other links carry', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(3), fc.nat(3)), { maxLength: 60 }), (others) => {
         const alone = sendMany(network(rates), 20, 2, 3);
         const busy = network(rates);

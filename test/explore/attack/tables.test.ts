@@ -1,12 +1,12 @@
 /** The tables of a search, each beside the plain way to do its job. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { RowSet } from '../../../src/explore/attack/tables/breadth-first.ts';
 import { Interner } from '../../../src/explore/attack/tables/interner.ts';
 
-it('a set of rows keeps the first row of each key, also while it grows', () => {
+it('a set of rows keeps the first row of each key, also while it grows', async () => {
   const small = fc.integer({ min: -8, max: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(small, small, fc.integer()), { minLength: 150 }), (rows) => {
       const set = new RowSet(2, 3);
       const firsts = rows.filter(([a, b], i) => rows.findIndex(([c, d]) => a === c && b === d) === i);

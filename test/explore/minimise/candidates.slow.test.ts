@@ -1,5 +1,5 @@
 /** What makes a case smaller: groups that hold every command once, forms that weigh less and are valid. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findScenario } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
@@ -35,8 +35,8 @@ describe('numbers', () => {
     expect([0, 5, 300, 1743.25, 0.5, 120].map(countSignificantDigits)).toEqual([0, 1, 1, 6, 1, 2]);
   });
 
-  it('get rounder and never finer', () =>
-    fc.assert(
+  it('get rounder and never finer', async () =>
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 10_000_000 }), fc.boolean(), (thousandths, positive) => {
         const value = thousandths / 1000;
         for (const rounded of rounderNumbers(value, positive)) {
@@ -69,8 +69,8 @@ describe('groups', () => {
     expect(times).toEqual([[0, 3], [1, 5], [2], [4], [6, 7], [8, 9], [10], [11], [12]]);
   });
 
-  it('hold every command once', () =>
-    fc.assert(
+  it('hold every command once', async () =>
+    await fc.assert(
       fc.property(fc.nat(500), (seed) => {
         const { commands } = drawn(seed);
         const grouped = groupCommands(commands).flat();
@@ -124,8 +124,8 @@ describe('simpler forms of a command', () => {
     expect(forms({ atMs: 0, do: 'link', from: 0, to: 1, lossRate: 0 })).toEqual([]);
   });
 
-  it('weigh less, are valid and stay the same act', () =>
-    fc.assert(
+  it('weigh less, are valid and stay the same act', async () =>
+    await fc.assert(
       fc.property(fc.nat(500), (seed) => {
         const { scenario, commands } = drawn(seed);
         for (const command of commands.slice(0, 40)) {
@@ -142,8 +142,8 @@ describe('simpler forms of a command', () => {
 });
 
 describe('simpler forms of a case', () => {
-  it('are scenarios, and a smaller one exists for whatever was drawn', () =>
-    fc.assert(
+  it('are scenarios, and a smaller one exists for whatever was drawn', async () =>
+    await fc.assert(
       fc.property(fc.nat(200), (seed) => {
         const whole = drawn(seed);
         const forms = candidates.places(whole).flatMap((place) => place(whole));

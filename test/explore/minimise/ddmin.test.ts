@@ -1,7 +1,7 @@
 /**
  * Delta debugging against oracles whose answer is known: it keeps what is needed, and nothing that can go.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestText } from '../../../src/core/kernel/crypto/hash.ts';
 import { ddmin } from '../../../src/explore/minimise/shrink/ddmin.ts';
@@ -28,8 +28,8 @@ const count = fc.integer({ min: 0, max: 60 });
 const several = fc.uniqueArray(fc.nat(59), { maxLength: 6 });
 
 describe('ddmin', () => {
-  it('keeps exactly the items that are needed together', () =>
-    fc.assert(
+  it('keeps exactly the items that are needed together', async () =>
+    await fc.assert(
       fc.property(count, several, (length, wanted) => {
         const needed = wanted.filter((item) => item < length).sort((a, b) => a - b);
         const { kept } = run(numbers(length), (list) => needed.every((item) => list.includes(item)));
@@ -37,8 +37,8 @@ describe('ddmin', () => {
       }),
     ));
 
-  it('keeps one of several causes whole', () =>
-    fc.assert(
+  it('keeps one of several causes whole', async () =>
+    await fc.assert(
       fc.property(fc.array(several, { minLength: 1, maxLength: 4 }), (causes) => {
         const breaks: Oracle = (list) => causes.some((cause) => cause.every((item) => list.includes(item)));
         const { kept } = run(numbers(60), breaks);
@@ -47,8 +47,8 @@ describe('ddmin', () => {
       }),
     ));
 
-  it('leaves nothing that can go alone, whatever the oracle', () =>
-    fc.assert(
+  it('leaves nothing that can go alone, whatever the oracle', async () =>
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 24 }), fc.string(), (length, salt) => {
         const all = numbers(length);
         // Chance decides, the same way for the same list: neither monotone nor unambiguous.

@@ -2,7 +2,7 @@
  * Minimising made-up cases: numbers as items, each as small as an oracle allows. What is promised is checked
  * from outside, with the oracle alone.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestText } from '../../../src/core/kernel/crypto/hash.ts';
 import type { Candidates } from '../../../src/explore/minimise/shrink/minimise.ts';
@@ -78,8 +78,8 @@ function expectMinimal(toy: Toy, breaks: Oracle): void {
 }
 
 describe('a shrinker', () => {
-  it('ends at a case that breaks and from which no item can go', () =>
-    fc.assert(
+  it('ends at a case that breaks and from which no item can go', async () =>
+    await fc.assert(
       fc.property(toys, fc.string(), (start, salt) => {
         const breaks = chance(salt, start);
         const done = drive(begin(start), breaks);
@@ -89,8 +89,8 @@ describe('a shrinker', () => {
       }),
     ));
 
-  it('leaves no place that could be simpler', () =>
-    fc.assert(
+  it('leaves no place that could be simpler', async () =>
+    await fc.assert(
       fc.property(toys, fc.string(), (start, salt) => {
         const breaks = chance(salt, start);
         const { best } = drive(begin(start), breaks);
@@ -111,8 +111,8 @@ describe('a shrinker', () => {
     expect(best).toEqual({ items: [4, 5, 21].map((name) => ({ name, size: 2 })), noise: 7 });
   });
 
-  it('is 1-minimal although hasty trials miss what takes long', () =>
-    fc.assert(
+  it('is 1-minimal although hasty trials miss what takes long', async () =>
+    await fc.assert(
       fc.property(toys, fc.string(), (start, salt) => {
         const breaks = chance(salt, start);
         const hasty: Oracle = (toy) => digestText(`hasty/${salt}/${key(toy)}`) < '8';
@@ -130,8 +130,8 @@ describe('a shrinker', () => {
     expect([shrinker.complete, shrinker.doubts]).toEqual([true, 1]);
   });
 
-  it('tries no case twice, and stops at its limit with the best so far', () =>
-    fc.assert(
+  it('tries no case twice, and stops at its limit with the best so far', async () =>
+    await fc.assert(
       fc.property(toys, fc.string(), fc.integer({ min: 0, max: 30 }), (start, salt, max) => {
         const breaks = chance(salt, start);
         const tried: string[] = [];

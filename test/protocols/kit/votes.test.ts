@@ -1,5 +1,5 @@
 /** The small immutable collections behind votes and logs, against the plain ones they stand for. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   at,
@@ -31,8 +31,8 @@ import {
 const replica = fc.integer({ min: 0, max: 127 });
 
 describe('masks', () => {
-  it('are sets of replicas, also through hex', () => {
-    fc.assert(
+  it('are sets of replicas, also through hex', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(replica), (members) => {
         const mask = members.reduce<Mask>(withReplica, emptyMask);
         for (let id = 0; id < 128; id++) {
@@ -45,9 +45,9 @@ describe('masks', () => {
 });
 
 describe('tallies', () => {
-  it('count distinct signers per value, whatever the order', () => {
+  it('count distinct signers per value, whatever the order', async () => {
     const vote = fc.record({ replica, digest: fc.constantFrom('a', 'b', 'c') });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(vote, { maxLength: 60 }), fc.integer({ min: 1, max: 20 }), (votes, needed) => {
         const first = new Map<number, Ballot>();
         let tally: Tally<Ballot> = emptyTally;
@@ -74,8 +74,8 @@ describe('tallies', () => {
 });
 
 describe('chunked lists', () => {
-  it('are dense lists whose old versions stay as they were', () => {
-    fc.assert(
+  it('are dense lists whose old versions stay as they were', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(80), fc.nat()), { maxLength: 100 }), (writes) => {
         let plain: number[] = [];
         let list = listOf<number>(plain);

@@ -1,7 +1,7 @@
 /**
  * Full pieces of a column take as few bytes as their spread needs, and nobody can tell from their numbers.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   NumberColumn,
@@ -49,10 +49,10 @@ describe('a full piece', () => {
 });
 
 describe('a column of packed pieces', () => {
-  it('gives back what was written, one by one or many at once, wherever it is cut', () => {
+  it('gives back what was written, one by one or many at once, wherever it is cut', async () => {
     const few = fc.array(value, { minLength: 1, maxLength: 6 });
     const parts = fc.array(fc.nat(5_000), { minLength: 1, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(few, parts, fc.nat(10_000), (values, lengths, cut) => {
         const many = new NumberColumn(Float64Array);
         const single = new NumberColumn(Float64Array);

@@ -1,7 +1,7 @@
 /**
  * Lists and columns that branches share: they behave as plain lists, however often they are cut and go on.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NumberColumn } from '../../../src/session/history/number-column.ts';
 import { SharedList } from '../../../src/session/history/shared-list.ts';
@@ -14,8 +14,8 @@ const length = fc.oneof(
 const numbers = (count: number, from = 0): number[] => Array.from({ length: count }, (_, i) => from + 2 * i);
 
 describe('a shared list', () => {
-  it('cut anywhere is its beginning, and neither side sees what the other adds', () => {
-    fc.assert(
+  it('cut anywhere is its beginning, and neither side sees what the other adds', async () => {
+    await fc.assert(
       fc.property(length, length, fc.nat(30), (whole, cut, more) => {
         const items = numbers(whole);
         const list = new SharedList<number>();
@@ -30,8 +30,8 @@ describe('a shared list', () => {
     );
   });
 
-  it('finds by binary search what a look at every item finds', () => {
-    fc.assert(
+  it('finds by binary search what a look at every item finds', async () => {
+    await fc.assert(
       fc.property(length, fc.integer({ min: -3, max: 20_000 }), (whole, limit) => {
         const items = numbers(whole);
         const list = new SharedList<number>();
@@ -45,8 +45,8 @@ describe('a shared list', () => {
 });
 
 describe('a column', () => {
-  it('cut anywhere is its beginning, and neither side sees what the other adds', () => {
-    fc.assert(
+  it('cut anywhere is its beginning, and neither side sees what the other adds', async () => {
+    await fc.assert(
       fc.property(length, length, fc.nat(300), length, (whole, cut, more, from) => {
         const column = new NumberColumn(Uint32Array);
         for (const value of numbers(whole)) column.push(value);
@@ -64,8 +64,8 @@ describe('a column', () => {
     );
   });
 
-  it('finds by binary search what a look at every row finds', () => {
-    fc.assert(
+  it('finds by binary search what a look at every row finds', async () => {
+    await fc.assert(
       fc.property(length, fc.integer({ min: -3, max: 20_000 }), (whole, limit) => {
         const column = new NumberColumn(Float64Array);
         for (const value of numbers(whole)) column.push(value);

@@ -1,6 +1,6 @@
 /** What a browser remembers of the lessons, and the notes of a session. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { releasedSteps } from '../migrations/model/released-steps.ts';
@@ -24,11 +24,11 @@ describe('progress', () => {
   beforeEach(() => void newStorage());
   afterEach(() => vi.unstubAllGlobals());
 
-  it('keeps what makes sense of whatever was stored', () => {
+  it('keeps what makes sense of whatever was stored', async () => {
     expect(readProgress({ 'one-decision': { 1: 'right', 2: 'maybe', x: 'wrong', 3: 'seen' } })).toEqual({
       'one-decision': { 1: 'right', 3: 'seen' },
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), (stored) => {
         for (const steps of Object.values(readProgress(stored)))
           for (const outcome of Object.values(steps)) expect(['right', 'wrong', 'seen']).toContain(outcome);

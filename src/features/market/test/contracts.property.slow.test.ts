@@ -3,7 +3,7 @@
  * deposit, takes no more inputs than its bound, ends after its last timeout with nothing left, and refuses
  * with listed codes only. An enforced payoff pays what the algebra says.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Codec, decode } from '../../../core/ledger/bytes/encoding.ts';
 import { codes } from '../model/codes.ts';
@@ -34,8 +34,8 @@ describe('a payoff', () => {
   const same = (left: Payoff, right: Payoff, priceAt: (time: bigint) => bigint) =>
     expect(flows(left, start, priceAt)).toEqual(flows(right, start, priceAt));
 
-  it('obeys the laws of the algebra', () => {
-    fc.assert(
+  it('obeys the laws of the algebra', async () => {
+    await fc.assert(
       fc.property(drawnPayoff, drawnPayoff, drawnValue, drawnPrices, (a, b, by, priceAt) => {
         same(give(give(a)), a, priceAt);
         same(both(zero, a), a, priceAt);
@@ -46,9 +46,9 @@ describe('a payoff', () => {
     );
   });
 
-  it('of a call minus a put is that of a forward', () => {
+  it('of a call minus a put is that of a forward', async () => {
     const amount = fc.bigInt(0n, 10n ** 15n);
-    fc.assert(
+    await fc.assert(
       fc.property(amount, amount, (strike, price) => {
         const parts = both(call(strike, 2000n), give(put(strike, 2000n)));
         const priceAt = () => price;
@@ -59,9 +59,9 @@ describe('a payoff', () => {
 });
 
 describe('the line of a payoff', () => {
-  it('goes through its value at every price, except on curves', () => {
+  it('goes through its value at every price, except on curves', async () => {
     const high = 200_000n;
-    fc.assert(
+    await fc.assert(
       fc.property(drawnStraight, fc.bigInt(0n, high), (payoff, price) => {
         const line = payoffLine(payoff, { low: 0n, high });
         const index = line.findIndex((point) => point.price >= price);
@@ -81,10 +81,10 @@ describe('the line of a payoff', () => {
 });
 
 describe('a process', () => {
-  it('keeps every promise, whatever is sent to it', () => {
+  it('keeps every promise, whatever is sent to it', async () => {
     const seen = new Set<number>();
     let [taken, paid] = [0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(drawnTerm, fc.array(drawnMove, { minLength: 4, maxLength: 12 }), (first, moves) => {
         fc.pre(checkTerm(first, start) === null);
         const bounds = boundsOf(first);
@@ -125,10 +125,10 @@ describe('a process', () => {
     expect(paid).toBeGreaterThan(50);
   });
 
-  it('is its bytes', () => {
+  it('is its bytes', async () => {
     const same = <T>(codec: Codec<T>, value: T) =>
       expect(decode(codec, codec.write(value))).toEqual({ ok: value });
-    fc.assert(
+    await fc.assert(
       fc.property(drawnTerm, drawnInput, (term, input) => {
         same(termCodec, term);
         same(inputCodec, input);
@@ -163,13 +163,13 @@ describe('an enforced payoff', () => {
       ),
     );
 
-  it('pays what the algebra says when the deposits are large enough', () => {
+  it('pays what the algebra says when the deposits are large enough', async () => {
     const deposits = assets.flatMap((asset) =>
       (['writer', 'holder'] as const).map((by) => ({ by, asset, amount: 10n ** 26n })),
     );
     const agreement = { start, grace: 10n, deposits };
     let enforced = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(drawnPayoff, drawnPrices, (payoff, priceAt) => {
         fc.pre(checkPayoff(payoff, start) === null);
         const refusal = checkTerm(enforce(payoff, agreement), start);
@@ -185,9 +185,9 @@ describe('an enforced payoff', () => {
     expect(enforced).toBeGreaterThan(400);
   });
 
-  it('is never short while the price stays where the collateral covers it', () => {
+  it('is never short while the price stays where the collateral covers it', async () => {
     const [low, high] = [50_000n, 90_000n];
-    fc.assert(
+    await fc.assert(
       fc.property(drawnStraight, fc.bigInt(low, high), (payoff, price) => {
         const agreement = { start, grace: 10n, deposits: collateralFor(payoff, start, { low, high }) };
         const priceAt = () => price;

@@ -2,7 +2,7 @@
  * Rows about contracts with the smallest and largest values, and with damaged terms. The ledger executes each
  * or refuses it by a named rule. No verdict is violated, and the page can read every state.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decimalText } from '../../../core/kernel/amount.ts';
 import type { OperationRow } from '../../../core/kernel/operation.ts';
@@ -161,11 +161,11 @@ const lastRows = [
   ...['C1', 'C2', 'C3'].map((code) => ({ kind: 'step', contract: code })),
 ];
 
-it('every row about a contract is executed, or refused by a rule with its name', () => {
+it('every row about a contract is executed, or refused by a rule with its name', async () => {
   const pricer = createPricer();
   const results = new Set<string>();
   const numRuns = Number(process.env['RUNS'] ?? 25);
-  const drawn = fc.sample(fc.array(extremeRow, { minLength: 50, maxLength: 50 }), { seed: 1, numRuns });
+  const drawn = await fc.sample(fc.array(extremeRow, { minLength: 50, maxLength: 50 }), { seed: 1, numRuns });
   for (const [run, drawnRows] of drawn.entries()) {
     // In every second run, a party has sold options and can default.
     const game = judgedMarket({ 3: run % 2 === 0 ? rich : '115000', 4: rich, 5: '1' });

@@ -2,7 +2,7 @@
  * Rows with the smallest and largest values that a file can have. The ledger executes each or refuses it by a
  * named rule. No verdict is violated, and the page can read every state.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { knownForTests, leastScenario } from '../../../../test/support/known.ts';
 import type { OperationRow } from '../../../core/kernel/operation.ts';
@@ -91,11 +91,11 @@ const openings: readonly Opening[] = [
   ],
 ];
 
-it('every row is executed, or refused by a rule with its name', () => {
+it('every row is executed, or refused by a rule with its name', async () => {
   const markets = fc.tuple(of(...openings), fc.array(extremeRow, { minLength: 60, maxLength: 60 }));
   const pricer = createPricer();
   const numRuns = Number(process.env['RUNS'] ?? 12);
-  for (const [[balances, opening], drawn] of fc.sample(markets, { seed: 1, numRuns })) {
+  for (const [[balances, opening], drawn] of await fc.sample(markets, { seed: 1, numRuns })) {
     const game = judgedMarket(balances);
     game.ok(...opening);
     for (const drawnRow of drawn) {

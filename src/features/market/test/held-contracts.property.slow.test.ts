@@ -1,7 +1,7 @@
 /**
  * Contracts on the ledger: whatever terms and deposits are sent, every verdict holds, and all money returns.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decimalText } from '../../../core/kernel/amount.ts';
 import { snapshotToTrie } from '../../../core/ledger/application.ts';
@@ -17,8 +17,8 @@ import { drawnMove, drawnTerm } from './support/drawn-contracts.ts';
 const accounts = { ann: 1, bob: 2 } as const;
 const c1 = parseInt('C1', 36);
 
-it('hold what was paid in, until they pay it out', () => {
-  fc.assert(
+it('hold what was paid in, until they pay it out', async () => {
+  await fc.assert(
     fc.property(drawnTerm, fc.array(drawnMove, { maxLength: 12 }), (term, moves) => {
       const market = clearingOf({ 1: '1', 2: '1' });
       const verdicts = verdictsOf(market);

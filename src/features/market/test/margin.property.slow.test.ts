@@ -2,7 +2,7 @@
  * Laws of prices, margins and shares that hold for every market: put-call parity to the last decimal, no
  * dependence on any order, and no unit created or lost.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createPricer } from '../model/margin/pricer.ts';
 import { requirement } from '../model/margin/requirement.ts';
@@ -12,8 +12,8 @@ import { exp, multiply } from '../model/pricing/fixed-point.ts';
 import { holding, quote, terms, wad } from './support/market.ts';
 
 describe('option prices', () => {
-  it('call - put = spot - discounted strike, exactly; a call costs at least that, and no price is negative', () => {
-    fc.assert(
+  it('call - put = spot - discounted strike, exactly; a call costs at least that, and no price is negative', async () => {
+    await fc.assert(
       fc.property(terms, (all) => {
         expect(outOfDomain(all)).toBeNull();
         const { call, put } = optionPrices(all);
@@ -28,12 +28,12 @@ describe('option prices', () => {
 });
 
 describe('margin', () => {
-  it('does not depend on the order of the book, nor on what was priced before', () => {
+  it('does not depend on the order of the book, nor on what was priced before', async () => {
     const pricer = createPricer();
     const shuffled = fc
       .array(holding, { minLength: 2, maxLength: 5 })
       .chain((book) => fc.tuple(fc.constant(book), fc.shuffledSubarray(book, { minLength: book.length })));
-    fc.assert(
+    await fc.assert(
       fc.property(quote, shuffled, (now, [book, other]) => {
         const found = requirement(book, now, pricer);
         expect(requirement(other, now, createPricer())).toEqual(found);
@@ -42,8 +42,8 @@ describe('margin', () => {
     );
   });
 
-  it('of options that are paid for is at most what they are worth', () => {
-    fc.assert(
+  it('of options that are paid for is at most what they are worth', async () => {
+    await fc.assert(
       fc.property(quote, holding, (now, { series, quantity }) => {
         const bought = { series, quantity: quantity < 0n ? -quantity : quantity };
         const { initial, optionValue } = requirement([bought], now, createPricer());
@@ -60,8 +60,8 @@ describe('shares', () => {
   );
   const total = fc.oneof(fc.bigInt(0n, 50n), fc.bigInt(0n, 10n ** 19n));
 
-  it('sum exactly, do not depend on the order and never exceed what is there', () => {
-    fc.assert(
+  it('sum exactly, do not depend on the order and never exceed what is there', async () => {
+    await fc.assert(
       fc.property(parts, total, (weights, wanted) => {
         const amount = wanted < sumOf(weights) ? wanted : sumOf(weights);
         const shares = proRata(amount, weights);
@@ -74,8 +74,8 @@ describe('shares', () => {
     );
   });
 
-  it('of a waterfall sum to the amount', () => {
-    fc.assert(
+  it('of a waterfall sum to the amount', async () => {
+    await fc.assert(
       fc.property(
         parts,
         total,

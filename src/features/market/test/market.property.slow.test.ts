@@ -3,12 +3,12 @@
  * the ledger is found. `node scripts/run-ts.mjs src/features/market/test/trading.bench.ts` does the same with
  * 100,000 transactions.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drawnBugs, drawnTrading, tradeAll } from './support/drawn-market.ts';
 
-it('no invariant breaks, whatever is sent', () => {
-  fc.assert(
+it('no invariant breaks, whatever is sent', async () => {
+  await fc.assert(
     fc.property(drawnTrading, (all) => {
       expect(tradeAll(all).violated).toEqual([]);
     }),
@@ -16,7 +16,7 @@ it('no invariant breaks, whatever is sent', () => {
   );
 });
 
-it.each(drawnBugs)('%s is found', (bug) => {
-  const days = fc.sample(drawnTrading, { seed: 2026, numRuns: 20 });
+it.each(drawnBugs)('%s is found', async (bug) => {
+  const days = await fc.sample(drawnTrading, { seed: 2026, numRuns: 20 });
   expect(days.some((all) => tradeAll(all, [bug]).violated.length > 0)).toBe(true);
 });

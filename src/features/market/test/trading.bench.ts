@@ -4,7 +4,7 @@
  * which check finds it, and after how many transactions.
  */
 import { parseArgs } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { drawnBugs, drawnTrading, tradeAll } from './support/drawn-market.ts';
 
 const { values } = parseArgs({ options: { transactions: { type: 'string', default: '100000' } } });
@@ -15,7 +15,7 @@ const markets = 25;
 const started = performance.now();
 let [sent, seed] = [0, 0];
 while (sent < wanted) {
-  const all = fc.sample(drawnTrading, { seed, numRuns: 1 })[0] ?? [];
+  const all = (await fc.sample(drawnTrading, { seed, numRuns: 1 }))[0] ?? [];
   const traded = tradeAll(all);
   sent += traded.sent;
   if (traded.violated.length > 0) {
@@ -27,11 +27,14 @@ while (sent < wanted) {
 const seconds = Math.round((performance.now() - started) / 1000);
 process.stdout.write(`${sent} transactions in ${seed} markets, ${seconds} s\n\n`);
 
+const drawn = await Array.fromAsync({ length: markets }, (_, at) =>
+  fc.sample(drawnTrading, { seed: at, numRuns: 1 }),
+);
 for (const id of drawnBugs) {
-  const found = Array.from({ length: markets }, (_, at) => {
-    const all = fc.sample(drawnTrading, { seed: at, numRuns: 1 })[0] ?? [];
-    return tradeAll(all, [id]);
-  }).filter(({ violated }) => violated.length > 0);
+  const found = drawn
+    .flat()
+    .map((all) => tradeAll(all, [id]))
+    .filter(({ violated }) => violated.length > 0);
   const after = found.map((traded) => traded.sent).sort((a, b) => a - b);
   const checks = [...new Set(found.flatMap(({ violated }) => violated))].sort();
   const [min, median, max] = [after[0], after[after.length >> 1], after.at(-1)];

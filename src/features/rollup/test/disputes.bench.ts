@@ -5,7 +5,7 @@
  * accomplice.
  */
 import { parseArgs } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { drawnDispute, playDispute } from './drawn-disputes.ts';
 
 const { values } = parseArgs({ options: { disputes: { type: 'string', default: '10000' } } });
@@ -15,7 +15,7 @@ const started = performance.now();
 const all = Number(values.disputes);
 
 for (let seed = 0; seed < all; seed++) {
-  const [drawn] = fc.sample(drawnDispute, { seed, numRuns: 1 });
+  const [drawn] = await fc.sample(drawnDispute, { seed, numRuns: 1 });
   if (drawn === undefined) continue;
   const { isFalse, isFinal, gain, disputes } = playDispute(drawn);
   const isWrong = gain < 0 || (isFalse && isFinal);

@@ -2,7 +2,7 @@
  * Random disputes: one side is honest, and the other one does what is drawn. The honest side's rows are
  * ordered at once, except for as many ticks as its clock allows.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { digestText } from '../../../core/kernel/crypto/hash.ts';
 import type { OperationRow } from '../../../core/kernel/operation.ts';
 import { createTrieView } from '../../../core/ledger/state/view.ts';

@@ -2,7 +2,7 @@
  * Greedy sides: they post roots that promise any amount, and send any number of cheap or refused rows before
  * a deadline. The referee sees only rows and receipts. It counts the money and the time itself.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { amountEnd } from '../../../core/kernel/amount.ts';
 import type { OperationRow } from '../../../core/kernel/operation.ts';
 import { credit } from '../../../core/ledger/payments.ts';

@@ -1,5 +1,5 @@
 /** Any bytes that somebody can sign get a receipt: a transaction that stops a replica would stop them all. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { loadRules } from '../../../assembly/ledger.ts';
 import type { Snapshot } from '../../../core/kernel/application.ts';
@@ -49,7 +49,7 @@ const states = [0, 1, 9].map((moves) => {
   return { state: view.ledger, tick: rows.length + 1, seen: ['00', ...data.map(String)] };
 });
 
-it.each(rollupModule.operations)('$declared.name', ({ declared, bytes: names }) => {
+it.each(rollupModule.operations)('$declared.name', async ({ declared, bytes: names }) => {
   const cases = fc.constantFrom(...states).chain(({ state, tick, seen }) => {
     const fields = declared.fields.filter(({ name }) => names.includes(name));
     const values = Object.fromEntries(fields.map((field) => [field.name, anyValue(field, seen)]));
@@ -61,7 +61,7 @@ it.each(rollupModule.operations)('$declared.name', ({ declared, bytes: names }) 
       values: fc.record(values),
     });
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ state, tick, sender: account, values }) => {
       const { nonce } = readAccount(createTrieView(state), account);
       const body = { kind: declared.name, ...values };

@@ -1,5 +1,5 @@
 /** The bytes of a batch, and the part of a state that one step needs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decode } from '../../../core/ledger/bytes/encoding.ts';
 import { get, put, remove, type Trie } from '../../../core/ledger/trie/trie.ts';
@@ -9,8 +9,8 @@ import { stateAt } from '../model/play/runs.ts';
 import { alice, bob, Rollup } from './rollup.ts';
 
 describe('the payload', () => {
-  it('has one encoding for each number', () => {
-    fc.assert(
+  it('has one encoding for each number', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: (1n << 128n) - 1n }), (value) => {
         expect(decode(varint, varint.write(value))).toEqual({ ok: value });
       }),
@@ -67,10 +67,10 @@ describe('the part of a state', () => {
     }
   });
 
-  it('suffices for any changes, also for deletions', () => {
+  it('suffices for any changes, also for deletions', async () => {
     const key = fc.integer({ min: 0, max: 40 }).map((number) => number.toString(16).padStart(4, '0'));
     const change = fc.tuple(key, fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(key), fc.array(change), (keys, changes) => {
         const before = keys.reduce((trie: Trie, stored) => put(trie, stored, 'aa'), state);
         const work = (trie: Trie) =>

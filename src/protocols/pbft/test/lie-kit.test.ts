@@ -1,5 +1,5 @@
 /** The lie kit: what of a message a liar can change, what it cannot, and that its lies are its own. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
 import type { LieEdits } from '../../../core/kernel/lie.ts';
@@ -168,9 +168,9 @@ describe('whatever the edits', () => {
     ];
     expect(types).toEqual(expect.arrayContaining(known));
   });
-  it.each(types)('%s: nobody throws, and nothing signed by others changes', (type) => {
+  it.each(types)('%s: nobody throws, and nothing signed by others changes', async (type) => {
     const samples = net.sent.filter(({ from, message }) => typeof from === 'number' && message.type === type);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.jsonValue(), fc.nat(), fc.anything(), (pick, value, at, wild) => {
         const sample = samples[pick % samples.length];
         if (sample === undefined) throw new Error('a sample');

@@ -3,7 +3,7 @@
  * monitor would say that had seen its own trace from the beginning. This is what seeking and branching rely
  * on.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../../../src/core/kernel/trace.ts';
 import { createMonitor, type Monitor } from '../../../../src/core/sim/monitor.ts';
@@ -186,8 +186,8 @@ function conservation(state: { readonly snapshot: string }): string | null {
 }
 
 describe('a copy of a monitor', () => {
-  it('and its original go on independently', () => {
-    fc.assert(
+  it('and its original go on independently', async () => {
+    await fc.assert(
       fc.property(moves, moves, moves, (common, left, right) => {
         const start = traceOf(common, [], 'common');
         const [first, second] = [traceOf(common, left, 'left'), traceOf(common, right, 'right')];

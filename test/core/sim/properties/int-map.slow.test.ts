@@ -1,5 +1,5 @@
 /** The table behaves like a Map, and copies are independent of one another, whoever writes in what order. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type IntMap, lookUp, withEntry } from '../../../../src/core/kernel/maps/int-map.ts';
 
@@ -27,8 +27,8 @@ interface Branch {
 }
 
 describe('a table', () => {
-  it('equals a Map in every copy', () => {
-    fc.assert(
+  it('equals a Map in every copy', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 120 }), (steps) => {
         const branches: Branch[] = Array.from({ length: 4 }, () => ({
           table: undefined,

@@ -1,6 +1,6 @@
 /** A payoff as a book of calls and puts: the book pays the same at every price. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { wholeBitcoin } from '../../../../core/kernel/assets.ts';
 import { bookOf } from '../../model/contracts/book.ts';
@@ -63,7 +63,7 @@ describe('the fewest options', () => {
   });
 });
 
-it('pays what the payoff pays, at every price', () => {
+it('pays what the payoff pays, at every price', async () => {
   const strikes = fc.bigInt(1_000n, 100_000n).map((whole) => whole * usd);
   const parts = fc.oneof(
     strikes.map((strike) => call(strike, 5n)),
@@ -72,7 +72,7 @@ it('pays what the payoff pays, at every price', () => {
   );
   const sides = fc.tuple(parts, fc.boolean()).map(([part, sold]) => (sold ? give(part) : part));
   const contracts = fc.array(sides, { minLength: 1, maxLength: 5 }).map((some) => some.reduce(both));
-  fc.assert(
+  await fc.assert(
     fc.property(contracts, strikes, (payoff, spot) => {
       expect(paidBy(payoff, spot)).toBe(payoffAt(payoff, spot));
     }),

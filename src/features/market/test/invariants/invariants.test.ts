@@ -2,7 +2,7 @@
  * Every invariant of a market with a positive control: a state, a transaction or a receipt that is changed by
  * hand and must break it.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { goldenWords } from '../../../../../test/support/golden-words.ts';
 import type { Snapshot } from '../../../../core/kernel/application.ts';
@@ -89,7 +89,7 @@ it('a healthy market breaks nothing in any of its states', () => {
   }
 });
 
-it('a check that saw other states finds what a new one finds', () => {
+it('a check that saw other states finds what a new one finds', async () => {
   const market = traded();
   const states = [market.state];
   const terms = { type: 'call', style: 'european', strike: '70000', expiry: '40d' };
@@ -106,7 +106,7 @@ it('a check that saw other states finds what a new one finds', () => {
     Object.values(checks).map((check) => check({ ...market.execution, after })?.fault);
   const old = createSumChecks(market.genesis);
   const order = fc.array(fc.constantFrom(...states), { minLength: 2, maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(order, (seen) => {
       for (const state of seen)
         expect(faultsOf(old, state)).toEqual(faultsOf(createSumChecks(market.genesis), state));

@@ -2,7 +2,7 @@
  * Two implementations of prices and margins that share no code, held against each other. They agree to the
  * smallest unit of money, so a verdict may report any difference.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { referenceMargins } from '../../model/invariants/reference-margin.ts';
 import { referenceMark } from '../../model/invariants/reference-price.ts';
@@ -13,8 +13,8 @@ import { markOf, optionPrices } from '../../model/pricing/black-scholes.ts';
 import { holding, type OptionHolding, quote, terms, wad } from '../support/market.ts';
 
 describe('the second opinion', () => {
-  it('has the same marks for 2,000 contracts', () => {
-    fc.assert(
+  it('has the same marks for 2,000 contracts', async () => {
+    await fc.assert(
       fc.property(terms, (all) => {
         const { call, put } = optionPrices(all);
         const same = { style: 'european', strike: all.strike, left: all.seconds } as const;
@@ -30,15 +30,15 @@ describe('the second opinion', () => {
 
   const book = fc.array(holding, { maxLength: 4 });
 
-  it('has the same margins', () => {
-    fc.assert(fc.property(quote, book, expectSameMargin), { numRuns: 100 });
+  it('has the same margins', async () => {
+    await fc.assert(fc.property(quote, book, expectSameMargin), { numRuns: 100 });
   });
 
-  it('has the same margins where losses are whole units of money', () => {
+  it('has the same margins where losses are whole units of money', async () => {
     // Losses are rounded up. Without interest, an option that will surely be exercised costs a round amount,
     // and then the smallest difference would change the result by one.
     const round = (price: bigint) => (price / wad / 1_000n) * 1_000n * wad;
-    fc.assert(
+    await fc.assert(
       fc.property(quote, book, (now, holdings) => {
         const rounded = holdings.map(({ series, quantity }) => ({
           series: { ...series, strike: round(series.strike) },

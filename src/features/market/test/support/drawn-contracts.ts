@@ -1,5 +1,5 @@
 /** Contracts for property tests: payoffs, processes, and what people send to them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Action, Amount, ContractInput, Term, TermCondition } from '../../model/contracts/escrow.ts';
 import type { Expression, Test } from '../../model/contracts/expression.ts';
 import type { Payoff, PriceAt, PriceValue } from '../../model/contracts/payoff.ts';

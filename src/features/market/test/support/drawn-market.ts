@@ -2,7 +2,7 @@
  * Random trading. The rows are drawn so that many of them succeed: prices move from the last one, and bids
  * are for an open auction if there is one. Some rows are attacks, which a ledger without mistakes refuses.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { OperationRow } from '../../../../core/kernel/operation.ts';
 import { snapshotToTrie } from '../../../../core/ledger/application.ts';
 import { recordedPrices } from '../../model/bugs/flaws.ts';

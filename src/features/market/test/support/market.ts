@@ -1,5 +1,5 @@
 /** Random markets and books for property tests: all values are in the domain of the prices. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { SeriesHolding } from '../../model/margin/requirement.ts';
 import type { OptionKind, OracleQuote } from '../../model/margin/scenarios.ts';
 import type { PricingInputs } from '../../model/pricing/black-scholes.ts';

@@ -1,6 +1,6 @@
 /** Whatever a text holds, the reader returns a table that it can read back, or one sentence. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isSoak } from '../../../../../test/support/suite.ts';
 import { printSituation } from '../../model/text.ts';
@@ -16,7 +16,7 @@ function applyEdit(text, { at, length, piece }) {
 }
 
 it('reads or refuses an exam text with a few random edits', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(...texts),
     fc.array(edit, { minLength: 1, maxLength: 3 }),
     async ({ protocol, text }, edits) => {

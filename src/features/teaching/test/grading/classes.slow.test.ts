@@ -2,7 +2,7 @@
  * Draws classes with equal names, other scripts, late and repeated hand-ins, copies and broken files. Each is
  * written as the four sites and a form would, graded, and read back from the gradebook by the site's key.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import papa from 'papaparse/papaparse.min.js';
 import { expect, it } from 'vitest';
 import { DUE, type Person, SITES, type Submission } from '../../../../../test/support/course-sites.ts';
@@ -150,7 +150,7 @@ it.each(Object.entries(SITES))(
         seen.late += Number(isLate);
       }
     };
-    await fc.assert(fc.asyncProperty(classes, check), { seed: 43, numRuns: RUNS });
+    await fc.assert(fc.property(classes, check), { seed: 43, numRuns: RUNS });
     if (process.env.RUNS) console.log(name, seen);
     // Listing everybody for a look would be no grading. Only namesakes may all need one.
     expect(seen.openSolvers / seen.solvers).toBeLessThan(0.05);

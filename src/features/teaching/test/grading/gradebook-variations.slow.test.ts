@@ -2,7 +2,7 @@
  * Rewrites Moodle's own files in other letter cases, languages, formats and file names, and gives them to the
  * page's readers. The grades must stay the same or the cause must be named, and no other cell may change.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import papa from 'papaparse/papaparse.min.js';
 import { expect, it } from 'vitest';
 import { MOODLE_CASES, moodleFile, parseCsv } from '../../../../../test/support/moodle.ts';
@@ -133,6 +133,6 @@ it.each(MOODLE_CASES.filter(({ book, round }) => !round && /(sheet|export)\.csv/
       expect(columns.slice(-3)).toEqual([5, at, table[0].length - 1]);
       expect(saved).toEqual(changed.map((cells) => columns.map((column) => cells[column])));
     };
-    await fc.assert(fc.asyncProperty(variations, check), { seed: 7, numRuns: RUNS });
+    await fc.assert(fc.property(variations, check), { seed: 7, numRuns: RUNS });
   },
 );
