@@ -35,7 +35,8 @@ export default defineConfig({
     server: { deps: { external: [ENGINE] } },
     maxWorkers: WORKERS,
     sequence: { sequencer: SlowestFirst },
-    execArgv: LOW_CPU_FLAGS,
+    // Node's own `localStorage` warns whenever the page looks for a browser's.
+    execArgv: [...LOW_CPU_FLAGS, '--no-experimental-webstorage'],
     passWithNoTests: true,
     // A process keeps for the next file what it has loaded: loading took most of the time. So no test may
     // leave anything behind, and what it put in place of a global is taken back after it.

@@ -64,7 +64,7 @@ async function minifier() {
   const { minifySync } = await import('vite');
   // An error of the queue takes its name from its class, and the command line reads that name.
   const keepNames = { class: true, function: false };
-  const minified = { compress: { target: 'node20', keepNames }, mangle: { keepNames } };
+  const minified = { compress: { target: 'node26', keepNames }, mangle: { keepNames } };
   const readable = { compress: false, mangle: false, codegen: { removeWhitespace: false } };
   return {
     name: 'minifier',
@@ -121,7 +121,7 @@ async function buildLibrary(folder) {
     build: {
       ssr: true,
       outDir: folder,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: {
         // Minifying may take seconds, which is no reason for a warning.
         checks: { bundlerTimings: false },

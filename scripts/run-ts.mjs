@@ -1,8 +1,7 @@
 /**
- * Runs a TypeScript program of this project in Node: `node scripts/run-ts.mjs FILE [arguments]`. Node 20
- * cannot load TypeScript, and translating every file at every start is slow. The program is therefore bundled
- * into node_modules/.cache, and again when one of its files changes. With 140 files a start takes 0.06 s,
- * against 0.25 s with a translating loader and 0.05 s for Node alone.
+ * Runs a TypeScript program of this project in Node: `node scripts/run-ts.mjs FILE [arguments]`. Node
+ * would strip the types of every file at every start, which is slow, and knows no `import.meta.glob`. The
+ * program is therefore bundled into node_modules/.cache, and again when one of its files changes.
  */
 import { createHash } from 'node:crypto';
 import {

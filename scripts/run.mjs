@@ -21,8 +21,6 @@ export const LOW_CPU_FLAGS = [
   '--max-semi-space-size=64',
   '--single-threaded-gc',
   '--max-inlined-bytecode-size-cumulative=200',
-  // Only code that stays hot is optimised. Later versions of Node refuse this flag.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=300000'] : []),
 ];
 
 /** How many processes each runner of tests starts. Vitest and Playwright run at once, and share the cores. */

@@ -1,5 +1,5 @@
-# Pull requests and pushes to main run the quick suite on three systems, and on the oldest supported Node.
-# They also run .ci/run, which needs Linux.
+# Pull requests and pushes to main run the quick suite on three systems. They also run .ci/run, which needs
+# Linux.
 name: Test
 
 on:
@@ -22,17 +22,13 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
-        node: ['22']
-        include:
-          - os: ubuntu-latest
-            node: '20.19.0'
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm test
 
@@ -43,7 +39,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: |
           sudo apt-get update

@@ -3,7 +3,6 @@
  */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
 import { catalogue } from '../../src/assembly/catalogue/catalogue.ts';
@@ -11,12 +10,9 @@ import { packs } from '../../src/assembly/protocols.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import type { Call, Outcome } from '../support/engine/fresh-engine.ts';
 
-const HOOK = JSON.stringify(pathToFileURL(fromRoot('test/support/setup/strip-types.mjs')).href);
-const REGISTER = `data:text/javascript,import { register } from 'node:module'; register(${HOOK});`;
-
 /** @param visits each is a list of calls */
 function inFreshEngine(visits: readonly (readonly Call[])[]): readonly Outcome[] {
-  const args = ['--import', REGISTER, fromRoot('test/support/engine/fresh-engine.ts')];
+  const args = [fromRoot('test/support/engine/fresh-engine.ts')];
   return JSON.parse(
     execFileSync(process.execPath, args, { input: JSON.stringify(visits), encoding: 'utf8' }),
   );

@@ -5,7 +5,6 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
-import { register } from 'node:module';
 import { readFlags, refuseFlags } from '../../scripts/flags.mjs';
 
 const HELP = `node test/golden/choose-runs.mjs [PROTOCOL…]
@@ -22,7 +21,6 @@ session.connect();
 await session.post('Profiler.enable');
 await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
 
-register('../support/setup/strip-types.mjs', import.meta.url);
 const { run, scenarioOf } = await import('../support/runs/catalogue.ts');
 const { chooseRuns, listBranches } = await import('../support/runs/coverage.ts');
 const { drawPinned, PINNED_SEEDS } = await import('../support/runs/drawn.ts');

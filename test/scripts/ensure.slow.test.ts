@@ -26,12 +26,10 @@ it('installs the development dependencies with NODE_ENV=production', () => {
 });
 
 it.each([
-  ['18.20.4', 1],
-  ['20.18.0', 1],
-  ['21.7.0', 1],
-  ['22.11.0', 1],
-  ['22.12.0', 0],
-  ['24.0.0', 0],
+  ['20.20.2', 1],
+  ['25.9.0', 1],
+  ['26.0.0', 0],
+  ['27.0.0', 0],
 ])('Node %s ends with the code %i', (version, code) => {
   const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
   const args = ['--import', pretend, fromRoot('scripts/ensure.mjs'), '--help'];

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 
-NODE_VERSION=v22.12.0
+NODE_VERSION=v26.15.1
 
 packages=(quorumscope-*.tgz)
 if [[ ${#packages[@]} != 1 || ! -f ${packages[0]} ]]; then
@@ -13,9 +13,10 @@ fi
 # The package has no dependencies, so unpacking it is enough.
 tar -xzf "${packages[0]}"
 
-if ! command -v curl > /dev/null; then
+# Node needs libatomic, which a minimal image lacks.
+if ! command -v curl > /dev/null || ! compgen -G '/usr/lib/*/libatomic.so.1' > /dev/null; then
   apt-get update
-  apt-get install -y ca-certificates curl
+  apt-get install -y ca-certificates curl libatomic1
 fi
 processor=$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
 mkdir -p node

@@ -1,10 +1,9 @@
 /** The outer fence around graded code: Node's permission model, in a process without an environment. */
 
-/** Node's flags for a process that may read only these files and folders, and may start only threads. */
+/** Node's flags for a process that may read only these paths, start only threads, and use no network. */
 export function listPermissionFlags(readable: readonly string[]): string[] {
   return [
-    // The flag got its present name in Node 22.13.
-    process.allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission',
+    '--permission',
     ...readable.map((path) => `--allow-fs-read=${path}`),
     '--allow-worker',
     '--no-warnings',
@@ -14,7 +13,8 @@ export function listPermissionFlags(readable: readonly string[]): string[] {
 /** Throws unless this process runs under those flags. */
 export function checkPermissions(): void {
   const { permission } = process;
-  const isLimited = permission && !permission.has('fs.read', '/') && !permission.has('child');
+  const isLimited =
+    permission && !permission.has('fs.read', '/') && !permission.has('child') && !permission.has('net');
   if (!isLimited) throw new Error('Node did not limit the permissions');
 }
 

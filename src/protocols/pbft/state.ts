@@ -248,7 +248,7 @@ export function isActive(state: PbftState): boolean {
   return 'normal' in state.mode.phase.view;
 }
 
-/** Every vote copies the state, and a spread is slow in Node 20. `Required` catches a missing member. */
+/** Every vote copies the state, and a spread is slow in older V8. `Required` catches a missing member. */
 export function withSlots(state: PbftState, slots: PbftState['slots']): Required<PbftState> {
   return {
     view: state.view,

@@ -1,7 +1,6 @@
 /** Vitest runs this before each test file. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll } from 'vitest';
-import './load-source.ts';
 import './same-data.ts';
 
 // A property test that fails must fail on every machine. `FC_SEED=123 npm test` tries other values.

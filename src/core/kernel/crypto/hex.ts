@@ -3,7 +3,7 @@ import type { Hex } from '../ids.ts';
 
 /**
  * Lower-case hex digits. Builds the text in large pieces, because engines keep a string that was joined pair
- * by pair as a tree of its parts: 873 bytes for one digest instead of 88 in Node 20.
+ * by pair as a tree of its parts, which takes several times the memory.
  */
 export function bytesToHex(bytes: Uint8Array): Hex {
   let text = '';

@@ -132,7 +132,7 @@ export interface TimedRule<Memory extends { readonly violation: FirstViolation |
   copy(memory: Memory): Memory;
 }
 
-/** A class, because Node 20 keeps an object with getters of its own as a slow dictionary. */
+/** A class, because V8 keeps an object with getters of its own as a slow dictionary. */
 export class Eventually<Memory extends { readonly violation: FirstViolation | null }>
   implements SharedProperty
 {

@@ -39,7 +39,7 @@ import {
 } from './world-state.ts';
 
 /**
- * The members of the world that change from event to event. They belong to a class, because Node 20
+ * The members of the world that change from event to event. They belong to a class, because V8
  * keeps an object with getters of its own as a slow dictionary, and every verdict reads the world.
  */
 class Readings implements Judged {

@@ -9,7 +9,7 @@ import { readPath, type SeatValues } from './paths.ts';
 
 const COMPARISON = /^(?:(!=|[<>]=?) )?(?:\{(.+)\}|(\d+))$/;
 
-/** In Node 20, this is several times faster than a spread with more fields after it. */
+/** In older versions of V8, this is several times faster than a spread with more fields after it. */
 export function extend<T, More extends object>(values: T, more: More): T & More {
   return Object.assign({}, values, more);
 }

@@ -61,7 +61,7 @@ type Unsigned<D extends Signed> = Omit<MessageOf<D>, 'signature'>;
 /** A faster `sign`, for a message that is written as one literal with its `type` and `replica`. */
 export function seal<D extends Signed>(signer: Signer, definition: D, unsigned: Unsigned<D>): MessageOf<D> {
   const digest = contentDigest(definition, unsigned as unknown as Omit<SignedBy, 'signature'>);
-  // A copy with one more member would give each message a shape of its own in Node 20.
+  // A copy with one more member gives each message a shape of its own in older versions of V8.
   const message = Object.assign(unsigned, { signature: signer.sign(digest) });
   digests.set(message, digest);
   return message as unknown as MessageOf<D>;

@@ -36,9 +36,8 @@ const { values } = readFlags(
   },
 );
 
-/** The test market of a checkout, whose TypeScript Node loads as it does in tests. */
-async function loadSupport(tree: string): Promise<typeof support> {
-  await import('../../../../../test/support/setup/load-source.ts');
+/** The test market of a checkout. */
+function loadSupport(tree: string): Promise<typeof support> {
   return import(pathToFileURL(join(resolve(tree), 'src/features/market/test/support/clearing.ts')).href);
 }
 

@@ -1,5 +1,6 @@
 /** A graded file can do nothing but be a protocol, and honest code does not notice that. */
 
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   existsSync,
@@ -19,6 +20,7 @@ import { startCommand } from '../../../../../test/support/cli/command.ts';
 import { unload } from '../../../../../test/support/cli/custom-protocols.ts';
 import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
 import { judge, readStage } from '../../../../../test/support/workshop.ts';
+import { listPermissionFlags } from '../../../../cli/custom/permissions.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'grade-fences-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -83,6 +85,17 @@ it('gives no pass to a file that reaches for more, even if it catches the error'
   );
   expect([existsSync(target), onConnection.mock.calls]).toEqual([false, []]);
 }, 300_000);
+
+it('closes the network with the outer fence alone', async () => {
+  await using server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const code = `require('node:net').connect(${server.address().port}, '127.0.0.1').unref()
+    .on('error', ({ code }) => console.log(code))
+    .on('connect', () => console.log('connected'));`;
+  const connect = (flags) =>
+    spawnSync(process.execPath, [...flags, '-e', code], { encoding: 'utf8' }).stdout.trim();
+  expect([connect([]), connect(listPermissionFlags([]))]).toEqual(['connected', 'ERR_ACCESS_DENIED']);
+});
 
 it('gives honest code the result and the line that it gets on the page', async () => {
   const checks = `// A --> B, <!-- import(x), eval(x)
