@@ -23,13 +23,6 @@ export function reportLoadFailure(): undefined {
 export function watchLoadFailures(): void {
   // Vite sends this event for each failed `import()`. The engine passes on those of its worker.
   addEventListener('vite:preloadError', reportLoadFailure);
-  // Vite asks for a style sheet only once.
-  const retryStyles = ({ target }: Event): void => {
-    if (!(target instanceof HTMLLinkElement) || target.rel !== 'stylesheet') return;
-    reportLoadFailure();
-    onRetry(() => target.replaceWith(target.cloneNode()));
-  };
-  addEventListener('error', retryStyles, true);
 }
 
 /** Call this after something has failed. If a missing file may be the reason, the next attempt repeats it. */
