@@ -164,7 +164,7 @@ const lastRows = [
 it('every row about a contract is executed, or refused by a rule with its name', async () => {
   const pricer = createPricer();
   const results = new Set<string>();
-  const numRuns = Number(process.env['RUNS'] ?? 25);
+  const numRuns = Number(process.env['RUNS'] ?? 130);
   const drawn = await fc.sample(fc.array(extremeRow, { minLength: 50, maxLength: 50 }), { seed: 1, numRuns });
   for (const [run, drawnRows] of drawn.entries()) {
     // In every second run, a party has sold options and can default.
