@@ -14,7 +14,7 @@ import { linkToSession } from '../../routes/view-state.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { MinimisingView } from '../../store/state/tools.ts';
 import { Button } from '../../widgets/button.tsx';
-import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
+import { type CopiedLink, copyLink } from '../../widgets/copy-link.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { useResolved } from '../../widgets/use-resolved.ts';
 import { formatProgress, whatIsLeft } from './minimise-text.ts';
@@ -120,10 +120,10 @@ function Smallest({ view, result }: { readonly view: MinimisingView; readonly re
 
 function LinkRow({ result }: { readonly result: Minimised }) {
   const link = useLink(result);
-  const [copied, setCopied] = useState<'no' | 'yes' | 'refused'>('no');
+  const [copied, setCopied] = useState<CopiedLink | null>(null);
   if (link === null)
     return <p className="hint">The run is too large for a link, so open it and save it as a file.</p>;
-  const copy = async () => setCopied((await copyText(link)) ? 'yes' : 'refused');
+  const copy = async () => setCopied(await copyLink(link));
   return (
     <div className="list-row flex-wrap">
       <input
@@ -133,10 +133,9 @@ function LinkRow({ result }: { readonly result: Minimised }) {
         value={link}
         onFocus={(focus) => focus.target.select()}
       />
-      <Button onClick={() => void copy()}>{copied === 'yes' ? <Check size={14} /> : null} Copy link</Button>
+      <Button onClick={() => void copy()}>{copied?.isCopied && <Check size={14} />} Copy link</Button>
       <p className="hint" role="status">
-        {copied === 'yes' && 'Copied.'}
-        {copied === 'refused' && COPY_REFUSED}
+        {copied?.message}
       </p>
     </div>
   );

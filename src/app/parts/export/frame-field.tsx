@@ -1,5 +1,6 @@
 /** The HTML of an embed, ready to copy. */
 import { type FocusEvent, useId, useState } from 'react';
+import { isLocalAddress } from '../../../core/scenario/links/local-address.ts';
 import { Button } from '../../widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
 import type { Size } from '../../widgets/use-size.ts';
@@ -21,7 +22,7 @@ export function FrameField({ link, title, size = LARGE, isMain }: FrameFieldProp
   const [copied, setCopied] = useState<{ readonly code: string; readonly says: string } | null>(null);
   const code = frameCode(link, title, size);
   const copy = async () => setCopied({ code, says: (await copyText(code)) ? 'Copied.' : COPY_REFUSED });
-  const isLocal = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(new URL(link).hostname);
+  const isLocal = isLocalAddress(link);
   const Field = isMain ? 'textarea' : 'input';
   return (
     <>

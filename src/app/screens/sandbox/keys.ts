@@ -9,6 +9,7 @@ import type { SideView } from '../../store/state/side.ts';
 import { selectPlaying, type UiState, type UiStore } from '../../store/state/state.ts';
 import { selectSubjectReplica } from '../../store/state/subject.ts';
 import { copyText } from '../../widgets/copy.ts';
+import { describeCopiedLink } from '../../widgets/copy-link.ts';
 import { sandboxLinks } from './feature-links.ts';
 
 type Act = (store: UiStore, page: PageServices) => void;
@@ -234,7 +235,7 @@ async function copyLink(store: UiStore): Promise<void> {
   const isCopied = await copyText(link.then((text) => text ?? Promise.reject(new Error(TOO_LARGE)))).catch(
     () => false,
   );
-  if (isCopied) return notify('share', { tone: 'info', text: 'The link to this moment is copied.' });
+  if (isCopied) return notify('share', { tone: 'info', text: describeCopiedLink() });
   const isTooLarge = (await link.catch(() => '')) === null;
   const text = isTooLarge ? TOO_LARGE : 'The link could not be copied: it is in the address bar.';
   notify('share', { tone: 'problem', text });

@@ -17,6 +17,7 @@ import type { UiState } from '../../store/state/state.ts';
 import { VideoButtons } from '../../video/video-buttons.tsx';
 import { Button } from '../../widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
+import { describeCopiedLink } from '../../widgets/copy-link.ts';
 import { useResolved } from '../../widgets/use-resolved.ts';
 
 const features = Object.values(
@@ -68,7 +69,7 @@ function ShareLink() {
         </Button>
       </div>
       <p className="hint" role="status">
-        {(copied === 'link' || copied === 'markdown') && 'Copied.'}
+        {(copied === 'link' || copied === 'markdown') && describeCopiedLink()}
         {copied === 'refused' && COPY_REFUSED}
         {link === null && 'This session is too large for a link, so save it as a file.'}
         {copied === 'no' && (link?.length ?? 0) > LINK_LIMITS.comfortable && tooLong(link?.length ?? 0)}

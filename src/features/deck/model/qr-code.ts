@@ -1,5 +1,6 @@
 /** The QR code of a link, or the reason why a phone could not use one. */
 import { renderSVG } from 'uqr';
+import { isLocalAddress } from '../../../core/scenario/links/local-address.ts';
 import { groupDigits } from '../../../core/text/names.ts';
 
 /** A longer link needs squares that are too small for a phone in a lecture hall. */
@@ -7,14 +8,12 @@ export const MAX_QR_CHARACTERS = 1_200;
 
 export type QrCode = { readonly svg: string } | { readonly refusal: 'local' | 'long'; readonly text: string };
 
-const LOCAL_ADDRESS = /^(file:|https?:\/\/(([^/]+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])[:/])/i;
-
 /**
  * @param site the page's address up to its `#`
  * @param hash null if the run is too large for a link
  */
 export function createQrCode(site: string, hash: string | null): QrCode {
-  if (LOCAL_ADDRESS.test(site)) {
+  if (isLocalAddress(site)) {
     const text =
       'This page’s address works only on this machine, so a phone could not open it. ' +
       'To show a QR code, present from a copy on a web server.';

@@ -1,7 +1,7 @@
 /** Hands a deck on as a link or as a file. */
 import { type ReactNode, useMemo, useState } from 'react';
 import { Button } from '../../../app/widgets/button.tsx';
-import { copyText } from '../../../app/widgets/copy.ts';
+import { copyLink } from '../../../app/widgets/copy-link.ts';
 import { download, fileName } from '../../../app/widgets/download.ts';
 import { DropDown } from '../../../app/widgets/drop-down.tsx';
 import { LINK_LIMITS } from '../../../core/scenario/links/limits.ts';
@@ -44,8 +44,13 @@ function SharedCopy({ deck, reader }: SharedCopyProps): ReactNode {
   const { heading, owner } = COPIES[reader];
   const hash = useMemo(() => deckHash(deck), [deck]);
   const link = hash && new URL(hash, location.href).href;
-  const copy = async (text: string): Promise<void> =>
-    say((await copyText(text)) ? 'Copied.' : 'The browser did not allow copying, so save the file instead.');
+  const copy = async (address: string): Promise<void> => {
+    const { message } = await copyLink(
+      address,
+      'The browser did not allow copying, so save the file instead.',
+    );
+    say(message);
+  };
   const save = (): void => {
     const name = fileName(deck.title, reader === 'students' ? reader : '') || 'lecture';
     download(`${name}.deck.json`, `${JSON.stringify(toDeckFile(deck), null, 2)}\n`, 'application/json');

@@ -13,6 +13,7 @@ import { openStudio } from '../../../../app/studio/studio.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../../app/widgets/fields/checkbox.tsx';
 import { useTitle } from '../../../../app/widgets/use-title.ts';
+import { isLocalAddress } from '../../../../core/scenario/links/local-address.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { NotOpen } from '../../frame/ui/frame.tsx';
 import { hashOfPlace, type LessonPlace } from '../../frame/ui/lesson-place.ts';
@@ -153,6 +154,8 @@ function Question({ step }: { readonly step: PlayedStep }): ReactNode {
 
 function Credits({ place, address }: { readonly place: LessonPlace; readonly address: string }) {
   const { paper, licence, language } = place.outline;
+  const isLocal = isLocalAddress(address);
+  const isPrinted = !isLocal && address.length <= TYPED_CHARACTERS;
   return (
     <footer className="handout-small" lang="en">
       {paper && (
@@ -167,7 +170,7 @@ function Credits({ place, address }: { readonly place: LessonPlace; readonly add
           </>
         )}
         The figures show runs in Quorumscope. Play this lesson at{' '}
-        <a href={address}>{address.length > TYPED_CHARACTERS ? 'the link from your teacher' : address}</a>
+        <a href={isLocal ? undefined : address}>{isPrinted ? address : 'the link from your teacher'}</a>
       </p>
     </footer>
   );

@@ -5,7 +5,7 @@
 import { Download, Link } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
-import { copyText } from '../../../../app/widgets/copy.ts';
+import { copyLink } from '../../../../app/widgets/copy-link.ts';
 import { download, fileName } from '../../../../app/widgets/download.ts';
 import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
@@ -33,7 +33,7 @@ export function HandOut({ text, review }: HandOutProps) {
     setWanted(null);
     if (wanted.text !== text) return;
     if (blocker) say({ text, words: `Correct line ${blocker.line} first.` });
-    else void copyLink(wanted.hash).then((words) => say({ text, words }));
+    else void copyFileLink(wanted.hash).then((words) => say({ text, words }));
   }, [wanted, review, blocker, text]);
   const copy = (chosen: string | null) => {
     say({ text, words: 'Checking the file …' });
@@ -81,12 +81,13 @@ export function HandOut({ text, review }: HandOutProps) {
   );
 }
 
-async function copyLink(hash: string | null): Promise<string> {
+async function copyFileLink(hash: string | null): Promise<string> {
   if (hash === null) return 'The text is too long for a link, so split it into smaller files.';
-  const { href } = new URL(hash, location.href);
-  if (!(await copyText(href))) return 'The link could not be copied. Use the address of “Try it”.';
-  const isLong = href.length > LINK_LIMITS.comfortable;
-  return isLong
-    ? `Copied. The link has ${groupDigits(href.length)} characters, so some chat programs may cut it off.`
-    : 'Copied.';
+  const { isCopied, message } = await copyLink(
+    hash,
+    'The link could not be copied. Use the address of “Try it”.',
+  );
+  const { length } = new URL(hash, location.href).href;
+  if (!isCopied || length <= LINK_LIMITS.comfortable) return message;
+  return `${message} The link has ${groupDigits(length)} characters, so some chat programs may cut it off.`;
 }

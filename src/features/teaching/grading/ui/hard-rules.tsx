@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { sandboxLinks } from '../../../../app/screens/sandbox/feature-links.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
-import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
+import { type CopiedLink, copyLink } from '../../../../app/widgets/copy-link.ts';
 import { compareRules, formatTally, type RuleReport } from '../model/hard-rules.ts';
 import { useFirst } from './table.tsx';
 
@@ -67,16 +67,15 @@ function present(): void {
 
 function ReviewLink({ hash }: { readonly hash: string }) {
   const link = new URL(hash, location.href).href;
-  const [isCopied, setCopied] = useState<boolean | null>(null);
-  const offer = 'Students see no answers until you send them this link.';
-  const outcome = isCopied ? 'The link has been copied. It opens each student’s own review.' : COPY_REFUSED;
+  const [copied, setCopied] = useState<CopiedLink | null>(null);
+  const offer = 'Students see no answers until you send them this link, which opens each one’s own review.';
   return (
     <>
-      <Button onClick={async () => setCopied(await copyText(link))}>Copy the link to the answers</Button>
+      <Button onClick={async () => setCopied(await copyLink(hash))}>Copy the link to the answers</Button>
       <span className="hint" role="status">
-        {isCopied === null ? offer : outcome}
+        {copied?.message ?? offer}
       </span>
-      {isCopied === false && (
+      {copied?.isCopied === false && (
         <input className="input" aria-label="Link to the answers" readOnly value={link} />
       )}
     </>

@@ -1,4 +1,5 @@
 /** The formats of a quiz, and the settings that the page and the command line share. */
+import { isLocalAddress } from '../../../../core/scenario/links/local-address.ts';
 import type { Quiz } from '../../../practice/model/quiz.ts';
 import { moodleQuiz } from './moodle.ts';
 import { printableKey, printableQuiz } from './print.ts';
@@ -36,7 +37,7 @@ export const MAX_TITLE_LENGTH = 200;
 export const DRAWN_SEEDS = 1_000_000_000;
 
 /** The address for a quiz's links. Null if only the teacher's own machine can open this page. */
-export function publicAddress(page: Record<'hostname' | 'origin' | 'pathname', string>): string | null {
-  const isLocal = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(page.hostname);
-  return isLocal ? null : page.origin + page.pathname;
+export function publicAddress(page: Record<'origin' | 'pathname', string>): string | null {
+  const address = page.origin + page.pathname;
+  return isLocalAddress(address) ? null : address;
 }

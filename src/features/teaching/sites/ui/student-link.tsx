@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
-import { COPY_REFUSED, copyText } from '../../../../app/widgets/copy.ts';
+import { copyLink } from '../../../../app/widgets/copy-link.ts';
 
 export function StudentLink({ hash }: { readonly hash: string }): ReactNode {
   const [said, say] = useState('');
@@ -10,10 +10,7 @@ export function StudentLink({ hash }: { readonly hash: string }): ReactNode {
   useEffect(() => {
     if (said !== '') status.current?.scrollIntoView({ block: 'nearest' });
   }, [said]);
-  const copy = async (): Promise<void> => {
-    const isCopied = await copyText(new URL(hash, location.href).href);
-    say(isCopied ? 'The link has been copied.' : COPY_REFUSED);
-  };
+  const copy = async (): Promise<void> => say((await copyLink(hash)).message);
   return (
     <div className="actions">
       <Button look="primary" onClick={copy}>
