@@ -6,6 +6,7 @@ import { accept, type Checked } from '../core/scenario/problem.ts';
 import { EXAMPLE } from '../core/scenario/rows/table.ts';
 import type { Known } from '../core/scenario/types.ts';
 import type { minimise } from '../explore/minimise/minimise.ts';
+import type { FileKind } from './file-kinds.ts';
 import type { QueueAddress } from './queue/address.ts';
 
 export interface Cli extends CliProgram {
@@ -20,6 +21,8 @@ export interface Cli extends CliProgram {
   readonly ownDemands?: Demands;
   /** From the arguments or the environment. No message may repeat it. */
   readonly queue?: QueueAddress;
+  /** What a file may be, if it is not what the command reads. */
+  readonly fileKinds?: readonly FileKind[];
   /** Whether this program serves tasks when it is started as a thread. */
   readonly hasThreads?: boolean;
   /** Writes to standard output, as is. */

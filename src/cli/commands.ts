@@ -12,6 +12,7 @@ import { badInput, type Cli, exit } from './cli.ts';
 import type { Command } from './command.ts';
 import { newProtocol } from './custom/new.ts';
 import { tryProtocol } from './custom/try.ts';
+import { type FileKind, scenarioFile } from './file-kinds.ts';
 import { minimise } from './minimise.ts';
 import { work } from './queue/command.ts';
 import { run } from './run/run.ts';
@@ -62,13 +63,24 @@ export async function allCommands(): Promise<readonly Command[]> {
   ];
 }
 
+export async function allFileKinds(): Promise<readonly FileKind[]> {
+  const parts = await loadParts(features.filter(({ commands }) => commands !== undefined));
+  return [scenarioFile, ...parts.flatMap(({ fileKinds = [] }) => fileKinds)];
+}
+
 async function loadCommands(group: Feature['commands']): Promise<readonly Command[]> {
-  const files: readonly { readonly commands: readonly Command[] }[] = await Promise.all(
-    features
-      .filter(({ commands }) => commands === group)
-      .map(({ id }) => import(`../features/${id}/cli/commands.ts`)),
-  );
-  return files.flatMap(({ commands }) => commands);
+  const parts = await loadParts(features.filter(({ commands }) => commands === group));
+  return parts.flatMap(({ commands }) => commands);
+}
+
+/** What a feature's `cli/commands.ts` exports. */
+interface CliPart {
+  readonly commands: readonly Command[];
+  readonly fileKinds?: readonly FileKind[];
+}
+
+function loadParts(chosen: readonly Feature[]): Promise<readonly CliPart[]> {
+  return Promise.all(chosen.map(({ id }) => import(`../features/${id}/cli/commands.ts`)));
 }
 
 async function printSchema(cli: Cli): Promise<number> {

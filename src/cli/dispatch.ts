@@ -6,7 +6,7 @@ import { formatList, show } from '../core/scenario/problem.ts';
 import { readArguments } from './arguments.ts';
 import { badInput, type Cli, type CliProgram, exit, warn } from './cli.ts';
 import type { Command } from './command.ts';
-import { allCommands } from './commands.ts';
+import { allCommands, allFileKinds } from './commands.ts';
 import { formatCommandHelp, formatOverview } from './help.ts';
 import { serve } from './serve.ts';
 import { suggestName } from './suggest-name.ts';
@@ -30,7 +30,8 @@ export async function dispatch(cli: Cli, args: readonly string[]): Promise<numbe
 
 async function execute(cli: Cli, command: Command, args: readonly string[]): Promise<number> {
   const given = readArguments(args, command);
-  return given.ok ? command.run(cli, given.value) : badInput(cli, given.problem);
+  if (!given.ok) return badInput(cli, given.problem);
+  return command.run({ ...cli, fileKinds: await allFileKinds() }, given.value);
 }
 
 /** Both `help run` and `run --help` print the help of `run`. */

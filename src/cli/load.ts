@@ -26,6 +26,7 @@ import type { Known, OperationRow, Scenario, SessionFile } from '../core/scenari
 import { isSession, isSessionFile, validateScenario, validateSession } from '../core/scenario/validate.ts';
 import { correctedWords } from '../session/playback/text/stops.ts';
 import type { Cli } from './cli.ts';
+import { describeOtherKind, scenarioFile } from './file-kinds.ts';
 import { suggestColumns } from './suggest-columns.ts';
 
 export interface Runnable extends LoadedLink {
@@ -93,7 +94,12 @@ function find(cli: Cli, file: string): Checked<FoundScenario> {
     );
   }
   const parsed = parseFile(text.value, cli.known);
-  if (!parsed.ok) return refuse(`${parsed.problem} of ${file}`);
+  if (!parsed.ok) {
+    const other = describeOtherKind(text.value, [scenarioFile], cli.fileKinds);
+    return refuse(
+      other ? `expected ${scenarioFile.name}, ${other}, at ${file}` : `${parsed.problem} of ${file}`,
+    );
+  }
   const loaded = loadedFrom(parsed.value, cli.known);
   if (!loaded.ok) return refuse(`${loaded.problem} of ${file}`);
   const written = readJson(text.value, limits.scenarioCharacters);

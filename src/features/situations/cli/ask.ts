@@ -3,6 +3,7 @@
 import type { Arguments } from '../../../cli/arguments.ts';
 import { badInput, type Cli, createProgress, exit, warn } from '../../../cli/cli.ts';
 import type { Command } from '../../../cli/command.ts';
+import { describeOtherKind } from '../../../cli/file-kinds.ts';
 import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import { readSituationLink } from '../model/link.ts';
@@ -35,6 +36,8 @@ async function answerFile(cli: Cli, given: Arguments): Promise<number> {
   const fail = (problem: string): number => badInput(cli, `${problem}, in ${isLink ? 'the link' : file}`);
   const reading = await readSituation(text.value);
   if (!reading.ok) {
+    const other = describeOtherKind(text.value, [], cli.fileKinds);
+    if (other !== null) return fail(`expected a situation, ${other}`);
     const code = fail(reading.problem);
     const sandbox = `#/${findProtocol(text.value)}`;
     if (reading.isHistory)

@@ -3,6 +3,7 @@
 import { type Arguments, wholeNumber } from '../../../../cli/arguments.ts';
 import { badInput, type Cli, exit } from '../../../../cli/cli.ts';
 import type { Command } from '../../../../cli/command.ts';
+import { describeOtherKind } from '../../../../cli/file-kinds.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
 import { describeExplanation } from '../../../../session/narration/text/reason.ts';
@@ -22,6 +23,7 @@ import { type ItemKind, kindOfText } from '../../../course/path/model/custom-fil
 import { parseOutline } from '../../../course/path/model/path.ts';
 import { expectedError, toProblem, unknownItemError } from '../../../course/script/model/mistake.ts';
 import type { Variation } from '../../../course/script/service/scenario.ts';
+import { courseFile } from '../../cli/file-kinds.ts';
 import { readList } from '../../grading/cli/class.ts';
 import { playChallenge, playSeeds } from './play-challenge.ts';
 
@@ -72,6 +74,8 @@ async function playFile(cli: Cli, given: Arguments): Promise<number> {
   const file = readCourseText(cli, argument, ['lesson', 'challenge']);
   if (!file.ok) return badInput(cli, file.problem);
   const { name, source, text } = file.value;
+  const other = describeOtherKind(text, [courseFile], cli.fileKinds);
+  if (other !== null) return badInput(cli, `expected ${courseFile.name}, ${other}, at ${source}`);
   try {
     const kind = kindOfText(text);
     if (kind === 'course') return await playCourse(cli, text, options.value);

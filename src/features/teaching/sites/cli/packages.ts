@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import type { Flag } from '../../../../cli/arguments.ts';
 import { badInput, type Cli, exit, formatWriteError } from '../../../../cli/cli.ts';
 import type { Command } from '../../../../cli/command.ts';
+import { describeOtherKind } from '../../../../cli/file-kinds.ts';
 import { normaliseId, offerIds } from '../../../../core/scenario/ids.ts';
 import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
@@ -15,6 +16,7 @@ import { orderLessons } from '../../../course/path/model/path.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { listAssignedRounds } from '../../../practice/model/assigned-list.ts';
 import { listPractice } from '../../../practice/service/protocols.ts';
+import { courseFile, homeworkFile } from '../../cli/file-kinds.ts';
 import { builtInMaterial, type Material, readCustom } from '../model/material.ts';
 import { LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
 import { listSiteSettings } from '../model/settings.ts';
@@ -65,6 +67,9 @@ async function loadMaterial(cli: Cli, file: string): Promise<Checked<Material>> 
   const rounds = listAssignedRounds(await listPractice());
   const builtIn = builtInMaterial(path, inOrder(courseFiles(root, 'challenge'), path), rounds);
   const text = cli.readText(file, LINK_LIMITS.bytes);
+  const other = text.ok ? describeOtherKind(text.value, [courseFile, homeworkFile], cli.fileKinds) : null;
+  if (other !== null)
+    return refuse(`expected a lesson, a challenge, a course or personal homework, ${other}, at ${file}`);
   if (text.ok)
     return playMaterial(text.value, builtIn).then(accept, (error) =>
       refuse(`${toProblem(error).problem} of ${file}`),
