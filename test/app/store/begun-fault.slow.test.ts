@@ -1,7 +1,7 @@
 /** A fault that the user has begun to choose is applied or still asked for, whatever is pressed next. */
 import { expect, it, vi } from 'vitest';
 import { createEngine } from '../../../src/engine/engine.ts';
-import { FAULT_TOOLS } from '../../../src/session/frames/fault-tools.ts';
+import { FAULT_TOOLS, partitionOff } from '../../../src/session/frames/fault-tools.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 const DELIVER = { kind: 'round' } as const;
@@ -41,12 +41,28 @@ it('keeps the choice on the way back', async () => {
   expect(state().activeTool.side).toEqual([3]);
 });
 
-it.each([
-  ['Escape', (actions) => actions.pickTool(null)],
-  ['Undo', (actions) => actions.undo()],
-])('%s takes the choice back, and says so', async (_, press) => {
+it('Undo takes back the fault that it names, and not only the choice', async () => {
+  const { actions, state } = await withTool('crash', 1);
+  actions.pickTool('partition');
+  await actions.pickTarget({ kind: 'replica', replica: 3 });
+  expect(state().info.undoKind).toBe('crash');
+  await actions.undo();
+  expect(state()).toMatchObject({ activeTool: null, frame: { cuts: [] }, info: { canUndo: false } });
+  expect(state().frame.replicas[1].status).not.toBe('crashed');
+});
+
+it.each([3, 5])('a partition is not applied to a run that restarts with %i replicas', async (replicas) => {
+  const { actions, state } = await withTool('partition', 0);
+  const commands = [partitionOff([0], state().frame)];
+  void actions.restart({ replicas, faults: null }, 'scenario');
+  expect(await actions.applyFault({ commands })).toBe(false);
+  expect(state()).toMatchObject({ info: { replicas }, frame: { cuts: [] } });
+  expect(state().notices.faults.text).not.toContain('/commands');
+});
+
+it('Escape takes the choice back, and says so', async () => {
   const { actions, state } = await withTool('partition', 3);
-  await press(actions);
+  actions.pickTool(null);
   expect(state()).toMatchObject({ activeTool: null, frame: { cuts: [] } });
   expect(state().notices.act.text).toContain('R3');
 });

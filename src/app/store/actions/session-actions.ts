@@ -128,11 +128,6 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const { engineInParts } = controller;
   const { getState: get } = store;
   const again = async (words: string, of: 'undo' | 'redo'): Promise<boolean> => {
-    // If a partition is only half chosen, cancel that choice and leave the run alone.
-    if (get().activeTool?.side.length) {
-      get().actions.pickTool(null);
-      return false;
-    }
     const what = () => get().info?.[`${of}es`] ?? null;
     let told: string | null = null;
     store.setState({ activeTool: null });
@@ -352,6 +347,10 @@ function isNewFault(part: Intervention | Fault): boolean {
   return 'tool' in part || part.commands.some(beginsFault);
 }
 
+const CLUSTER_CHANGED: Problem = {
+  problem: 'The number of replicas changed just before this fault. Please enter it again.',
+};
+
 /** Carries out an act of one or several parts. Each is a call to the engine. */
 async function act(
   { getState: get, setState: set }: UiStore,
@@ -364,10 +363,12 @@ async function act(
   const { frame: before, info } = get();
   const known = new Set(info?.branches.map(({ id }) => id));
   for (const [index, part] of parts.entries()) {
-    const question = () =>
-      'do' in part
-        ? engineInParts.intervene(selectCursor(get()), part, index > 0)
-        : engineInParts.applyFault(selectCursor(get()), part);
+    const question = async (): Promise<Moved | Problem> => {
+      if ('do' in part) return engineInParts.intervene(selectCursor(get()), part, index > 0);
+      // The commands were made for the replicas on screen, but a restart may have come first.
+      const isOutdated = 'commands' in part && info !== null && info.replicas !== get().info?.replicas;
+      return isOutdated ? CLUSTER_CHANGED : engineInParts.applyFault(selectCursor(get()), part);
+    };
     const done = await controller.jump(control, question, ({ frame: after, info: now, sideEffects }) => {
       const kept = keptWords(now.branches, known);
       const hints = [sideEffects, before && actWords({ before, after }, kept)];
