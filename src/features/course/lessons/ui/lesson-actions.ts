@@ -5,7 +5,7 @@ import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import { isSameData } from '../../../../core/kernel/crypto/canonical.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { type LessonPlace, parseLessonPlace, replacePlace, stepId } from '../../frame/ui/lesson-place.ts';
-import { noteOutcome } from '../../path/ui/lesson-progress.ts';
+import { noteOutcome, notePlayed } from '../../path/ui/lesson-progress.ts';
 import { type Delivery, formatDeliveries, parseDeliveries } from '../model/accounts.ts';
 import {
   type AnswerState,
@@ -175,7 +175,7 @@ function noteProgress({ place, step, chosen, ran }: OpenStep): void {
   const isTask = step.question?.isTask === true;
   const withoutAnswer = isTask && hasTried(place) ? false : null;
   if (ran !== null) rememberAnswer(place);
-  if (isTask && ran?.isRight === false) return;
+  if (isTask && ran?.isRight === false) return notePlayed(place.ref);
   const isDone = step.question === null ? cueAfter(step, place.cue, place.step) === null : ran !== null;
   if (isDone) noteOutcome(place.ref, stepId(place, place.step), chosen?.isRight ?? withoutAnswer);
 }

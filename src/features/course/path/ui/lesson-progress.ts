@@ -54,6 +54,11 @@ export function noteOutcome(ref: LessonRef, step: number, correct: boolean | nul
   });
 }
 
+/** Makes this the lesson that was played last, although no step has a new outcome. */
+export function notePlayed(ref: LessonRef): void {
+  mergeLessonProgress({ [progressKey(ref)]: {} });
+}
+
 export function mergeLessonProgress(more: LessonProgress): void {
   const all = mergeProgress(lessonProgress(), more);
   unsaved = save(KEY, all) ? null : all;

@@ -20,3 +20,13 @@ it('a failed task stays open, and counts as wrong once its solution is shown', a
   await openStep(page, parseLessonPlace(`${task}?ran=1`));
   expect([progressOf(ref)[3], lessonToResume().hash]).toEqual(['wrong', '#/lesson/twenty-minutes/4']);
 });
+
+it('Continue leads to a task that has just failed, and not to the lesson before it', async () => {
+  newStorage();
+  const task = '#/lesson/twenty-minutes/3';
+  const { ref, outline, step } = parseLessonPlace(task);
+  for (const { id } of outline.steps.slice(0, step - 1)) noteOutcome(ref, id, true);
+  noteOutcome({ lesson: 'election' }, 1, true);
+  await openStep(coursePage(), parseLessonPlace(`${task}?choice=3&did=B1&ran=1`));
+  expect(lessonToResume().hash).toBe(task);
+});
