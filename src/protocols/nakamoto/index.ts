@@ -69,6 +69,8 @@ export const nakamoto = defineProtocol({
     'Miners send their blocks to all others. They forward other miners’ blocks only when asked.',
     'A client sends its payment directly to the miners. They pass on only payments that their ' +
       'client no longer repeats.',
+    'Miners accept a block with a payment that cannot be paid, and the ledger then refuses that payment. ' +
+      'In Bitcoin, such a block is invalid.',
     'The verdicts require that nothing is undone. The protocol guarantees that only with a certain ' +
       'probability, and only while blocks arrive much faster than they are found.',
     'A liar with any share of the mining power can be lucky. A client believes the first ' +
