@@ -14,7 +14,7 @@ test(
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto('./#/market');
       await expect(conclusion(page)).toContainText('29,463 USD');
-      await expect(page.locator('.waterfall')).toContainText('19,463');
+      await expect(page.locator('.waterfall')).toContainText('39,463');
       await expectNoAxeViolations(page);
       await page.goto('./#/market?rise=25');
       await expect(conclusion(page)).toContainText('6,249 USD');

@@ -18,7 +18,7 @@ test(
       expect(amounts.length).toBeLessThanOrEqual(10);
       const seen = await page.evaluateHandle(() => {
         const all: string[][] = [];
-        const parts = ['.lab-answer', '[data-row="cost"] div'];
+        const parts = ['.lab-answer', '[data-row="cost"] div', '[data-row="cost"] small'];
         const read = (part: string) => document.querySelector(part)?.textContent;
         const changes = { subtree: true, childList: true, characterData: true };
         const observer = new MutationObserver(() => all.push(parts.map(read)));
@@ -42,7 +42,11 @@ test(
       await expect(page).toHaveURL(/rise=-20/);
       const pairs = await seen.jsonValue();
       expect(pairs.length).toBeGreaterThan(1);
-      for (const [headline, value] of pairs) expect(headline).toContain(value);
+      const amountsIn = (text: string) => (text.match(/\d[\d,]*/g) ?? []).map((n) => +n.replaceAll(',', ''));
+      for (const [headline, bar, note] of pairs) {
+        const [cost, fee = 0] = amountsIn(`${bar} ${note}`);
+        expect(amountsIn(headline)).toContain(cost - fee);
+      }
     },
     'a fault is announced, and can be read on a phone, when zoomed and in forced colours': async (page) => {
       await page.goto('./#/market?rise=40&fund=20000');

@@ -107,14 +107,15 @@ export function describeAuction({ market, loss }: Moment): string {
 }
 
 export function describeEnd(moment: Moment, withoutFault: Moment | null): string {
-  const { shortfall, isPaid } = moment.loss;
+  const { shortfall, fee, isPaid } = moment.loss;
   if (shortfall > 0n) {
     const others = `others must cover a shortfall of ${usd(shortfall)}`;
-    if (withoutFault === null) return `The seller defaults, and ${others}.`;
+    const plusFee = fee > 0n ? ', plus a fee' : '';
+    if (withoutFault === null) return `The seller defaults, and ${others}${plusFee}.`;
     const usual = withoutFault.loss.shortfall;
     return usual > 0n
-      ? `Because of the replicas’ fault, ${others} instead of ${usd(usual)}.`
-      : `The seller defaults only because of the replicas’ fault, and ${others}.`;
+      ? `Because of the replicas’ fault, ${others} instead of ${usd(usual)}${plusFee}.`
+      : `The seller defaults only because of the replicas’ fault, and ${others}${plusFee}.`;
   }
   if (isPaid) return 'The seller has too little to spare, so it is closed out with its own money.';
   if (withoutFault) return 'At this price, the seller’s remaining money happens to cover the calls.';

@@ -91,6 +91,7 @@ export function describeVote({ verdict, liars }: Moment): string {
 export const lossWords = {
   value: 'The seller owes',
   valueNote: 'at market value',
+  withFee: (fee: bigint): string => `with a fee of ${roundUsd(fee)}`,
   withdrawn: (amount: bigint): string => `${roundUsd(amount)} was withdrawn`,
 } as const;
 
@@ -132,7 +133,7 @@ export const explanations = {
   auction: [
     'The auction’s fee, and who gains and loses',
     'If far too little margin is left, the house closes the seller out, and pays a bidder to take its ' +
-      'place. The bidder’s fee goes through the same waterfall, on top of the market value in the picture. ' +
+      'place. The bidder’s fee goes through the same waterfall, on top of the calls’ market value. ' +
       'If some collateral is left, the seller pays a penalty from it and gets the rest back.',
     `The bidders would like fees of ${usd(lowerFee)} and ${usd(higherFee)}, but they ask for no more than ` +
       'can win. The ledger caps the fee at what a solvent seller has left, or at the shortfall of an ' +

@@ -73,11 +73,12 @@ function expectWithinDollar(shown, exact) {
 function expectShownSums(moment) {
   const add = (amounts) => amounts.reduce((total, amount) => total + amount, 0);
   const rows = markup(LossWaterfall, { moment }).split('<li').slice(1);
-  const [value, cash, share, ...layers] = rows.map((row) => add(amountsIn(row)));
-  const { shortfall, fee } = moment.loss;
-  expect(cash + share + add(layers)).toBe(value);
-  expect(add(layers)).toBe(dollars(shortfall));
+  const [cost, cash, share, ...layers] = rows.map((row) => add(amountsIn(row)));
+  const { value, shortfall, fee } = moment.loss;
+  expect(cost).toBe(dollars(value) + dollars(fee));
+  expect(cash + share + add(layers)).toBe(cost);
   const gains = amountsIn(markup(Gains, { moment }));
+  expect(add(layers)).toBe(gains[2]);
   expect(gains[2]).toBe(shortfall > 0n ? dollars(shortfall) + dollars(fee) : 0);
   for (const column of [0, 1, 2, 3]) expect(add(gains.filter((_, at) => at % 4 === column))).toBe(0);
 }
@@ -122,7 +123,7 @@ it.each(days)('draws the ledgers after $rise percent, with $fund USD and the fau
   const paid = fillLayers(sale || shortfall > 0n ? cost : 0n, realCash, day.fund);
   expectWithinDollar(
     amountsIn(markup(LossWaterfall, { moment })),
-    [value, ...fillLayers(value, realCash, day.fund)].filter(Boolean),
+    [cost, ...fillLayers(cost, realCash, day.fund)].filter(Boolean),
   );
 
   const [, , capital, fund, again, uncovered] = paid;
