@@ -70,9 +70,7 @@ function serialiseElement(part: SVGElement, around: Styles, hidden: boolean): st
   const isHidden = computed.display === 'none' || computed.visibility === 'hidden';
   if (isHidden && !hidden && tag !== 'defs') return '';
   const names = Object.keys(TEXTS.has(tag) ? { ...LINES, ...LETTERS } : LINES);
-  const own = Object.fromEntries(
-    names.map((name) => [name, normaliseStyle(computed.getPropertyValue(name))]),
-  );
+  const own = readStyles(computed, names);
   // In WebKit a tspan does not inherit its baseline.
   const isInherited = (name: string): boolean => tag !== 'tspan' || name !== 'dominant-baseline';
   const changed = Object.entries(own).filter(([name, value]) => value !== around[name] || !isInherited(name));
@@ -93,14 +91,37 @@ function ownAttributes(part: SVGElement): Attributes {
   );
 }
 
-/** Writes colours as `#rrggbb`, references without the page's address, and lengths in px as plain numbers. */
-export function normaliseStyle(value: string): string {
+/** The named properties as attributes. Programs such as Inkscape know no colour with an alpha. */
+export function readStyles(computed: Pick<CSSStyleDeclaration, 'getPropertyValue'>, names: string[]): Styles {
+  const styles = Object.fromEntries(
+    names.map((name) => [name, normaliseStyle(computed.getPropertyValue(name))]),
+  );
+  for (const paint of ['fill', 'stroke']) {
+    const colour = parseColour(computed.getPropertyValue(paint));
+    if (colour === null) continue;
+    styles[paint] = colour.alpha === 0 ? 'none' : colour.hex;
+    styles[`${paint}-opacity`] = String(Number(styles[`${paint}-opacity`]) * colour.alpha);
+  }
+  return styles;
+}
+
+/** Writes references without the page's address, and lengths in px as plain numbers. */
+function normaliseStyle(value: string): string {
   const reference = /^url\("?#([^")]+)"?\)/.exec(value)?.[1];
   if (reference !== undefined) return `url(#${reference})`;
-  const rgb = /^rgb\((\d+),\s*(\d+),\s*(\d+)\)$/.exec(value);
-  // A mixed colour has shares from 0 to 1.
-  const mixed = /^color\(srgb\s([\d.]+)\s([\d.]+)\s([\d.]+)\)$/.exec(value);
-  const channels = (rgb ?? mixed)?.slice(1).map((part) => Math.round(Number(part) * (rgb ? 1 : 255)));
-  if (channels) return `#${channels.map((part) => part.toString(16).padStart(2, '0')).join('')}`;
   return value.replace(/(\d)px\b/g, '$1').replaceAll('"', "'");
+}
+
+function parseColour(value: string): { readonly hex: string; readonly alpha: number } | null {
+  const [, space, numbers] = /^(rgba?\(|color\(srgb )(.+)\)$/.exec(value) ?? [];
+  if (space === undefined || numbers === undefined) return null;
+  const parts = numbers.split(/[\s,/]+/).map(Number);
+  // A mixed colour has shares from 0 to 1.
+  const scale = space.startsWith('rgb') ? 1 : 255;
+  const channels = parts.slice(0, 3).map((part) =>
+    Math.round(part * scale)
+      .toString(16)
+      .padStart(2, '0'),
+  );
+  return { hex: `#${channels.join('')}`, alpha: parts[3] ?? 1 };
 }
