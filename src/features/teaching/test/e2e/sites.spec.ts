@@ -100,8 +100,8 @@ test(
     },
     'its commands download nothing from npm': async (page) => {
       await expect(page.locator('code.inset')).toHaveText([
-        /^npx --no quorumscope s/,
-        /^npx --no quorumscope z/,
+        /^npx --no-install quorumscope s/,
+        /^npx --no-install quorumscope z/,
       ]);
       await expect(page.locator('code.inset + a[href="#/manual/install"]')).toHaveCount(2);
     },

@@ -42,12 +42,13 @@ export function ToolCard({ figure, title, children }: ToolCardProps): ReactNode 
 }
 
 /**
- * Without `--no`, npx would offer a stranger's package of this name to a teacher who has not installed ours.
+ * Without `--no-install`, npx would offer a stranger's package of this name to a teacher who has not
+ * installed ours.
  */
 export function ToolCommand({ children }: { readonly children: ReactNode }): ReactNode {
   return (
     <>
-      <code className="inset">npx --no quorumscope {children}</code>
+      <code className="inset">npx --no-install quorumscope {children}</code>
       <InstallLink />
     </>
   );

@@ -40,7 +40,7 @@ export function formatCodeAdvice(found: readonly Submission[]): string {
   const stage = stages.size === 1 ? [...stages].join() : 'N';
   return (
     'These files are code, so nothing was graded here. Grade them on the command line: ' +
-    `“npx --no quorumscope grade submissions.zip --stage ${stage} --gradebook export.csv ` +
+    `“npx --no-install quorumscope grade submissions.zip --stage ${stage} --gradebook export.csv ` +
     '--out graded.csv”. For the students’ own protocols, replace the stage by what they must guarantee, ' +
     'such as “--must agreement,validity --solves log --assumes none --tolerates crashes”.'
   );
