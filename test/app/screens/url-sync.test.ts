@@ -16,10 +16,20 @@ function sandboxAt(hash) {
   vi.stubGlobal('window', window);
   vi.stubGlobal('history', { pushState: set, replaceState: set });
   const page = pageOnFake({ engine: createEngine() });
-  onTestFinished(syncWithUrl(page));
+  let stop = syncWithUrl(page);
+  onTestFinished(() => stop());
   const tell = () => window.dispatchEvent(new Event('hashchange'));
   const shows = (id) => vi.waitFor(() => expect(page.store.getState().info?.scenario.id).toBe(id), PATIENT);
-  return { location, tell, shows, store: page.store };
+  const isNamed = () =>
+    vi.waitFor(async () => expect(location.hash).toBe(await hashNow(page.store.getState())), PATIENT);
+  /** As in a browser, the screen is shown before the change is reported. */
+  const leaveAndReturnTo = (next) => {
+    stop();
+    location.hash = next;
+    stop = syncWithUrl(page);
+    tell();
+  };
+  return { location, tell, shows, isNamed, leaveAndReturnTo, store: page.store };
 }
 
 it('opens a link that is followed just before the address is written', async () => {
@@ -35,6 +45,44 @@ it('opens a link that is followed just before the address is written', async () 
   await new Promise((written) => setTimeout(written, 10));
   tell();
   await shows('primary-crash');
+});
+
+it.each(['#/sandbox', '#/pbft/fault-free'])('follows the run after a return to %s', async (link) => {
+  const { shows, isNamed, leaveAndReturnTo, store } = sandboxAt('#/pbft/first-light');
+  const { actions } = store.getState();
+  await shows('first-light');
+  await actions.intervene({ do: 'crash', replica: 0 }, 'fault');
+  await isNamed();
+  leaveAndReturnTo(link);
+  await isNamed();
+  await actions.intervene({ do: 'crash', replica: 1 }, 'fault');
+  await isNamed();
+  expect(store.getState().info.interventions).toHaveLength(link === '#/sandbox' ? 2 : 1);
+});
+
+it('writes a move that was made just before leaving, when Back returns to its entry', async () => {
+  const { location, shows, isNamed, leaveAndReturnTo, store } = sandboxAt('#/pbft/first-light');
+  await shows('first-light');
+  await isNamed();
+  await store.getState().actions.move({ kind: 'event', target: 9 });
+  leaveAndReturnTo(location.hash);
+  await isNamed();
+  expect(store.getState().frame.cursor).toBe(9);
+});
+
+it('returns to the run before, if Back is pressed while a link opens', async () => {
+  const { location, tell, shows, isNamed, store } = sandboxAt('#/pbft/first-light');
+  await shows('first-light');
+  await isNamed();
+  const opened = new Set();
+  store.subscribe(({ info }) => opened.add(info.scenario.id));
+  for (const hash of ['#/pbft/fault-free', location.hash]) {
+    location.hash = hash;
+    tell();
+  }
+  await vi.waitFor(() => expect(opened).toContain('fault-free'), PATIENT);
+  await shows('first-light');
+  await isNamed();
 });
 
 it('keeps the sentence of the next screen when a bad link is refused late', async () => {

@@ -73,11 +73,44 @@ const DECK = Object.entries(CONTROLS).flatMap((entry) =>
   Array.from({ length: entry[1].weight }, () => entry),
 );
 
+const WAYS_OUT = [leaveByLink, leaveBySearch];
+const WAYS_BACK = [returnByLink, returnByBack, returnBySearch];
+
+/** Chooses the control of a step, and gives its name. */
+export type Plan = (walk: Walk, step: number) => readonly [string, Control];
+
+export const anyControl: Plan = (walk) => pick(walk, DECK);
+
+/** Each trip leaves the sandbox between two faults, and ends with a reload. The ways back take turns. */
+export const trips: Plan = (_walk, step) => {
+  const comeBack = WAYS_BACK[Math.floor(step / TRIP_STEPS) % WAYS_BACK.length];
+  const press = async (walk: Walk) => {
+    await pick(walk, WAYS_OUT)(walk);
+    await until(walk, '[data-screen=sandbox]', false);
+    return comeBack(walk);
+  };
+  const controls = {
+    before: CONTROLS.tool,
+    trip: { leaves: true, press },
+    after: CONTROLS.tool,
+    reload: CONTROLS.reload,
+  };
+  return Object.entries(controls)[step % TRIP_STEPS];
+};
+
+export const TRIP_STEPS = 4;
+
 /**
  * Begins in an open sandbox.
  * @param log receives each press
  */
-export async function randomWalk(page: Page, seed: number, steps: number, log: string[]): Promise<void> {
+export async function randomWalk(
+  page: Page,
+  seed: number,
+  plan: Plan,
+  steps: number,
+  log: string[],
+): Promise<void> {
   let draws = 0;
   const draw = (count: number) => integerBetween(drawAt(streamKey(seed, 'walk'), draws++), 0, count - 1);
   const walk: Walk = { page, draw, log, history: new Map(), now: await look(page) };
@@ -88,7 +121,7 @@ export async function randomWalk(page: Page, seed: number, steps: number, log: s
   for (let step = 0; step < steps; step += 1) {
     const before = walk.now;
     walk.history.set(before.entry, before.session);
-    const [name, { leaves, press }] = pick(walk, DECK);
+    const [name, { leaves, press }] = plan(walk, step);
     const wanted = await press(walk);
     const now = await waitForAnswer(walk, wanted);
     // Another protocol beside the run changes the open session too.
@@ -310,6 +343,42 @@ async function browserBack({ page, history, now, log }: Walk): Promise<string | 
   log.push('the browser’s Back');
   await page.goBack();
   return wanted;
+}
+
+async function leaveByLink(walk: Walk): Promise<void> {
+  await pressAny(walk, 'nav[aria-label=Main] a', 'Learn|Challenges|Labs|Teach');
+}
+
+async function leaveBySearch(walk: Walk): Promise<void> {
+  await search(walk, 'quorum', '#/terms/');
+}
+
+async function returnByLink(walk: Walk): Promise<string> {
+  await pressAny(walk, 'nav[aria-label=Main] a', 'Sandbox');
+  await until(walk, PROTOCOL);
+  return walk.now.session;
+}
+
+async function returnByBack(walk: Walk): Promise<string> {
+  walk.log.push('the browser’s Back');
+  await walk.page.goBack();
+  await until(walk, PROTOCOL);
+  return walk.now.session;
+}
+
+/** Search opens another run. The page rewrites its address once it is open. */
+async function returnBySearch(walk: Walk): Promise<void> {
+  await search(walk, 'Metrics', 'tab=metrics');
+  await walk.page.waitForURL(/open=inspector/, { waitUntil: 'commit' });
+  await until(walk, PROTOCOL);
+}
+
+/** Follows the first result whose address has this part. */
+async function search({ page, log }: Walk, words: string, part: string): Promise<void> {
+  log.push(`search for “${words}”`);
+  await page.getByRole('banner').getByRole('button', { name: 'Search' }).press('Enter');
+  await page.getByRole('dialog').getByRole('combobox').fill(words);
+  await page.locator(`[role=option][href*="${part}"]`).first().click();
 }
 
 async function reload(walk: Walk): Promise<string> {

@@ -26,6 +26,8 @@ interface Entry {
   hash: string;
   /** If the address has a mistake: the address of what is shown in its place. Otherwise null. */
   instead: Promise<string | undefined> | null;
+  /** True once the visitor has left it. A late write must not reach another entry with the same address. */
+  isLeft: boolean;
 }
 
 /** Returns a function that stops it. */
@@ -36,16 +38,17 @@ export function syncWithUrl(page: PageServices): () => void {
   let opening = 0;
   /** Addresses are opened and written one after the other, so that the last one stays. */
   let queue = Promise.resolve();
-  let entry: Entry = { hash: location.hash, instead: null };
+  let entry = createEntry();
   const writeNow = (state = store.getState(), isNew = false): void => {
     clearTimeout(timer);
     const wanted = entry;
     queue = queue.then(() => write(store, state, wanted, isNew)).then(() => onRetry(writeNow));
   };
   const follow = async (): Promise<void> => {
-    const followed: Entry = { hash: location.hash, instead: null };
+    const followed = createEntry();
+    entry.isLeft = true;
     entry = followed;
-    if (!isHere() || (followed.hash === written.get(store) && followed.hash !== SANDBOX)) return;
+    if (!isHere()) return;
     clearTimeout(timer);
     opening += 1;
     queue = queue.then(() => open(page, followed)).catch(reportLoadFailure);
@@ -66,21 +69,31 @@ export function syncWithUrl(page: PageServices): () => void {
       timer = setTimeout(() => writeNow(), WRITE_AFTER_MS);
     }
   });
+  // The change that led to the sandbox is reported after the screen has begun to open it.
+  const followChange = (): void => {
+    if (opening === 0 || location.hash !== entry.hash) void follow();
+  };
   void follow();
-  window.addEventListener('hashchange', follow);
+  window.addEventListener('hashchange', followChange);
   return () => {
+    entry.isLeft = true;
     clearTimeout(timer);
     stop();
     // The next screen must not wait for a long run that nobody will see.
     store.getState().actions.stopSearch();
-    window.removeEventListener('hashchange', follow);
+    window.removeEventListener('hashchange', followChange);
   };
+}
+
+function createEntry(): Entry {
+  return { hash: location.hash, instead: null, isLeft: false };
 }
 
 async function open(page: PageServices, entry: Entry): Promise<void> {
   const { store } = page;
   const { info, actions } = store.getState();
   if (isBareSandbox(entry.hash)) return void (info === null && (await actions.open(OPENING)));
+  if (entry.hash === written.get(store)) return;
   // Until the address has opened whole, it must not be replaced.
   entry.instead = sessionAddress(store.getState());
   await (await import('./open-address.ts')).openAddress(page, entry.hash);
@@ -111,7 +124,7 @@ async function write(store: UiStore, state: UiState, entry: Entry, isNew: boolea
   const hash = await sessionAddress(state);
   if (hash === undefined || hash === (await entry.instead)) return;
   // The visitor has gone on to another address. The browser tells of that only a moment later.
-  if (location.hash !== entry.hash || !isHere()) return;
+  if (entry.isLeft || location.hash !== entry.hash || !isHere()) return;
   if (hash === SANDBOX) notifyOnce(store, SENTENCES.tooLarge);
   const pushes = entry.instead !== null || (isNew && hash !== entry.hash);
   // If the browser refuses, the next change tries again.
