@@ -14,6 +14,7 @@ import { useResolved } from '../../../../app/widgets/use-resolved.ts';
 import { Frame, NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { type PlayState, usePlay } from '../../frame/ui/use-play.ts';
 import { READY_CLASSES } from '../../path/model/ready-class.ts';
+import { useLastImport } from '../../path/ui/last-import.ts';
 import {
   type CourseLink,
   findLinkedItem,
@@ -93,8 +94,9 @@ interface OpenedProps extends LinkedFile<Challenge> {
 }
 
 export function OpenedChallenge({ read: challenge, course, seed, isHomework }: OpenedProps) {
+  const lastImport = useLastImport();
   const play = usePlay<GameView>(
-    `${challenge.id} ${seed}`,
+    `${challenge.id} ${seed} ${lastImport}`,
     (page) => openGame(page, challenge, seed),
     'challenge',
   );

@@ -18,6 +18,7 @@ import { type CustomKind, forStudents, listOwnFiles } from '../../path/model/cus
 import { hashOfFile } from '../../path/model/file-link.ts';
 import { MAX_PROGRESS_BYTES, type ProgressFile, readProgressFile } from '../../path/model/progress-file.ts';
 import { allDrafts, draftHash } from '../../path/ui/drafts.ts';
+import { noteImport } from '../../path/ui/last-import.ts';
 import { keepLecturerFile } from '../../path/ui/lecturer-files.ts';
 import { importProgress, lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { destinationFor } from '../model/destination.ts';
@@ -82,6 +83,7 @@ function addProgress(text: string): Problem | { readonly summary: string } {
   mergeChallengeProgress(read.value.challenges);
   const remarks = others.flatMap((other) => other.importProgress(read.value));
   for (const draft of read.value.drafts ?? []) draftHash(draft);
+  noteImport();
   return { summary: [`You have completed ${doneWords()}.`, ...remarks].join(' ') };
 }
 

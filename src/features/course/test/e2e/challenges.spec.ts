@@ -5,10 +5,12 @@ import { judgement, openCourse, pressTurns, waitUntilIdle } from '../../../../..
 import { resize } from '../../../../../test/e2e/support/geometry.ts';
 import { journey, test } from '../../../../../test/e2e/support/journey.ts';
 import { captionText, listen } from '../../../../../test/e2e/support/listen.ts';
-import { button, replica, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
+import { button, openFile, replica, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
 import { challenge, challenges, gradeFile, solutionOf } from '../../../../../test/support/challenges.ts';
+import { EDITION } from '../../../../core/scenario/edition.ts';
 import { hiddenLiar } from '../../../../core/scenario/hidden.ts';
 import { seedOfName } from '../../challenges/model/seed.ts';
+import { rulesId } from '../../challenges/model/versions.ts';
 
 const toSandbox = (page: Page) => page.getByRole('link', { name: 'Try it in the sandbox' }).click();
 const expectOutcome = (page: Page, outcome: string) =>
@@ -269,6 +271,26 @@ test(
       const file = await textOf(await savedBy(button(page, 'Save the unsolved try')));
       expect(JSON.parse(file).handIn).toMatchObject({ name: 'Cy', turns: [] });
       await page.keyboard.press('Escape');
+    },
+    'an import reaches the game that waits for Back, and one that is open in another tab': async (page) => {
+      const importCrashes = async (replicas: number[]) => {
+        const game = { seed: 6, hints: 0, turns: replicas.map((id) => `R${id}: Crash`) };
+        const rules = rulesId(challenge('stop-progress'));
+        const games = [{ id: 'stop-progress', game: { ...game, rules } }];
+        const file = { progress: 1, edition: EDITION, lessons: {}, challenges: { solved: [], games } };
+        await openFile(page, 'progress.json', JSON.stringify(file));
+        await expect(page.getByRole('status')).toContainText('was added');
+      };
+      await openCourse(page, '#/challenge/stop-progress?seed=6');
+      await importCrashes([1]);
+      await page.goBack();
+      await expect(replica(page, 1)).toHaveAccessibleName(/^R1, down/);
+      const other = await page.context().newPage();
+      await other.goto(page.url());
+      await waitUntilIdle(other);
+      await importCrashes([2]);
+      await expect(replica(other, 2)).toHaveAccessibleName(/^R2, down/);
+      await other.close();
     },
     'one that does not exist is refused in a sentence': async (page) => {
       await page.goto('./#/challenge/win-the-lottery');
