@@ -63,6 +63,12 @@ export function Editor({ draft }: { readonly draft: CourseFile }) {
   const [selection, setSelection] = useState({ from: 0, to: 0 });
   const writing = useMemo((): Writing => ({ text: draft.text, ...selection }), [draft.text, selection]);
   const { review, hash, isBusy, hasMistake } = useReview(writing);
+  // An edit in another tab moves the selection along with the text, without an event.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the selection is read from the text area.
+  useEffect(() => {
+    if (area.current !== null)
+      setSelection({ from: area.current.selectionStart, to: area.current.selectionEnd });
+  }, [draft.text]);
   const write = ({ text, from, to }: Writing) => {
     saveEdit({ id: draft.id, text });
     setSelection({ from, to });

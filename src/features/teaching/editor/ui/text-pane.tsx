@@ -3,6 +3,7 @@
  * lines, the keys, and the lines that have a finding.
  */
 import { memo, type RefObject } from 'react';
+import { useSharedText } from '../../../../app/widgets/fields/use-shared-text.ts';
 import { limits } from '../../../course/script/model/limits.ts';
 import type { Edit, Writing } from '../model/edits.ts';
 import { linePrefix, parseLanguage } from '../model/places.ts';
@@ -18,6 +19,7 @@ interface TextPaneProps {
 export function TextPane({ area, text, findings, onWrite }: TextPaneProps) {
   const tell = ({ currentTarget }: { readonly currentTarget: HTMLTextAreaElement }) =>
     onWrite(readTextArea(currentTarget));
+  useSharedText(area, text);
   return (
     <div className="write-text" translate="no" lang={parseLanguage(text)}>
       <div aria-hidden="true">
@@ -33,8 +35,7 @@ export function TextPane({ area, text, findings, onWrite }: TextPaneProps) {
         spellCheck={false}
         autoCapitalize="off"
         maxLength={limits.fileCharacters}
-        value={text}
-        onChange={tell}
+        onInput={tell}
         onSelect={tell}
       />
       <span id="write-label" lang="en" hidden>

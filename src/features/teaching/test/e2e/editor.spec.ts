@@ -101,6 +101,18 @@ test(
       await file(other).press('ControlOrMeta+End');
       await file(other).press('!');
       await expect(file(page)).toHaveValue(`${text}\n// From the first tab!`);
+      // In turn, each tab goes on at its own caret.
+      await file(page).press('ControlOrMeta+Home');
+      await file(page).pressSequentially('// A');
+      await expect(file(other)).toHaveValue(/^\/\/ A/);
+      await file(other).press('ArrowLeft');
+      await file(other).press('1');
+      await expect(file(page)).toHaveValue(/1!$/);
+      await file(page).press('Enter');
+      await expect(file(other)).toHaveValue(/^\/\/ A\n/);
+      await file(other).press('2');
+      await expect(file(page)).toHaveValue(`// A\n${text}\n// From the first tab12!`);
+      await file(page).fill(`${text}\n// From the first tab!`);
       await other.close();
     },
     'a mistake is not copied, even before the check has found it': async (page) => {
@@ -119,7 +131,7 @@ test(
       await page.getByRole('button', { name: /^PBFT: Keep a client/ }).click();
       await expect(page.locator('main')).toHaveAttribute('data-busy', 'false');
       await button(page, 'Copy the students’ link').click();
-      await expect(page.getByText('Copied.')).toBeVisible();
+      await expect(page.getByText('Copied.')).toContainText('this machine only');
       await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
       await expect(page.getByRole('heading', { name: '0 of 1 done' })).toBeVisible();
       await expectNoAxeViolations(page);

@@ -15,6 +15,7 @@ import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useSize } from '../../../../app/widgets/use-size.ts';
+import { findChange } from '../../../../core/text/text-change.ts';
 import { completeApi } from './completion.ts';
 import { type MarkedLine, markedLines, setMarks } from './marks.ts';
 import './editor.css';
@@ -95,7 +96,7 @@ export function CodeEditor(props: CodeEditorProps) {
   }, []);
   useEffect(() => {
     if (view === null || view.state.doc.toString() === code) return;
-    const changes = { from: 0, to: view.state.doc.length, insert: code };
+    const changes = findChange(view.state.doc.toString(), code);
     view.dispatch({ changes, annotations: fromProps.of(true) });
   }, [view, code]);
   useEffect(() => view?.dispatch({ effects: setMarks.of(marks) }), [view, marks]);
