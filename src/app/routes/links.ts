@@ -66,7 +66,7 @@ export interface MovedLinks {
   readonly save: (page: PageServices) => Promise<void>;
 }
 
-/** `share.ts`: the link that Share offers for a screen. */
+/** `share.ts`: the link that Share and embeds offer for a screen. */
 export interface ShareLinks {
   /** Removes from an address what its readers must not get. */
   readonly forSharing: (link: string) => string;

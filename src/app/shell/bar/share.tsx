@@ -9,7 +9,7 @@ import { LINK_LIMITS } from '../../../core/scenario/links/limits.ts';
 import { inMs } from '../../format/names.ts';
 import { FigureButtons } from '../../image/figure-buttons.tsx';
 import { FrameField } from '../../parts/export/frame-field.tsx';
-import type { ShareLinks } from '../../routes/links.ts';
+import { linkForSharing } from '../../routes/for-sharing.ts';
 import { screenForHash } from '../../routes/screens.ts';
 import { linkNow } from '../../routes/view-state.ts';
 import { useCursor, usePage, useUi } from '../../store/hooks/use-store.ts';
@@ -19,10 +19,6 @@ import { Button } from '../../widgets/button.tsx';
 import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
 import { describeCopiedLink } from '../../widgets/copy-link.ts';
 import { useResolved } from '../../widgets/use-resolved.ts';
-
-const features = Object.values(
-  import.meta.glob<ShareLinks>('../../../features/*/ui/links/share.ts', { eager: true, import: 'links' }),
-);
 
 export function Share() {
   return (
@@ -94,7 +90,7 @@ function useLink(isSession: boolean): string | null {
     [store, info, cursor, isSession],
   );
   const link = useResolved(written, '');
-  return isSession ? link : features.reduce((address, { forSharing }) => forSharing(address), location.href);
+  return isSession ? link : linkForSharing(location.href);
 }
 
 /** The link as Markdown: `[The leader crashes: t = 430 ms, event 184](link)` */

@@ -1,11 +1,21 @@
 /** A deck as a file, a link and a draft, also when it is broken. */
 import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { sandboxPage } from '../../../../test/support/app/deck.ts';
+import { linkForSharing } from '../../../app/routes/for-sharing.ts';
 import { openCourseFile, progressText } from '../../course/pages/ui/open-file.ts';
 import { DECK_LIMITS, readDeck, toDeckFile, withoutNotes } from '../model/deck.ts';
 import { createQrCode, MAX_QR_CHARACTERS } from '../model/qr-code.ts';
 import { addMoment, removeSlide, replaceSlide, showSlide, walk } from '../ui/actions.ts';
-import { decks, editSlide, getOpenDeck, importDeck, moveSlide, openDeck, undoEdit } from '../ui/decks.ts';
+import {
+  decks,
+  editSlide,
+  getOpenDeck,
+  keepDeck,
+  moveSlide,
+  openDeck,
+  undoEdit,
+  viewDeck,
+} from '../ui/decks.ts';
 import { deckHash, readLinkedDeck } from '../ui/link.ts';
 import { deckRoute } from '../ui/route.ts';
 import { useTab } from '../ui/tab.ts';
@@ -65,7 +75,7 @@ it.each(['', '#3.cutoff', '#/pbft/no-such-run', '#/learn'])(
   'the show goes on after the link %j',
   async (link) => {
     const page = sandboxPage();
-    importDeck({ deck: { ...deck, slides: deck.slides.with(1, { link }) }, mistakes: [] });
+    viewDeck({ deck: { ...deck, slides: deck.slides.with(1, { link }) }, mistakes: [] });
     await showSlide(page, 0);
     await walk(page, false);
     expect(page.store.getState().notices.address.text).toMatch(/^Slide 2 /);
@@ -77,14 +87,14 @@ it.each(['', '#3.cutoff', '#/pbft/no-such-run', '#/learn'])(
 
 it('of several quick presses, the last one decides', async () => {
   const page = sandboxPage();
-  importDeck({ deck, mistakes: [] });
+  viewDeck({ deck, mistakes: [] });
   await Promise.all([showSlide(page, 0), walk(page, false), walk(page, false), walk(page, true)]);
   expect(page.store.getState()).toMatchObject({ frame: { cursor: 9 }, hidesFuture: true });
 });
 
 it('Undo takes back each edit, and a full deck takes no further slide', async () => {
   const page = sandboxPage();
-  importDeck({ deck, mistakes: [] });
+  viewDeck({ deck, mistakes: [] });
   await page.actions.open({ kind: 'catalogue', id: 'first-light' }, 12);
   const versions = [];
   for (const edit of [
@@ -106,14 +116,14 @@ it('Undo takes back each edit, and a full deck takes no further slide', async ()
     undoEdit();
     expect(getOpenDeck()).toEqual(version);
   }
-  importDeck({ deck: { ...deck, slides: Array(DECK_LIMITS.slides).fill(slideAt(6)) }, mistakes: [] });
+  viewDeck({ deck: { ...deck, slides: Array(DECK_LIMITS.slides).fill(slideAt(6)) }, mistakes: [] });
   await addMoment(page);
   expect(getOpenDeck().slides).toHaveLength(DECK_LIMITS.slides);
   expect(page.store.getState().notices.share.tone).toBe('problem');
 });
 
 it('Undo leaves the work of another tab alone', () => {
-  importDeck({ deck, mistakes: [] });
+  viewDeck({ deck, mistakes: [] });
   removeSlide(0);
   const fromOtherTab = { ...getOpenDeck(), title: 'Lies' };
   decks.save(useTab.getState().id, fromOtherTab);
@@ -121,11 +131,35 @@ it('Undo leaves the work of another tab alone', () => {
   expect(getOpenDeck()).toEqual(fromOtherTab);
 });
 
+it('a deck that is only looked at outlasts a reload, and becomes a draft with its first edit', async () => {
+  const stored = new Map();
+  vi.stubGlobal('sessionStorage', { getItem: (key) => stored.get(key), setItem: stored.set.bind(stored) });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const drafts = () => Object.values(decks.useEntries.getState());
+  decks.useEntries.setState({}, true);
+  keepDeck(deck);
+  viewDeck(throughLink(withoutNotes(deck)).value);
+  await showSlide(sandboxPage(), 1);
+  expect(drafts()).toEqual([deck]);
+  // The query loads the module anew, as a reload does.
+  const reloaded = await import('../ui/decks.ts?reloaded');
+  expect(reloaded.getOpenDeck()).toEqual(withoutNotes(deck));
+  removeSlide(0);
+  expect(drafts()).toEqual([deck, withoutNotes({ ...deck, slides: deck.slides.slice(1) })]);
+  decks.remove(useTab.getState().id);
+  expect(getOpenDeck().slides).toEqual([]);
+});
+
+it('Share offers the handout of a deck without its notes', () => {
+  const shared = linkForSharing(`https://example.org/q/${deckHash(deck)}&handout=1`);
+  expect(shared).toBe(`https://example.org/q/${deckHash(withoutNotes(deck))}&handout=1`);
+});
+
 it('Export under Learn takes the decks along with the other drafts', async () => {
   vi.stubGlobal('location', { hash: '#/learn' });
   onTestFinished(() => void vi.unstubAllGlobals());
   decks.useEntries.setState({}, true);
-  importDeck({ deck, mistakes: [] });
+  keepDeck(deck);
   const { decks: exported, ...progress } = JSON.parse(progressText());
   decks.useEntries.setState({}, true);
   const file = new File([JSON.stringify({ ...progress, decks: [...exported, ...exported, 7] })], 'a.json');

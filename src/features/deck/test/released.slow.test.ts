@@ -11,7 +11,7 @@ import { openCourseFile } from '../../course/pages/ui/open-file.ts';
 import { deckFromPins } from '../migrations/ui/pins.ts';
 import { withoutNotes } from '../model/deck.ts';
 import { openSlide, showSlide } from '../ui/actions.ts';
-import { decks, getOpenDeck, importDeck, openDeck } from '../ui/decks.ts';
+import { decks, getOpenDeck, openDeck, viewDeck } from '../ui/decks.ts';
 import { readLinkedDeck } from '../ui/link.ts';
 import { links } from '../ui/links/files.ts';
 import { deckRoute } from '../ui/route.ts';
@@ -114,7 +114,7 @@ describe.each(readFrozen('decks'))('the deck $title of edition $edition', (froze
 
   it('shows each recorded moment, and so does the link that the class took along', async () => {
     const page = sandboxPage();
-    importDeck({ deck, mistakes });
+    viewDeck({ deck, mistakes });
     for (const [index, { protocol, cursor, traceHash, shown, classLink }] of frozen.moments.entries()) {
       if (!(protocol in known.protocols)) continue;
       const moment = { traceHash, place: { at: cursor } };

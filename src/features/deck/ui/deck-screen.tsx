@@ -1,5 +1,6 @@
 /** Opens the deck that the address names in the sandbox, or shows its handout. */
 import { type ReactNode, useEffect, useMemo } from 'react';
+import { isEmbedded } from '../../../app/routes/embed.ts';
 import { SANDBOX } from '../../../app/routes/screens.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { Alert } from '../../../app/widgets/alert.tsx';
@@ -7,9 +8,9 @@ import { lazyScreen } from '../../../app/widgets/lazy-part.tsx';
 import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { ReadDeck } from '../model/deck.ts';
-import { decks, importDeck, openDeck } from './decks.ts';
+import { findDeck, openDeck, viewDeck } from './decks.ts';
 import { readLinkedDeck } from './link.ts';
-import { deckRoute } from './route.ts';
+import { deckRoute, NO_EMBED } from './route.ts';
 
 const Handout = lazyScreen(() => import('./handout.tsx'), 'Handout');
 
@@ -27,7 +28,7 @@ export function DeckScreen(): ReactNode {
     if (!request?.ok || request.value.isHandout) return;
     const { read, draft } = request.value;
     if (read === null || draft !== undefined) openDeck(draft);
-    else importDeck(read);
+    else viewDeck(read);
     location.replace(SANDBOX);
   }, [request]);
   if (request === null) return null;
@@ -48,12 +49,13 @@ function readRequest(hash: string): Checked<Request> | null {
   if (!address?.ok) return address;
   const { draft, file, handout } = address.value;
   const isHandout = handout !== undefined;
+  if (isEmbedded() && !isHandout) return refuse(NO_EMBED);
   if (file !== undefined) {
     const read = readLinkedDeck(file);
     return read.ok ? accept({ read: read.value, isHandout }) : read;
   }
   if (draft === undefined) return accept({ read: null, isHandout: false });
-  const deck = decks.useEntries.getState()[draft];
+  const deck = findDeck(draft);
   if (deck === undefined) return refuse('this browser does not have it, so open its file or its shared link');
   return accept({ read: { deck, mistakes: [] }, draft, isHandout });
 }

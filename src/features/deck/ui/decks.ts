@@ -1,11 +1,15 @@
 /**
  * The decks of this browser, and the edits of the open one. Each is saved at once, and other tabs follow it.
+ * A deck from a link or a file stays in its tab, until its first edit makes it a draft.
  */
+import * as v from 'valibot';
 import { create } from 'zustand';
 import { createSharedEntries, type SharedEntries } from '../../../app/storage/shared-entries.ts';
+import { readJson, tabStorage, tryWrite } from '../../../app/store/state/web-storage.ts';
 import { type Deck, type ReadDeck, readDeck, type Slide, toDeckFile } from '../model/deck.ts';
 import { NO_DECK, useTab } from './tab.ts';
 
+const VIEWED_KEY = 'quorumscope.deck-viewed';
 const MAX_UNDOS = 100;
 const MAX_RECENT = 3;
 
@@ -19,6 +23,16 @@ export const decks: SharedEntries<Deck> = createSharedEntries<Deck>({
   },
   print: printDeck,
 });
+
+/** The deck that this tab only looks at, under the id that its draft would get. A reload keeps it. */
+const useViewed = create<Readonly<Record<string, Deck>>>(loadViewed);
+
+function loadViewed(): Record<string, Deck> {
+  const stored = readJson(VIEWED_KEY, tabStorage);
+  if (!v.is(v.object({ id: v.string(), file: v.unknown() }), stored)) return {};
+  const read = readDeck(stored.file);
+  return read.ok ? { [stored.id]: read.value.deck } : {};
+}
 
 /** What was wrong in the file or the link of the open deck. */
 export const useMistakes = create<readonly string[]>(() => []);
@@ -40,13 +54,18 @@ const NEW_DECK: Deck = {
   slides: [],
 };
 
+export function findDeck(id: string): Deck | undefined {
+  return decks.useEntries.getState()[id] ?? useViewed.getState()[id];
+}
+
 export function getOpenDeck(): Deck {
-  return decks.useEntries.getState()[useTab.getState().id ?? ''] ?? NEW_DECK;
+  return findDeck(useTab.getState().id ?? '') ?? NEW_DECK;
 }
 
 export function useOpenDeck(): Deck {
-  const id = useTab((tab) => tab.id);
-  return decks.useEntries((all) => all[id ?? ''] ?? NEW_DECK);
+  const id = useTab((tab) => tab.id ?? '');
+  const viewed = useViewed((all) => all[id]);
+  return decks.useEntries((all) => all[id]) ?? viewed ?? NEW_DECK;
 }
 
 export interface SavedDeck extends Deck {
@@ -75,19 +94,27 @@ export function openDeck(id = createId(), place: Partial<ReturnType<typeof useTa
   useMistakes.setState([], true);
 }
 
-/** Opens a deck from elsewhere. */
-export function importDeck({ deck, mistakes }: ReadDeck, place?: Parameters<typeof openDeck>[1]): void {
-  openDeck(keepDeck(deck), place);
+/** Opens a deck from elsewhere, or the draft that equals it. */
+export function viewDeck({ deck, mistakes }: ReadDeck, place?: Parameters<typeof openDeck>[1]): void {
+  const draft = findEqualDraft(deck);
+  const id = draft ?? createId();
+  if (draft === undefined) {
+    useViewed.setState({ [id]: deck }, true);
+    tryWrite(() => tabStorage.setItem(VIEWED_KEY, JSON.stringify({ id, file: toDeckFile(deck) })));
+  }
+  openDeck(id, place);
   useMistakes.setState(mistakes, true);
 }
 
-/** The deck becomes a draft, unless an equal one exists. Returns the draft's id. */
-export function keepDeck(deck: Deck): string {
+/** The deck becomes a draft, unless an equal one exists. */
+export function keepDeck(deck: Deck): void {
+  decks.save(findEqualDraft(deck) ?? createId(), deck);
+}
+
+/** Returns its id. */
+function findEqualDraft(deck: Deck): string | undefined {
   const text = printDeck(deck);
-  const [id = createId()] =
-    Object.entries(decks.useEntries.getState()).find(([, kept]) => printDeck(kept) === text) ?? [];
-  decks.save(id, deck);
-  return id;
+  return Object.entries(decks.useEntries.getState()).find(([, kept]) => printDeck(kept) === text)?.[0];
 }
 
 /** Ids rise with time. Chance keeps two tabs apart. */
@@ -110,6 +137,13 @@ export function editDeck(name: string, changes: Partial<Deck>, joins = false): v
   useEdits.setState(next.slice(-MAX_UNDOS), true);
   decks.save(id, after);
   useTab.setState({ id });
+  if (id in useViewed.getState()) forgetViewed();
+}
+
+/** Otherwise it would return when its draft is deleted. */
+function forgetViewed(): void {
+  useViewed.setState({}, true);
+  tryWrite(() => tabStorage.setItem(VIEWED_KEY, 'null'));
 }
 
 export function editSlide(name: string, index: number, changes: Partial<Slide>, joins = false): void {

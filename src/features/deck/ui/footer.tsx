@@ -4,7 +4,7 @@ import { useActions, usePage, useUi } from '../../../app/store/hooks/use-store.t
 import { selectCursor } from '../../../app/store/state/state.ts';
 import { deckFromPins } from '../migrations/ui/pins.ts';
 import { selectedIndex, showSlide, useIsOpening } from './actions.ts';
-import { getOpenDeck, importDeck, useOpenDeck } from './decks.ts';
+import { getOpenDeck, useOpenDeck, viewDeck } from './decks.ts';
 import { identifyMoment, type Sandbox } from './moment.ts';
 import { PresentingBar } from './presenting-bar.tsx';
 import { Strip } from './strip.tsx';
@@ -59,5 +59,5 @@ async function openPins({ store }: Sandbox): Promise<void> {
   if (deck.slides.every(({ link }) => openRuns.has(runOf(link)))) return;
   const index = deck.slides.findIndex(({ link }) => link.endsWith(`at=${selectCursor(state)}`));
   const place = index < 0 ? { shown: '' } : { index, shown: identifyMoment(state) };
-  importDeck({ deck, mistakes: [] }, place);
+  viewDeck({ deck, mistakes: [] }, place);
 }

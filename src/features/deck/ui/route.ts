@@ -2,6 +2,9 @@
 import * as v from 'valibot';
 import { defineRoute } from '../../../app/routes/route.ts';
 
+export const NO_EMBED =
+  'a whole deck cannot be embedded. Select one of its slides, and copy the code from “Share” in the menu';
+
 const text = v.optional(v.string());
 
 export const deckRoute = defineRoute(

@@ -6,11 +6,12 @@ import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
+import { useSharedText } from '../../../app/widgets/fields/use-shared-text.ts';
 import { useSize } from '../../../app/widgets/use-size.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import { DECK_LIMITS, type Deck, type Slide, shortenTitle } from '../model/deck.ts';
 import { addMoment, removeSlide, replaceSlide, showSlide, togglePresenting } from './actions.ts';
-import { editSlide, moveSlide, undoEdit, useLastEdit, useMistakes, useRecentDecks } from './decks.ts';
+import { decks, editSlide, moveSlide, undoEdit, useLastEdit, useMistakes, useRecentDecks } from './decks.ts';
 import { deckRoute } from './route.ts';
 import { ShareDeck } from './share.tsx';
 import { NO_DECK, useTab } from './tab.ts';
@@ -26,6 +27,7 @@ interface StripProps {
 export function Strip({ deck, index }: StripProps): ReactNode {
   const page = usePage();
   const id = useTab((tab) => tab.id ?? undefined);
+  const isSaved = decks.useEntries((all) => id !== undefined && id in all);
   const slide = deck.slides[index];
   return (
     <section className="deck-strip surface" aria-label="Deck">
@@ -41,7 +43,7 @@ export function Strip({ deck, index }: StripProps): ReactNode {
           look="quiet"
           icon={X}
           label="Close the deck"
-          title="Close the deck. You can open it again under “Teach with it”."
+          title={isSaved ? 'Close the deck. You can open it again under “Teach with it”.' : 'Close the deck'}
           onClick={() => useTab.setState(NO_DECK)}
         />
       </div>
@@ -131,17 +133,21 @@ interface SlideEditorProps {
 function SlideEditor({ slide, index, count }: SlideEditorProps): ReactNode {
   const page = usePage();
   const name = `slide ${index + 1}`;
+  const noteField = useRef<HTMLTextAreaElement>(null);
+  useSharedText(noteField, slide.note ?? '');
   const iconButton = (label: string) => ({ look: 'quiet', label, title: label });
   return (
     <>
       <textarea
+        ref={noteField}
         className="input"
         rows={1}
         maxLength={DECK_LIMITS.noteCharacters}
         aria-label={`Your note for ${name}`}
         placeholder={`Your note for ${name}. Only the speaker’s window shows it.`}
-        value={slide.note ?? ''}
-        onChange={({ target }) => editSlide(`the note of ${name}`, index, { note: target.value }, true)}
+        onInput={({ currentTarget }) =>
+          editSlide(`the note of ${name}`, index, { note: currentTarget.value }, true)
+        }
         onKeyDown={({ key, currentTarget }) => key === 'Escape' && currentTarget.blur()}
       />
       <Checkbox

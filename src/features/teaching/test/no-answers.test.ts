@@ -13,9 +13,11 @@ import { readCourse } from '../../course/path/model/course.ts';
 import { customId, forStudents } from '../../course/path/model/custom-file.ts';
 import { hashOfFile, studentsLink, textInLink } from '../../course/path/model/file-link.ts';
 import { loadLinkReader } from '../../course/path/ui/texts.ts';
+import { deckHash } from '../../deck/ui/link.ts';
 import { parseStage } from '../../workshop/model/parse-stage.ts';
 import { builtInStages, openLink, stageHash } from '../../workshop/ui/stages.ts';
 import { toStageRow } from '../grading/cli/code/stage.ts';
+import { readEmbeddedHash } from '../pages/ui/embedded-hash.ts';
 import { readCustom } from '../sites/model/material.ts';
 import { scormZip } from '../sites/model/packages.ts';
 
@@ -97,6 +99,15 @@ describe('the speaker’s notes', () => {
       const link = `${firstLesson(hashOfFile(text))}&seed=3`;
       expect([notesAt(link), notesAt(studentsLink(link))]).toEqual([2, 0]);
       expect(parseLessonPlace(studentsLink(link)).ref.seed).toBe(3);
+    });
+
+    it('are in no embed, and a link that is cut off or belongs to a deck gets none', () => {
+      const link = firstLesson(hashOfFile(text));
+      for (const pasted of [link, `#${encodeURIComponent(link.slice(1))}`])
+        expect(notesAt(readEmbeddedHash(`https://example.org/${pasted}`).value)).toBe(0);
+      const deck = deckHash({ title: 'Crashes', slides: [{ link: '#/pbft', note: 'SECRET' }] });
+      for (const pasted of [link.slice(0, -9), deck, `${deck}&handout=1`])
+        expect(readEmbeddedHash(pasted).ok).toBe(false);
     });
 
     it('are not in the address of an opened file, but reach the speaker’s window', async () => {

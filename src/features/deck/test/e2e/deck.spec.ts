@@ -178,6 +178,12 @@ test(
       await expect(slides(page)).toHaveCount(3);
       await expectCursor(page, 9);
       await expect(noteField(page)).toHaveValue('');
+      await page.getByRole('link', { name: 'Handout' }).click();
+      await expect(page.locator('.deck-printed-slide').first()).toBeVisible();
+      await page.evaluate(() => location.assign('#/write'));
+      await expect(page.getByRole('link', { name: /^Lecture of/ })).toHaveCount(1);
+      await page.getByRole('banner').getByRole('link', { name: 'Sandbox' }).click();
+      await expect(slides(page)).toHaveCount(3);
     },
     'pinned notes open as a deck, and the class sees them': async (page) => {
       await page.getByRole('banner').getByRole('link', { name: 'Teach' }).click();

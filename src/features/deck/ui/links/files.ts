@@ -4,7 +4,7 @@ import { readUserFile } from '../../../../app/controls/files/file-kind.ts';
 import { SANDBOX, screenForHash } from '../../../../app/routes/screens.ts';
 import type { FileLinks } from '../../../../app/shell/bar/open-files.ts';
 import { readDeck } from '../../model/deck.ts';
-import { importDeck } from '../decks.ts';
+import { viewDeck } from '../decks.ts';
 
 export const links: FileLinks = {
   async open(_page, file, tell) {
@@ -15,7 +15,7 @@ export const links: FileLinks = {
       tell({ tone: 'problem', text: `${file.name}: ${read.problem}.` });
       return true;
     }
-    importDeck(read.value);
+    viewDeck(read.value);
     if (screenForHash(location.hash) !== 'sandbox') location.assign(SANDBOX);
     return true;
   },

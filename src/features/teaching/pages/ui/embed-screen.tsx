@@ -13,9 +13,10 @@ import { defineRoute, numberAmong } from '../../../../app/routes/route.ts';
 import { scenarioHash } from '../../../../app/routes/scenario-hash.ts';
 import { useRoute } from '../../../../app/routes/use-route.ts';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
+import { wholeSentence } from '../../../../core/text/names.ts';
 import { EXAMPLE } from '../../../course/pages/model/example.ts';
-import { studentsLink } from '../../../course/path/model/file-link.ts';
 import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
+import { readEmbeddedHash } from './embedded-hash.ts';
 import '../../../../app/lab/lab.css';
 import './embed-screen.css';
 
@@ -27,9 +28,8 @@ export function EmbedScreen() {
   const [text, setText] = useEntryState('embedded link', v.string(), fullLink(location.href, example));
   const { width } = useRoute(route).value;
   const size = { width, height: heightFor(width) };
-  // Only the hash is taken, so the preview never loads another site.
-  const hash = /#.+/.exec(text.trim())?.[0];
-  const link = hash && embedLink(fullLink(location.href, studentsLink(hash)));
+  const hash = readEmbeddedHash(text);
+  const link = hash.ok ? embedLink(fullLink(location.href, hash.value)) : null;
   return (
     <ToolScreen title="Embed a run" says="Paste a link, and copy the code into your slides or your website.">
       <div className="teach-split">
@@ -55,13 +55,8 @@ export function EmbedScreen() {
         </section>
         <section className="surface box">
           <h2>What your readers see</h2>
-          {link ? (
-            <iframe className="embed-preview" src={link} title="Preview" {...size} />
-          ) : (
-            <EmptyState isFailure>
-              Expected a link that contains “#”. You can copy one from “Share” in the menu.
-            </EmptyState>
-          )}
+          {link && <iframe className="embed-preview" src={link} title="Preview" {...size} />}
+          {!hash.ok && <EmptyState isFailure>{wholeSentence(hash.problem)}</EmptyState>}
         </section>
       </div>
     </ToolScreen>
