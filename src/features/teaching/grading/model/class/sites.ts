@@ -5,6 +5,7 @@ import { exactKey } from './spelling.ts';
 
 const SIGNS: readonly (readonly [CourseSiteName, RegExp])[] = [
   ['Canvas', /^(Student|LastName\|FirstName)\|ID\|(.*\|)?Section(\||$)|SIS (User|Login) ID/i],
+  ['Canvas', /^(?=(.*\|)?ID(\||$))(?=.*\bSection\b).*\bCurrent Score\b/i],
   ['Brightspace', /OrgDefinedId|End-of-Line Indicator/i],
   ['Moodle', /Last downloaded from this course/i],
   ['Moodle', /^First name\|(Surname|Last name)\|.*Email address/i],

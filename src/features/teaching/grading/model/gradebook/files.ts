@@ -3,7 +3,8 @@
  * empty one, so repeating the export would revert whatever was entered since.
  */
 import type { ClassList, Student } from '../class/class-list.ts';
-import { findLateColumn, lateHeading, NEW_COLUMN } from './column.ts';
+import { listCanvasColumns } from './canvas.ts';
+import { findLateColumn, lateHeading } from './column.ts';
 import { type ColumnPreview, isChanged } from './preview.ts';
 import { type ColumnEdit, type Sheet, studentCells, writeSheet } from './sheet.ts';
 
@@ -17,15 +18,11 @@ export function writeFiles(sheet: Sheet, columns: readonly ColumnPreview[]): rea
   const { site, worksheet } = sheet.list;
   // No site imports a teacher's own list, and Moodle's upload skips a row that has changed since.
   if (site === null || worksheet !== null) return [{ bytes: writeSheet(sheet, listEdits(columns, sheet)) }];
-  // In a shared file, a student's new grade for one exercise would bring along the old cell of another.
+  // In a shared file, a student's new grade for one exercise would bring along an ungraded cell of another.
   const rowCount = findChangedStudents(columns).size;
   const filled = columns.filter(({ changes }) => changes.some(isChanged));
-  const repeatsCells = filled.some(
-    (column) => column.at !== NEW_COLUMN && findChangedStudents([column]).size < rowCount,
-  );
-  // Moodle refuses the import if one of its cells has been graded since the export.
-  if (!repeatsCells || site === 'Moodle')
-    return [{ bytes: writeChanges(sheet, filled.length > 0 ? filled : columns) }];
+  const repeatsCells = filled.some((column) => findChangedStudents([column]).size < rowCount);
+  if (!repeatsCells) return [{ bytes: writeChanges(sheet, filled.length > 0 ? filled : columns) }];
   return filled.map((column) => ({ bytes: writeChanges(sheet, [column]), title: column.title }));
 }
 
@@ -40,9 +37,12 @@ function findChangedStudents(columns: readonly ColumnPreview[]): ReadonlySet<Stu
 
 function writeChanges(sheet: Sheet, columns: readonly ColumnPreview[]): Uint8Array<ArrayBuffer> {
   const edits = listEdits(columns, sheet);
+  const isCanvas = sheet.list.site === 'Canvas';
+  const keys = isCanvas ? [] : listKeyColumns(sheet.list);
   return writeSheet(sheet, edits, {
     students: findChangedStudents(columns),
-    columns: new Set([...listKeyColumns(sheet.list), ...edits.map(({ at }) => at)]),
+    leading: isCanvas ? listCanvasColumns(sheet.list) : [],
+    columns: new Set([...keys, ...edits.map(({ at }) => at)]),
   });
 }
 
@@ -51,11 +51,8 @@ const KEY_HEADING = /^(Username|OrgDefinedId|Email address|End-of-Line Indicator
 const DOWNLOAD_TIME = /^1\d{9}$/;
 
 /** The columns that a site's import needs besides the grades. */
-function listKeyColumns({ site, headings, columns, students }: ClassList): readonly number[] {
-  const all = [...headings.keys()];
-  // Canvas reads the columns up to the section by their position (lib/gradebook_importer.rb in canvas-lms).
-  if (site === 'Canvas' && headings.includes('Section')) return all.slice(0, headings.indexOf('Section') + 1);
-  const needed = all.filter(
+function listKeyColumns({ headings, columns, students }: ClassList): readonly number[] {
+  const needed = [...headings.keys()].filter(
     (at) => KEY_HEADING.test(headings[at] ?? '') || DOWNLOAD_TIME.test(students[0]?.rows[0]?.[at] ?? ''),
   );
   return [...columns.ids, ...columns.names.map(({ at }) => at), ...needed];

@@ -103,11 +103,13 @@ export function listWarnings(
 }
 
 export function describeImport({ list: { site, worksheet }, separator }: Sheet, fileCount: number): string {
-  if (site !== 'Moodle')
-    return `Import ${fileCount > 1 ? 'each' : 'the'} saved file into ${site ?? 'your course site'}.`;
+  const files = `${fileCount > 1 ? 'each' : 'the'} saved file`;
+  if (site !== 'Moodle') return `Import ${files} into ${site ?? 'your course site'}.`;
   const step =
     worksheet === null
-      ? 'Import the saved file under Grades › Import in Moodle'
+      ? `Import ${files} under Grades › Import in Moodle`
       : 'Upload the saved file to the assignment as its grading worksheet';
-  return separator === ',' ? `${step}.` : `${step}, with the ${SEPARATORS[separator] ?? 'bar'} as separator.`;
+  const setting = separator === ',' ? '' : `, with the ${SEPARATORS[separator] ?? 'bar'} as separator`;
+  const effect = worksheet === null ? ' An imported grade overrides any that the activity gives later.' : '';
+  return `${step}${setting}.${effect}`;
 }

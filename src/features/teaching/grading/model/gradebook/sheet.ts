@@ -1,6 +1,6 @@
 /**
  * A gradebook as a table, and the same table with some cells filled and some columns added. Any other cell
- * that is written keeps its exact text, and the file keeps its encoding.
+ * that is written keeps its exact text, and the file keeps its encoding, unless it is for Canvas.
  */
 import { getBOMEncoding, isomorphicDecode, isomorphicEncode } from '@exodus/bytes/encoding.js';
 import { utf16fromStringLoose } from '@exodus/bytes/utf16.js';
@@ -16,6 +16,8 @@ export interface Sheet {
   readonly list: ClassList;
   /** The separator of the file that we write. A workbook becomes CSV with commas. */
   readonly separator: string;
+  /** The encoding of that file. Null for a workbook. */
+  readonly encoding: string | null;
   /** By their first line. */
   readonly records: ReadonlyMap<number, CsvRecord>;
   readonly header: CsvRecord;
@@ -35,19 +37,31 @@ export interface ColumnEdit {
 /** The students and the columns that a file holds. */
 export interface Excerpt {
   readonly students: ReadonlySet<Student>;
+  /** These come first, in this order. */
+  readonly leading: readonly LeadingColumn[];
+  /** These keep the order of the export. */
   readonly columns: ReadonlySet<number>;
 }
 
+export interface LeadingColumn {
+  /** The index in the export, or -1 for a column that stays empty. */
+  readonly at: number;
+  readonly heading: string;
+}
+
 export function readSheet(list: ClassList): Checked<Sheet> {
-  const { text, encoding, headerLine } = list;
+  const { text, site, headerLine } = list;
   if (text.includes('moves:hand-in='))
     return refuse('expected the export of your gradebook (Grades › Export), found a SCORM report');
   const separator = findExportSeparator(text) ?? detectDelimiter(text.split(/\r\n?|\n/));
   const read = splitRecords(text, separator ?? ',');
+  // Canvas reads only UTF-8, with commas or semicolons (lib/gradebook_importer.rb in canvas-lms).
+  const encoding = site === 'Canvas' && list.encoding !== null ? 'utf-8' : list.encoding;
+  const needsCommas = encoding === null || (site === 'Canvas' && separator !== ';');
   const converted =
     encoding === null
       ? convertWorkbook(read, list, separator ?? ',')
-      : keepBytes(read, list, separator ?? ',');
+      : keepBytes(needsCommas ? read.map(quoteCommas) : read, { ...list, encoding }, separator ?? ',');
   if (!converted.ok) return converted;
   const all = converted.value;
   const header = all.find(({ line }) => line === headerLine);
@@ -55,11 +69,16 @@ export function readSheet(list: ClassList): Checked<Sheet> {
     return refuse('expected a gradebook with headings and several columns, found a plain list');
   return accept({
     list,
-    separator: encoding === null ? ',' : separator,
+    separator: needsCommas ? ',' : separator,
+    encoding,
     records: new Map(all.map((record) => [record.line, record])),
     header,
     possible: findPointsPossible(all, list),
   });
+}
+
+function quoteCommas(record: CsvRecord): CsvRecord {
+  return { ...record, raw: record.raw.map((cell) => (/^ *"/.test(cell) ? cell : quoteCell(cell, ','))) };
 }
 
 /** Outside Unicode, `raw` has a character for each byte of the file, so a wrong guess changes no cell. */
@@ -109,8 +128,10 @@ function unquoteCell(raw: string): string {
 /** In another language, the row is recognised by its place above the students. */
 function findPointsPossible(records: readonly CsvRecord[], list: ClassList): CsvRecord | undefined {
   const [header, first] = [list.headerLine ?? 0, list.students[0]?.lines[0] ?? 0];
-  const isInPlace = ({ line, cells: [label = '', id = ''] }: CsvRecord): boolean =>
-    list.site === 'Canvas' && line > header && line < first && label !== '' && id === '';
+  const name = list.columns.names[0]?.at ?? 0;
+  const id = list.headings.map(exactKey).indexOf('id');
+  const isInPlace = ({ line, cells }: CsvRecord): boolean =>
+    list.site === 'Canvas' && line > header && line < first && Boolean(cells[name]) && !cells[id];
   return (
     records.find(({ cells }) =>
       cells.some((cell) => /^p/i.test(cell) && exactKey(cell) === 'pointspossible'),
@@ -135,7 +156,7 @@ export function writeSheet(
   // Brightspace's last column must stay the last.
   const end = header.cells.length - Number(/End-of-Line/i.test(header.cells.at(-1) ?? ''));
   const isAllQuoted = header.raw.every((cell) => cell.startsWith('"'));
-  const quote = (cell: string): string => quoteCell(toRaw(cell, list), separator, isAllQuoted);
+  const quote = (cell: string): string => quoteCell(toRaw(cell, sheet), separator, isAllQuoted);
   const editRecord = (record: CsvRecord): readonly string[] => {
     const student = students.get(record.line);
     if (record.line < header.line || (record.raw.length === 1 && student === undefined)) return record.raw;
@@ -150,7 +171,10 @@ export function writeSheet(
     }
     const kept = [...raw.entries()].filter(([at]) => excerpt?.columns.has(at) ?? true);
     const position = kept.filter(([at]) => at < end).length;
-    return kept.map(([, cell]) => cell).toSpliced(position, 0, ...added);
+    const leading = (excerpt?.leading ?? []).map(({ at, heading }) =>
+      record === header ? quote(heading) : (raw[at] ?? ''),
+    );
+    return [...leading, ...kept.map(([, cell]) => cell).toSpliced(position, 0, ...added)];
   };
   const isWritten = (record: CsvRecord): boolean => {
     if (excerpt === undefined || record === header || record === possible) return true;
@@ -160,7 +184,7 @@ export function writeSheet(
   const lines = [...records.values()]
     .filter(isWritten)
     .map((record) => editRecord(record).join(separator) + record.lineEnding);
-  return new Uint8Array(toBytes(lines.join(''), list));
+  return new Uint8Array(toBytes(lines.join(''), sheet));
 }
 
 /** A spreadsheet may split a cell at a semicolon, so a formula can begin there too. */
@@ -175,16 +199,16 @@ function quoteCell(cell: string, separator: string, isForced = false): string {
 }
 
 /** A new cell in the form of {@link keepBytes}. A letter that the encoding lacks is written as in HTML. */
-function toRaw(cell: string, { encoding }: ClassList): string {
+function toRaw(cell: string, { encoding }: Sheet): string {
   if (encoding === null || isUnicode(encoding)) return cell;
   return unescape(percentEncodeAfterEncoding(encoding, cell, '%'));
 }
 
 /** A workbook becomes UTF-8, with the byte order mark by which Excel knows it. */
-function toBytes(raw: string, { encoding, bytes = new Uint8Array() }: ClassList): Uint8Array {
+function toBytes(raw: string, { encoding, list }: Sheet): Uint8Array {
   if (encoding === null) return new TextEncoder().encode(`\ufeff${raw}`);
   if (!isUnicode(encoding)) return isomorphicEncode(raw);
-  const marked = getBOMEncoding(bytes);
-  if (encoding === 'utf-8') return new TextEncoder().encode(marked === null ? raw : `\ufeff${raw}`);
+  const marked = getBOMEncoding(list.bytes ?? new Uint8Array());
+  if (encoding === 'utf-8') return new TextEncoder().encode(marked === 'utf-8' ? `\ufeff${raw}` : raw);
   return utf16fromStringLoose(`\ufeff${raw}`, (marked ?? encoding) === 'utf-16be' ? 'uint8-be' : 'uint8-le');
 }
