@@ -11,8 +11,11 @@ import { readClassList } from '../grading/model/class/class-list.ts';
 import { getFinder } from '../grading/model/class/finder.ts';
 import { buildRows } from '../grading/model/rows.ts';
 import { parseItems } from '../grading/model/sources/files.ts';
+import { groupSolutions } from '../grading/model/spread.ts';
 import { withFiles } from '../grading/ui/add-files.ts';
-import { NO_INPUTS } from '../grading/ui/inputs.ts';
+import { addSource, NO_INPUTS } from '../grading/ui/inputs.ts';
+import { findEditedDrafts } from '../grading/ui/played-drafts.ts';
+import { removeSource } from '../grading/ui/remove-source.ts';
 
 const handIn = (name: string) => ({
   version: 2,
@@ -57,6 +60,62 @@ it('on the page, the drafts that were played need no file, also inside a course'
   const titles = found.map(({ file }) => challengeFor(file.value, assignment)?.title);
   expect(titles).toEqual(['Alone', 'In a course', undefined]);
   expect(assignment.challenges).toHaveLength(NO_INPUTS.assignment.challenges.length + 2);
+});
+
+it('on the page, a draft that was edited since is offered until it is the assignment', async () => {
+  const edited = depose.text.replace(/^task: /m, 'task: Now: ');
+  const { title } = depose;
+  for (const text of [edited, edited.replace(title, 'Another')]) draftHash(text);
+  onTestFinished(() => {
+    for (const { id } of allDrafts()) deleteDraft(id);
+  });
+  const drop = (played: string) => {
+    const game = { ...handIn('Ada').handIn, challenge: customId(depose.text), title: played };
+    const file = new Blob([JSON.stringify({ version: 2, handIn: game })]);
+    return withFiles(NO_INPUTS, [{ path: 'a.json', file }], null);
+  };
+  const inputs = await drop(title);
+  const challenges = findEditedDrafts(inputs);
+  expect(challenges.map(({ text }) => text)).toEqual([edited]);
+  expect(findEditedDrafts(addSource(inputs, { name: '', assignment: { challenges, isSet: true } }))).toEqual(
+    [],
+  );
+  expect(findEditedDrafts(await drop('The title before'))).toHaveLength(2);
+});
+
+it('on the page, removing a file or a folder leaves what the others have added', async () => {
+  const texts = {
+    'class/a.json': json('Ada'),
+    'class/b.json': json('Ben'),
+    'form.csv': `Link\n${link('Cy')}\n${link('Di')}`,
+    'last-week.txt': depose.text.replace('# Depose', '# Old').replace(/^end: .*/m, 'end: 999 ms'),
+    'this-week.txt': depose.text,
+    'decisions.csv': 'file,student\na.json,nobody',
+  };
+  const engine = { feature: async () => ({}) };
+  const drop = (paths: readonly string[]) =>
+    withFiles(
+      NO_INPUTS,
+      paths.map((path) => ({ path, file: new Blob([texts[path]]) })),
+      engine,
+    );
+  const inputs = await drop(Object.keys(texts));
+  expect(inputs.sources).toHaveLength(5);
+  for (const source of inputs.sources) {
+    const others = Object.keys(texts).filter((path) => path.split('/')[0] !== source.name);
+    expect(removeSource(inputs, source)).toEqual(await drop(others));
+  }
+  expect(inputs.sources.reduce(removeSource, inputs)).toBe(NO_INPUTS);
+});
+
+it('the ways of a class leave out a game of another challenge, and one that the teacher left out', () => {
+  const all = [depose.title, 'Another', depose.title].map((title) => ({
+    challenge: depose,
+    file: accept({ version: 2, handIn: { ...handIn('Ada').handIn, title } }),
+    grade: accept({ solved: false, played: 1 }),
+  }));
+  const rows = ['graded', 'needs a look', 'ignored'].map((outcome) => ({ outcome }));
+  expect(groupSolutions(all, rows, depose)).toMatchObject([{ first: 0, count: 1 }]);
 });
 
 it('on the page, a student’s only file needs a look even if it is a challenge', async () => {
@@ -175,6 +234,21 @@ it.each([
   ['Student ID\n1001\n1002', ['1001', '1002']],
 ])('a class list loses no student and no part of a name: %j', (text, names) => {
   expect(readClassList(Buffer.from(text)).value.students.map(({ name }) => name)).toEqual(names);
+});
+
+it.each([
+  ['娜 李', ['李娜']],
+  ['太郎 山田', ['山田太郎']],
+  ['高 林', ['高林']],
+  ['娜李', []],
+  ['Na Li', []],
+])('a name whose parts the list does not separate: %s finds %j', (typed, names) => {
+  const { students } = readClassList(Buffer.from('Name\n李娜\n山田太郎\n林高\n高林\nLina')).value;
+  expect(
+    getFinder(students)
+      .find(typed)
+      .map(({ name }) => name),
+  ).toEqual(names);
 });
 
 it('a link that unpacks to more than any game is refused', () => {

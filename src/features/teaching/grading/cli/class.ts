@@ -112,15 +112,12 @@ export async function readClass(
   if (!column.ok) return column;
   const decisions = readDecisionsFile(cli, given.value('--decisions'));
   if (!decisions.ok) return decisions;
-  const { students: decided, problems } = resolveDecisions(
-    decisions.value,
-    found,
-    list.value?.students ?? [],
-  );
+  const { students, zeros, problems } = resolveDecisions(decisions.value, found, list.value?.students ?? []);
   const notes = list.value === null ? [] : [`${path}: ${classListWords(list.value)}`];
   return accept({
     list: list.value,
-    decided,
+    decided: students,
+    zeros,
     due,
     points: points.value,
     // A decision that matches nothing may be meant for a student who seems to have no work.

@@ -151,4 +151,9 @@ export function isPlayedOn({ handIn }: HandIn, challenge: Exercise): boolean {
   );
 }
 
+/** True if a hand-in was played on this challenge, or on a text with its title. */
+export function isMadeFor(file: HandIn, challenge: Exercise): boolean {
+  return isPlayedOn(file, challenge) || isSimilarTitle(challenge.title, file.handIn.title);
+}
+
 const cachedOwnId = remembered(({ text }: Challenge): string => customId(text));

@@ -16,7 +16,7 @@ import type { Submission } from './sources/submission.ts';
 
 export interface Decision {
   readonly file: string;
-  /** An id or a name of the class list, `line 7` of it, or {@link NOBODY}. */
+  /** An id or a name of the class list, `line 7` of it, or {@link NOBODY}. It may follow {@link ZERO}. */
   readonly student: string;
   /** A digest of the hand-in, so that the decision fits no later one of that name. May be empty. */
   readonly check: string;
@@ -24,12 +24,19 @@ export interface Decision {
 
 export const NOBODY = 'nobody';
 
+/** Gives the hand-in 0. In a column of its own, earlier releases would overlook it and give the points. */
+const ZERO = '0 for ';
+
 export function decisionFor(found: Submission, student: Student | null, finder: Finder): Decision {
   const isUnique = (text: string): boolean =>
     finder.find(text).length === 1 && finder.find(text)[0] === student;
   const key =
     student && ([student.id, ...student.ids, student.name].find(isUnique) ?? `line ${student.lines[0]}`);
   return { file: found.source, student: key ?? NOBODY, check: checksum(found) };
+}
+
+export function withZero(decision: Decision): Decision {
+  return { ...decision, student: ZERO + decision.student };
 }
 
 function checksum({ file, code }: Submission): string {
@@ -71,6 +78,8 @@ export function readDecisions(text: string): Checked<readonly Decision[]> {
 export interface Resolved {
   /** By the index of the hand-in. Null: it counts for nobody. */
   readonly students: ReadonlyMap<number, Student | null>;
+  /** The indexes of the hand-ins that get 0. */
+  readonly zeros: ReadonlySet<number>;
   /** Which decision each index follows. */
   readonly decisions: ReadonlyMap<number, Decision>;
   /** A sentence for each decision that fits no hand-in or no student. */
@@ -85,30 +94,31 @@ export function resolveDecisions(
 ): Resolved {
   const students = new Map<number, Student | null>();
   const decisions = new Map<number, Decision>();
+  const zeros = new Set<number>();
   const problems: string[] = [];
-  if (all.length === 0) return { students, decisions, problems };
+  if (all.length === 0) return { students, zeros, decisions, problems };
   const [finder, indexesOf] = [getFinder(list), createLocator(found)];
   for (const decision of all) {
-    const [, line] = /^line (\d+)$/.exec(decision.student) ?? [];
-    const named = line
-      ? list.filter(({ lines }) => lines.includes(Number(line)))
-      : finder.find(decision.student);
+    const isZero = decision.student.toLowerCase().startsWith(ZERO);
+    const key = decision.student.slice(isZero ? ZERO.length : 0);
+    const [, line] = /^line (\d+)$/.exec(key) ?? [];
+    const named = line ? list.filter(({ lines }) => lines.includes(Number(line))) : finder.find(key);
     const [isNobody, indexes] = [decision.student.toLowerCase() === NOBODY, indexesOf(decision)];
     const many = (count: number): string => (count === 0 ? 'none' : 'several');
     const files = new Set(indexes.map((at) => found[at]?.source)).size;
     if (files !== 1)
       problems.push(`expected one submission for the decision on ${decision.file}, found ${many(files)}`);
     else if (!isNobody && named.length !== 1)
-      problems.push(
-        `expected one student ${show(decision.student)} for ${decision.file}, found ${many(named.length)}`,
-      );
+      problems.push(`expected one student ${show(key)} for ${decision.file}, found ${many(named.length)}`);
     else
       for (const at of indexes) {
         students.set(at, isNobody ? null : (named[0] ?? null));
         decisions.set(at, decision);
+        if (isZero) zeros.add(at);
+        else zeros.delete(at);
       }
   }
-  return { students, decisions, problems };
+  return { students, zeros, decisions, problems };
 }
 
 /** The download may have moved or have another name since, so the end of a path is enough. */

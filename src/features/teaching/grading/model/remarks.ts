@@ -70,9 +70,11 @@ export function withRemarks(all: readonly GradedEntry[], list: ClassList | null)
   });
 }
 
-function claimRemark({ row, graded: { file } }: GradedEntry): string | false {
+function claimRemark({ row, graded: { file, grade } }: GradedEntry): string | false {
   if (!file.ok || row.claimed === null) return false;
-  const isFalse = row.claimed === 'solved' && !row.solved && !row.playedInstead;
+  // A row may be unsolved although its replay wins, as with somebody else's bank.
+  const wins = grade.ok && grade.value.solved;
+  const isFalse = row.claimed === 'solved' && !wins && !row.playedInstead;
   return (
     file.value.claimRemark ??
     (isFalse && 'the file claims to be solved, so it was edited or the task has changed')

@@ -47,12 +47,16 @@ export interface GradeRow {
   readonly isScorm?: boolean | undefined;
   /** The students whose work it may have been, if the teacher left it out. */
   readonly leftOutFor?: readonly Student[] | undefined;
+  /** The teacher has given it 0, whatever its replay shows. */
+  readonly isGivenZero?: true | undefined;
   /** The student must not get 0: the work may exist, may not be final, or may solve another version. */
   readonly mayHaveWork?: true | undefined;
   /** It has rules or a format that this release does not know. */
   readonly hasUnknownRules?: true | undefined;
   /** It is personal homework whose link the grader lacks. */
   readonly lacksLink?: true | undefined;
+  /** It is personal homework, and nothing but the typed name says that the bank is its author's. */
+  readonly isBankUnchecked?: true | undefined;
   /** The challenge that it was made for, if that is not the assignment. */
   readonly playedInstead?: string | undefined;
   /** The id and the title of the challenge that was replayed. */

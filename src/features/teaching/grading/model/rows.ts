@@ -9,7 +9,7 @@ import { hasOwnSeed } from '../../../course/challenges/model/seed.ts';
 import { isSimilarTitle } from '../../../course/challenges/model/versions.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import { isHomeworkId } from '../../banks/model/homework.ts';
-import { type Assignment, isPlayedOn, type Titled } from './assignment.ts';
+import { type Assignment, isMadeFor, isPlayedOn, type Titled } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { accentedWords } from './class/spelling.ts';
 import { listAskedRules } from './hard-rules.ts';
@@ -30,6 +30,8 @@ export interface GradingContext {
   readonly list: ClassList | null;
   /** By the index of the hand-in: whose it is. Null: it counts for nobody. */
   readonly decided?: ReadonlyMap<number, Student | null>;
+  /** The indexes of the decided hand-ins that get 0. */
+  readonly zeros?: ReadonlySet<number>;
   /** As `readTime` gives it. What a site dates later is late. */
   readonly due?: string | undefined;
 }
@@ -67,7 +69,9 @@ export function buildRows(all: readonly Graded[], context: GradingContext): read
     const match = decided
       ? { ...found, student: decided, candidates: [], remarks: ['assigned by you'] }
       : found;
-    const row = decided === null ? buildLeftOutRow(graded, found, context) : buildRow(graded, match, context);
+    const replayed =
+      decided === null ? buildLeftOutRow(graded, found, context) : buildRow(graded, match, context);
+    const row = context.zeros?.has(at) ? giveZero(replayed) : replayed;
     const isDecided = decided && !graded.grade.ok;
     const author = row.student
       ? `${studentsOf(row)[0]?.lines}`
@@ -80,7 +84,7 @@ export function buildRows(all: readonly Graded[], context: GradingContext): read
       row: isDecided ? { ...row, outcome: 'graded', mayHaveWork: undefined } : row,
     };
   });
-  const included = withOtherBanksInDoubt(flagOutsideGuess(entries, context), context.decided);
+  const included = withOtherBanksInDoubt(flagOutsideGuess(entries, context), context.list, context.decided);
   const judged = withPoints(withCopiesInDoubt(included, context.list, context.decided)).map((entry, at) =>
     context.decided?.has(at) ? entry : withVersionDoubt(entry),
   );
@@ -171,6 +175,12 @@ function buildLeftOutRow(
   return { ...markIgnored(buildRow(graded, NO_MATCH, context), 'you left it out'), leftOutFor };
 }
 
+function giveZero(row: GradeRow): GradeRow {
+  if (row.status === 'unreadable') return row;
+  const unsolved = { status: 'not solved', solved: false, score: null, atPar: false } as const;
+  return { ...row, ...unsolved, rules: undefined, because: 'you gave it 0', isGivenZero: true };
+}
+
 function markIgnored(row: GradeRow, because: string): GradeRow {
   return { ...row, outcome: 'ignored', because, candidates: [], mayHaveWork: undefined };
 }
@@ -195,6 +205,7 @@ function findNamesakes(all: readonly Graded[]): ReadonlySet<Graded> {
 /** One hand-in counts for each author and challenge: a solution, if possible in time, with the best score. */
 function withPoints(entries: readonly GradedEntry[]): readonly GradedEntry[] {
   const byMerit = ({ row: a, graded: first }: GradedEntry, { row: b, graded: second }: GradedEntry): number =>
+    Number(a.isGivenZero === true) - Number(b.isGivenZero === true) ||
     compareRounds(first, second, Number(a.late) - Number(b.late)) ||
     Number(b.solved) - Number(a.solved) ||
     Number(maySolveOtherVersion(second)) - Number(maySolveOtherVersion(first)) ||
@@ -213,8 +224,8 @@ function withPoints(entries: readonly GradedEntry[]): readonly GradedEntry[] {
   const best = new Set(groups.map((group) => group.toSorted(byMerit)[0]));
   return entries.map((entry) => {
     const { row } = entry;
-    if (best.has(entry))
-      return { ...entry, row: { ...row, points: shareOf(entry.graded) ?? Number(row.solved) } };
+    const points = row.isGivenZero ? 0 : (shareOf(entry.graded) ?? Number(row.solved));
+    if (best.has(entry)) return { ...entry, row: { ...row, points } };
     return competes(entry) && row.outcome === 'graded'
       ? { ...entry, row: { ...row, outcome: 'duplicate' } }
       : entry;
@@ -306,8 +317,7 @@ function markOtherChallenge(row: GradeRow, { handIn }: HandIn): GradeRow {
 }
 
 function isForAssignment({ file, challenge }: Graded): boolean {
-  if (!file.ok || challenge === undefined) return false;
-  return isPlayedOn(file.value, challenge) || isSimilarTitle(challenge.title, file.value.handIn.title);
+  return file.ok && challenge !== undefined && isMadeFor(file.value, challenge);
 }
 
 /** Marks each submission without points whose student has more time or a draft. */

@@ -9,7 +9,8 @@ import {
 } from '../../../course/challenges/model/challenge-state.ts';
 import { hasTurns } from '../../../course/challenges/model/hand-in.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
-import { type Graded, listGroups } from './row.ts';
+import { isMadeFor } from './assignment.ts';
+import { type Graded, type GradeRow, listGroups } from './row.ts';
 
 export interface Way {
   readonly acts: readonly PlayerTurn[];
@@ -20,12 +21,19 @@ export interface Way {
 }
 
 /** Order and timing make no difference. Solutions come first, the most frequent at the top. */
-export function groupSolutions(all: readonly Graded[], challenge: Challenge): readonly Way[] {
+export function groupSolutions(
+  all: readonly Graded[],
+  rows: readonly GradeRow[],
+  challenge: Challenge,
+): readonly Way[] {
   const ways = all.flatMap((graded, first) => {
-    const turns = graded.challenge === challenge ? replayableGame(graded)?.turns : undefined;
-    if (turns === undefined || !graded.grade.ok) return [];
-    const acts = turns.filter((turn) => ![DELIVER, WAIT, NEXT_TRY].includes(turn));
-    return { acts, solved: graded.grade.value.solved, first };
+    const game = graded.challenge === challenge ? replayableGame(graded) : null;
+    if (game === null || !graded.file.ok || rows[first]?.outcome === 'ignored') return [];
+    const { solved } = game.grade;
+    // An assignment's only challenge replays every hand-in, also one that was made for another.
+    if (!solved && !isMadeFor(graded.file.value, challenge)) return [];
+    const acts = game.turns.filter((turn) => ![DELIVER, WAIT, NEXT_TRY].includes(turn));
+    return { acts, solved, first };
   });
   return listGroups(ways, ({ solved, acts }) => JSON.stringify([solved, acts.toSorted()]))
     .flatMap(([way, ...rest]) => (way === undefined ? [] : { ...way, count: rest.length + 1 }))

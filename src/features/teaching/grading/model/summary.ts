@@ -5,6 +5,7 @@ import { isHomeworkId } from '../../banks/model/homework.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { latenessNotes } from './lateness.ts';
 import { listSome } from './names.ts';
+import { uncheckedBankNotes } from './other-banks.ts';
 import { areAllForOtherChallenges, type Graded, type GradeRow, type RowOutcome } from './row.ts';
 import type { GradingContext } from './rows.ts';
 import type { Submission } from './sources/submission.ts';
@@ -136,6 +137,7 @@ export function classNotes(
   return [
     ...warnAboutAssignment(rows),
     ...unlistedIdNotes(findUnlistedIds(senders, rows, list)),
+    ...uncheckedBankNotes(rows),
     ...latenessNotes(senders, rows, due),
   ];
 }

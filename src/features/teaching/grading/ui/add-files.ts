@@ -1,5 +1,6 @@
 /** Adds dropped files to the screen's inputs. Files are told apart by their content. */
 
+import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
 import { decodeText } from '../../../../core/scenario/formats/text-of.ts';
 import { isZip } from '../../../../core/scenario/formats/zip.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
@@ -7,7 +8,7 @@ import type { EngineApi } from '../../../../engine/engine.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
-import { isAssignment, joinAssignments, readAssignment } from '../model/assignment.ts';
+import { isAssignment, readAssignment } from '../model/assignment.ts';
 import { type ClassFile, readClassList } from '../model/class/class-list.ts';
 import { typedWords } from '../model/class/guess-encoding.ts';
 import { isDecisions, readDecisions } from '../model/decisions.ts';
@@ -20,7 +21,7 @@ import { ignoredAt, type Submission } from '../model/sources/submission.ts';
 import { collectHandIns } from '../service/collect.ts';
 import { isWorkbook, readWorkbook } from '../service/workbook.ts';
 import type { DroppedFile } from './drop.ts';
-import { type Inputs, NO_INPUTS } from './inputs.ts';
+import { addSource, type Inputs, NO_INPUTS } from './inputs.ts';
 import { withPlayedDrafts } from './played-drafts.ts';
 
 /** Called after each file, row and link. False stops the reading. */
@@ -63,13 +64,19 @@ export async function withFiles(
   return added.length === 0 ? inputs : withPlayedDrafts(withSubmissions(inputs, added));
 }
 
+/** The dropped file or folder that holds a submission. */
+function findOrigin({ source }: Submission): string {
+  return source.replace(/(\/|, (line|sheet) \d).*/s, '');
+}
+
 /** The new names may show that the class list is in another encoding, so it is read again. */
-function withSubmissions(inputs: Inputs, added: readonly Submission[]): Inputs {
-  const { list } = inputs;
-  const found = [...inputs.found, ...added];
-  if (list === null) return { ...inputs, found };
+function withSubmissions(before: Inputs, added: readonly Submission[]): Inputs {
+  const sources = [...groupBy(added, findOrigin)].map(([name, found]) => ({ name, found }));
+  const inputs = sources.reduce(addSource, before);
+  const { list, found } = inputs;
+  if (list === null) return inputs;
   const content = readClassList(list.file, list.choices, typedWords(found));
-  return { ...inputs, found, list: { ...list, content } };
+  return { ...inputs, list: { ...list, content } };
 }
 
 /** Null if it is no assignment, class list or file of decisions. */
@@ -94,7 +101,7 @@ async function withCustomFile(
   if (isDecisions(text.value)) {
     const read = readDecisions(text.value);
     return read.ok
-      ? { ...inputs, decisions: [...inputs.decisions, ...read.value] }
+      ? addSource(inputs, { name: path, decisions: read.value })
       : withProblem(inputs, path, read);
   }
   return /\.txt$/i.test(path) && !isListOfStudents(bytes) ? null : withList(inputs, path, bytes);
@@ -146,7 +153,7 @@ async function withAssignment(
       const begun = await challengeCalls(engine).playChallenge(challenge.text, undefined, []);
       if ('problem' in begun) return refuseInput(begun);
     }
-    return { ...inputs, assignment: joinAssignments(inputs.assignment, assignment) };
+    return addSource(inputs, { name: path, assignment });
   } catch (error) {
     return refuseInput(toProblem(error));
   }

@@ -1,14 +1,13 @@
-/** The hand-ins that need a look. The teacher gives each to a student, or to nobody, with one click. */
+/** The hand-ins that need a look. With one click, the teacher counts one, gives it 0 or leaves it out. */
 import { useState } from 'react';
 import { Button } from '../../../../app/widgets/button.tsx';
 import type { ClassList, Student } from '../model/class/class-list.ts';
-import { getFinder } from '../model/class/finder.ts';
-import { decisionFor, type Resolved } from '../model/decisions.ts';
+import type { Resolved } from '../model/decisions.ts';
 import { onOneLine } from '../model/reports.ts';
 import type { Graded, GradeRow } from '../model/row.ts';
 import { NO_HAND_IN } from '../model/sources/submission.ts';
 import { studentWords } from '../model/summary.ts';
-import { formatRemarks, Name, useFirst } from './table.tsx';
+import { type Decide, formatRemarks, Name, useFirst } from './table.tsx';
 import type { ChangeInputs } from './use-grading.ts';
 
 const FIRST_DOUBTS = 20;
@@ -19,24 +18,18 @@ interface DoubtsProps {
   readonly rows: readonly GradeRow[];
   readonly list: ClassList | null;
   readonly resolved: Resolved;
+  readonly decide: Decide;
   readonly change: ChangeInputs;
 }
 
 /** A decided hand-in keeps its place, so that the next click does not hit another one. */
-export function Doubts({ all, rows, list, resolved, change }: DoubtsProps) {
+export function Doubts({ all, rows, list, resolved, decide, change }: DoubtsProps) {
   const students = list?.students ?? [];
   const doubts = [...rows.entries()].filter(
     ([at, { outcome }]) => outcome === 'needs a look' || resolved.students.has(at),
   );
   const [shown, more] = useFirst(doubts, FIRST_DOUBTS, 'submission');
   if (doubts.length === 0) return null;
-  const decide = (graded: Graded | undefined) => (student: Student | null) =>
-    graded &&
-    change((before) => ({
-      ...before,
-      decisions: [...before.decisions, decisionFor(graded, student, getFinder(students))],
-      isUnsaved: true,
-    }));
   const undo = (at: number) => () =>
     change((before) => ({
       ...before,
@@ -54,7 +47,7 @@ export function Doubts({ all, rows, list, resolved, change }: DoubtsProps) {
                 <Name row={row} graded={all[at]} at={at} />
               </strong>
               {': '}
-              {row.status === 'not solved' && 'not solved: '}
+              {row.status === 'not solved' && !row.isGivenZero && 'not solved: '}
               {row.solved ? row.status : reasonOf(row)}. {formatRemarks(row)}
               {row.name !== '' && <small className="hint">{onOneLine(describeOrigin(row))}</small>}
             </p>
@@ -62,7 +55,7 @@ export function Doubts({ all, rows, list, resolved, change }: DoubtsProps) {
               row={row}
               decided={resolved.students.get(at)}
               students={students}
-              decide={decide(all[at])}
+              decide={(student, isZero) => decide(at, student, isZero)}
               undo={undo(at)}
             />
           </li>
@@ -87,7 +80,7 @@ interface ChoiceProps {
   /** Undefined while it is open. */
   readonly decided: Student | null | undefined;
   readonly students: readonly Student[];
-  readonly decide: (student: Student | null) => void;
+  readonly decide: (student: Student | null, isZero?: boolean) => void;
   readonly undo: () => void;
 }
 
@@ -95,10 +88,13 @@ interface ChoiceProps {
 function Choice({ row, decided, students, decide, undo }: ChoiceProps) {
   const [last, setLast] = useState<HTMLButtonElement | null>(null);
   const isOpen = decided === undefined;
-  const [verb, result] =
-    row.status === 'unreadable' ? ['No point for', 'No point for'] : ['Count for', 'Counts for'];
-  const choose = (student: Student | undefined): void => {
-    if (student !== undefined) decide(student);
+  const isReadable = row.status !== 'unreadable';
+  const result = isReadable && !row.isGivenZero ? 'Counts for' : 'No point for';
+  const suggested = row.student ? [row.student] : row.candidates.slice(0, MAX_BUTTONS);
+  // Of several candidates, the first is the sender, and the others may be those whose work was copied.
+  const [author] = suggested;
+  const choose = (student: Student | undefined, isZero = false): void => {
+    if (student !== undefined) decide(student, isZero);
     last?.focus();
   };
   return (
@@ -109,14 +105,21 @@ function Choice({ row, decided, students, decide, undo }: ChoiceProps) {
         </span>
       )}
       {isOpen &&
-        (row.student ? [row.student] : row.candidates.slice(0, MAX_BUTTONS)).map((student) => (
+        suggested.map((student) => (
           <Button key={student.lines[0]} onClick={() => choose(student)}>
             <span>
-              {verb} <bdi>{onOneLine(studentWords(student))}</bdi>
+              {isReadable ? 'Count for' : 'No point for'} <bdi>{onOneLine(studentWords(student))}</bdi>
             </span>
           </Button>
         ))}
-      {isOpen && row.status !== 'unreadable' && <AnyStudent students={students} choose={choose} />}
+      {isOpen && isReadable && author !== undefined && (
+        <Button onClick={() => choose(author, true)}>
+          <span>
+            Give 0 to <bdi>{onOneLine(studentWords(author))}</bdi>
+          </span>
+        </Button>
+      )}
+      {isOpen && isReadable && students.length > 0 && <AnyStudent students={students} choose={choose} />}
       <Button ref={setLast} onClick={isOpen ? () => decide(null) : undo}>
         {isOpen ? 'Leave it out' : 'Undo'}
       </Button>
@@ -126,7 +129,7 @@ function Choice({ row, decided, students, decide, undo }: ChoiceProps) {
 
 interface AnyStudentProps {
   readonly students: readonly Student[];
-  readonly choose: (student: Student | undefined) => void;
+  readonly choose: (student: Student | undefined, isZero?: boolean) => void;
 }
 
 /** A class may have thousands, so the options exist only once the field is used. */
@@ -153,7 +156,10 @@ function AnyStudent({ students, choose }: AnyStudentProps) {
           ))}
       </select>
       {value !== '' && (
-        <Button onClick={() => choose(students[Number(value)])}>Count for this student</Button>
+        <>
+          <Button onClick={() => choose(students[Number(value)])}>Count for this student</Button>
+          <Button onClick={() => choose(students[Number(value)], true)}>Give this student 0</Button>
+        </>
       )}
     </>
   );

@@ -7,7 +7,7 @@ import { Alert } from '../../../../app/widgets/alert.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { FileButton } from '../../../../app/widgets/fields/file-button.tsx';
 import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
-import { formatCount, groupDigits } from '../../../../core/text/names.ts';
+import { groupDigits } from '../../../../core/text/names.ts';
 import { handInsInLinks } from '../../../course/challenges/model/hand-in-link.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { player } from '../../../course/challenges/ui/student.ts';
@@ -21,7 +21,7 @@ import { itemsWords } from '../model/summary.ts';
 import { AssignedChoice } from './assigned-choice.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
 import { GradingUpdate } from './grading-update.tsx';
-import { hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
+import { addSource, hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
 import { Replay, RoundReplay } from './replay.tsx';
 import { GRADE } from './table.tsx';
 import { type GradingProgress, useGrading } from './use-grading.ts';
@@ -29,8 +29,10 @@ import './grade.css';
 
 // These parts need the decoders, which are large.
 const ClassListPanel = lazyPart(() => import('./class-list-panel.tsx'), 'ClassListPanel');
+const DraftOffer = lazyPart(() => import('./draft-offer.tsx'), 'DraftOffer');
 const HomeworkLink = lazyPart(() => import('./homework-link.tsx'), 'HomeworkLink');
 const Results = lazyPart(() => import('./results.tsx'), 'Results');
+const SourceList = lazyPart(() => import('./source-list.tsx'), 'SourceList');
 
 export function GradeScreen() {
   return (
@@ -73,6 +75,7 @@ function GradeView() {
     >
       <div className="grading-drop surface box" data-over={isOver}>
         <Invitation inputs={inputs} add={add} forget={() => change(replaceWith(NO_INPUTS))} />
+        {inputs.sources.length > 0 && <SourceList inputs={inputs} change={change} />}
         {list !== null && <ClassListPanel name={inputs.list?.name ?? ''} list={list} change={change} />}
         {!inputs.assignment.isSet && (
           <AssignedChoice inputs={inputs} assignment={assignment} change={change} />
@@ -80,6 +83,7 @@ function GradeView() {
       </div>
       {inputs.problems.length > 0 && <Alert text={inputs.problems.join(' ')} />}
       {lacksHomeworkLink(inputs.found, inputs.assignment) && <HomeworkLink change={change} />}
+      {inputs.found.length > 0 && <DraftOffer inputs={inputs} change={change} />}
       {inputs.needsCommand && <InstallLink />}
       {progress !== null && <ProgressBar {...progress} total={inputs.found.length} />}
       {all !== null && all.length > 0 && list?.ok !== false && (
@@ -133,7 +137,6 @@ interface InvitationProps {
 }
 
 function Invitation({ inputs, add, forget }: InvitationProps) {
-  const { challenges: set, isSet } = inputs.assignment;
   const lacksFiles = inputs.list === null || inputs.found.length === 0;
   const isNextStep = lacksFiles && !lacksHomeworkLink(inputs.found, inputs.assignment);
   return (
@@ -156,11 +159,6 @@ function Invitation({ inputs, add, forget }: InvitationProps) {
           </a>
         ) : (
           <Button onClick={forget}>Clear all</Button>
-        )}
-        {isSet && (
-          <span className="pill">
-            Assignment: {set.length === 1 ? `“${set[0]?.title}”` : formatCount(set.length, 'challenge')}
-          </span>
         )}
       </div>
     </div>
@@ -193,9 +191,8 @@ async function example(): Promise<Inputs> {
   const file = new TextEncoder().encode(EXAMPLE_LIST);
   const list = { name: 'example.csv', file, choices: {}, content: readClassList(file) };
   return {
-    ...NO_INPUTS,
+    ...addSource(NO_INPUTS, { name: 'example', assignment }),
     found: assignment.challenges.flatMap(exampleClass),
-    assignment,
     list,
     isExample: true,
   };

@@ -6,7 +6,8 @@ import { wholeSentence } from '../../../../core/text/names.ts';
 import { textInLink } from '../../../course/path/model/file-link.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { isHomeworkText } from '../../banks/model/homework.ts';
-import { joinAssignments, readAssignment } from '../model/assignment.ts';
+import { readAssignment } from '../model/assignment.ts';
+import { addSource } from './inputs.ts';
 import type { ChangeInputs } from './use-grading.ts';
 
 export function HomeworkLink({ change }: { readonly change: ChangeInputs }): ReactNode {
@@ -17,8 +18,8 @@ export function HomeworkLink({ change }: { readonly change: ChangeInputs }): Rea
     if (!text.ok) return text.problem;
     if (!isHomeworkText(text.value)) return 'expected the link of personal homework, found that of a file';
     try {
-      const added = readAssignment('', text.value, []);
-      change((before) => ({ ...before, assignment: joinAssignments(before.assignment, added) }));
+      const assignment = readAssignment('', text.value, []);
+      change((before) => addSource(before, { name: 'link', assignment }));
       return null;
     } catch (error) {
       return toProblem(error).problem;

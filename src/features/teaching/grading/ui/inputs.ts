@@ -3,14 +3,24 @@
 import type { Checked } from '../../../../core/scenario/problem.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { assignedRounds } from '../../../practice/ui/route.ts';
-import type { Assignment } from '../model/assignment.ts';
+import { type Assignment, joinAssignments } from '../model/assignment.ts';
 import type { ClassFile, ClassList, ClassListChoices } from '../model/class/class-list.ts';
 import type { Decision } from '../model/decisions.ts';
 import type { ColumnChoices } from '../model/gradebook/column.ts';
 import type { MissingPolicy } from '../model/missing/doubts.ts';
 import type { Submission } from '../model/sources/submission.ts';
 
+/** A file, a folder or a link, and what it added. The teacher can remove it again. */
+export interface Source {
+  readonly name: string;
+  readonly found?: readonly Submission[];
+  readonly assignment?: Assignment;
+  readonly decisions?: readonly Decision[];
+}
+
 export interface Inputs {
+  /** All but the class list, in the order in which they were added. */
+  readonly sources: readonly Source[];
   readonly found: readonly Submission[];
   readonly assignment: Assignment;
   /** Without an assignment: the ids of the built-in challenges that the teacher has ticked. */
@@ -39,12 +49,24 @@ export interface Inputs {
 }
 
 export const NO_INPUTS: Inputs = {
+  sources: [],
   found: [],
   assignment: { challenges: [...challenges, ...assignedRounds], isSet: false },
   list: null,
   decisions: [],
   problems: [],
 };
+
+export function addSource(inputs: Inputs, source: Source): Inputs {
+  const { found, assignment, decisions = [] } = source;
+  return {
+    ...inputs,
+    sources: [...inputs.sources, source],
+    found: found ? [...inputs.found, ...found] : inputs.found,
+    assignment: assignment ? joinAssignments(inputs.assignment, assignment) : inputs.assignment,
+    decisions: [...inputs.decisions, ...decisions],
+  };
+}
 
 export function hasUnsavedDecisions({ decisions, isUnsaved = false, isExample }: Inputs): boolean {
   return isUnsaved && decisions.length > 0 && !isExample;

@@ -12,10 +12,11 @@ import { isRound } from '../../../practice/model/assigned.ts';
 import { isBank } from '../../banks/model/bank-challenge.ts';
 import { type Assignment, lacksHomeworkLink } from '../model/assignment.ts';
 import type { ClassList } from '../model/class/class-list.ts';
-import { resolveDecisions } from '../model/decisions.ts';
+import { getFinder } from '../model/class/finder.ts';
+import { decisionFor, resolveDecisions, withZero } from '../model/decisions.ts';
 import { buildGradebook, createPointsOf, listItems } from '../model/gradebook/gradebook.ts';
 import { buildRuleReports } from '../model/hard-rules.ts';
-import type { Graded } from '../model/row.ts';
+import type { Graded, GradeRow } from '../model/row.ts';
 import { buildRows } from '../model/rows.ts';
 import { groupSolutions } from '../model/spread.ts';
 import {
@@ -30,7 +31,7 @@ import { GradebookPanel } from './gradebook-panel.tsx';
 import { HardRules } from './hard-rules.tsx';
 import type { Inputs } from './inputs.ts';
 import { Save } from './save.tsx';
-import { GRADE, Table, useFirst } from './table.tsx';
+import { type Decide, GRADE, Table, useFirst } from './table.tsx';
 import type { ChangeInputs } from './use-grading.ts';
 
 /** The number shown until the user asks for all. */
@@ -52,7 +53,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
     [decisions, all, list],
   );
   const rows = useMemo(
-    () => buildRows(all, { assignment, list, decided: resolved.students, due }),
+    () => buildRows(all, { assignment, list, decided: resolved.students, zeros: resolved.zeros, due }),
     [all, assignment, list, resolved, due],
   );
   const gradebook = useMemo(
@@ -65,6 +66,16 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
   const ungraded = guessedAssignmentWords(rows, assignment, 'under “What did you assign?”');
   const guess = guessedEncodingWords(rows, list, 'under Change, beside the list’s name');
   const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
+  const decide: Decide = (at, student, isZero = false) => {
+    const graded = all[at];
+    if (graded === undefined) return;
+    const decision = decisionFor(graded, student, getFinder(list?.students ?? []));
+    change((before) => ({
+      ...before,
+      decisions: [...before.decisions, isZero ? withZero(decision) : decision],
+      isUnsaved: true,
+    }));
+  };
   return (
     <>
       <HardRules reports={reports} />
@@ -85,7 +96,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
       {resolved.problems.length > 0 && (
         <p className="problem">{resolved.problems.slice(0, 5).map(wholeSentence).join(' ')}</p>
       )}
-      <Doubts all={all} rows={rows} list={list} resolved={resolved} change={change} />
+      <Doubts all={all} rows={rows} list={list} resolved={resolved} decide={decide} change={change} />
 
       {list !== null && gradebook !== null && (
         <GradebookPanel
@@ -102,22 +113,32 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
           !isRound(challenge) &&
           !isBank(challenge) &&
           !reports.some(({ id }) => id === challenge.id) && (
-            <Distribution key={`${challenge.id} ${challenge.text}`} all={all} challenge={challenge} />
+            <Distribution
+              key={`${challenge.id} ${challenge.text}`}
+              all={all}
+              rows={rows}
+              challenge={challenge}
+            />
           ),
       )}
-      <Table all={all} rows={rows} hasSeveral={new Set(played.map(({ id }) => id)).size > 1} />
+      <Table
+        all={all}
+        rows={rows}
+        decide={decide}
+        hasSeveral={new Set(played.map(({ id }) => id)).size > 1}
+      />
     </>
   );
 }
 
-function Distribution({
-  all,
-  challenge,
-}: {
+interface DistributionProps {
   readonly all: readonly Graded[];
+  readonly rows: readonly GradeRow[];
   readonly challenge: Challenge;
-}) {
-  const ways = useMemo(() => groupSolutions(all, challenge), [all, challenge]);
+}
+
+function Distribution({ all, rows, challenge }: DistributionProps) {
+  const ways = useMemo(() => groupSolutions(all, rows, challenge), [all, rows, challenge]);
   const [shown, more] = useFirst(ways, FIRST_WAYS, 'variant');
   const max = Math.max(...ways.map(({ count }) => count));
   if (ways.length === 0) return null;

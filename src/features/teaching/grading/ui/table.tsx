@@ -1,9 +1,11 @@
 /** A row for each file, row and link, and for each student without a hand-in. */
 import * as v from 'valibot';
 import { useEntryState } from '../../../../app/routes/kept.ts';
-import { Button } from '../../../../app/widgets/button.tsx';
+import { Button, LinkButton } from '../../../../app/widgets/button.tsx';
 import { TableHead } from '../../../../app/widgets/table-head.tsx';
 import { formatCount, sentenceCase } from '../../../../core/text/names.ts';
+import type { Student } from '../model/class/class-list.ts';
+import { PUBLISHED } from '../model/remarks.ts';
 import { onOneLine } from '../model/reports.ts';
 import type { Graded, GradeRow } from '../model/row.ts';
 import { replayableGame } from '../model/spread.ts';
@@ -13,14 +15,18 @@ export const GRADE = '#/teach/grade';
 /** The number shown until the user asks for all. */
 const FIRST_ROWS = 200;
 
+/** Gives the hand-in with this index to a student, or to nobody. */
+export type Decide = (at: number, student: Student | null, isZero?: boolean) => void;
+
 interface TableProps {
   readonly all: readonly Graded[];
   readonly rows: readonly GradeRow[];
+  readonly decide: Decide;
   readonly hasSeveral: boolean;
 }
 
 /** What has remarks comes first, and what is ignored comes last. */
-export function Table({ all, rows, hasSeveral }: TableProps) {
+export function Table({ all, rows, decide, hasSeveral }: TableProps) {
   const weight = ({ outcome, remarks }: GradeRow): number =>
     outcome === 'needs a look' ? 99 : outcome === 'ignored' ? -1 : remarks.length;
   const sorted = [...rows.entries()].sort(([, a], [, b]) => weight(b) - weight(a));
@@ -48,7 +54,15 @@ export function Table({ all, rows, hasSeveral }: TableProps) {
               </td>
               <td>
                 {hasSeveral && row.title ? `${row.title}: ${row.because}` : sentenceCase(row.because)}.{' '}
-                <strong>{formatRemarks(row)}</strong>
+                <strong>{formatRemarks(row)}</strong>{' '}
+                {row.student !== null && row.points > 0 && mayBeCopy(row) && (
+                  <LinkButton
+                    aria-label={`Give 0 to ${onOneLine(row.student.name)}`}
+                    onClick={() => decide(at, row.student, true)}
+                  >
+                    Give 0
+                  </LinkButton>
+                )}
               </td>
             </tr>
           ))}
@@ -57,6 +71,10 @@ export function Table({ all, rows, hasSeveral }: TableProps) {
       {more}
     </section>
   );
+}
+
+function mayBeCopy({ outcome, equal, remarks }: GradeRow): boolean {
+  return outcome === 'graded' && ((equal !== null && remarks.length > 0) || remarks.includes(PUBLISHED));
 }
 
 function ownerName({ student, sender }: GradeRow): string {

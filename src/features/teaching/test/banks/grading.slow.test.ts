@@ -1,7 +1,9 @@
 /** `grade` with personal homework. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { HOMEWORK, HOMEWORK_FILE, NAMES, robBank } from '../../../../../test/support/banks.ts';
+import { zipOf } from '../../../../../test/support/files.ts';
 import { gradeFiles, linkOf } from '../../../../../test/support/grading.ts';
+import { moodleFile } from '../../../../../test/support/moodle.ts';
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { createEngine } from '../../../../engine/engine.ts';
 import { BANK_RULES } from '../../banks/model/banks.ts';
@@ -10,6 +12,9 @@ import { chooseBank, readHomework, writeHomework } from '../../banks/model/homew
 const LINK = `https://example.org/#/homework?file=${encodeLink(HOMEWORK_FILE)}`;
 const LIST = 'Name,ID\nAda Lovelace,7001\nBen Ito,7002\nCy Roy,7003\n';
 const ada = await robBank('Ada Lovelace');
+const SPELLING_WITH_ADAS_BANK = Array.from({ length: 500 }, (_, count) => `Ben Ito ${count}`).find(
+  (name) => chooseBank(HOMEWORK, name).seed === ada.handIn.seed,
+);
 const changed = (file, changes) => ({ ...file, handIn: { ...file.handIn, ...changes } });
 
 async function pointsOf(handIns, ...flags) {
@@ -32,10 +37,7 @@ it.each([LINK, 'week.txt'])('a name or an id gets the point for its own bank, wi
 });
 
 it('a friend’s bank needs a look, under the listed name and under a spelling that gives it', async () => {
-  const spelling = Array.from({ length: 500 }, (_, count) => `Ben Ito ${count}`).find(
-    (name) => chooseBank(HOMEWORK, name).seed === ada.handIn.seed,
-  );
-  for (const name of ['Ben Ito', spelling]) {
+  for (const name of ['Ben Ito', SPELLING_WITH_ADAS_BANK]) {
     const files = { a: ada, 'Ben Ito_7_assignsubmission_file/b.json': changed(ada, { name }) };
     const { out } = await gradeFiles(
       { ...files, list: LIST },
@@ -50,6 +52,8 @@ it('a friend’s bank needs a look, under the listed name and under a spelling t
       { outcome: 'graded', points: 1 },
       { outcome: 'needs a look', points: 0, mayHaveWork: true, student: { name: 'Ben Ito' } },
     ]);
+    // Its replay wins, so nothing in it was edited.
+    expect(JSON.parse(out)[1].remarks.join()).not.toContain('edited');
   }
 });
 
@@ -63,6 +67,68 @@ it('without a class list, the bank must be that of the typed name', async () => 
     '--csv',
   );
   expect(rows.map(({ points }) => points)).toEqual(['1', '']);
+});
+
+it.each([
+  ['Joerg Mueller', '"Müller, Jörg"'],
+  ['Ada Okafor 20260009', '"Okafor, Ada"'],
+  ['lberg', '"Berg, Lars"'],
+  ['娜 李', '李娜'],
+  ['민수 김', '김민수'],
+])('the bank of %s counts for %s, also on Gradescope', async (typed, listed) => {
+  const files = { a: await robBank(typed), list: `Name,ID,Email\n${listed},20260009,lberg@example.org` };
+  const run = async (format) =>
+    JSON.parse((await gradeFiles(files, 'a', '--challenge', LINK, '--class', 'list', format)).out);
+  expect(await run('--json')).toMatchObject([{ outcome: 'graded', points: 1 }]);
+  expect((await run('--gradescope')).score).toBe(1);
+});
+
+it('zeros inside an id open no further bank', async () => {
+  const typed = Array.from({ length: 20 }, (_, count) => `Ada Lovelace 12-${'0'.repeat(count)}34`).find(
+    (name) =>
+      ['Ada Lovelace', '12-34', 'Ada Lovelace 12-34'].every(
+        (own) => chooseBank(HOMEWORK, own) !== chooseBank(HOMEWORK, name),
+      ),
+  );
+  const files = { a: await robBank(typed), list: 'Name,ID\nAda Lovelace,12-34' };
+  const { out } = await gradeFiles(files, 'a', '--challenge', LINK, '--class', 'list', '--json');
+  expect(JSON.parse(out)).toMatchObject([{ outcome: 'needs a look', student: { name: 'Ada Lovelace' } }]);
+});
+
+describe('without names in a class list', () => {
+  const gradeFolders = async (handIns, list?: string) => {
+    const paths = Object.entries(handIns).map(([folder, file]) => [
+      `${folder}_assignsubmission_file/a`,
+      file,
+    ]);
+    const flags = ['--challenge', LINK, '--json', ...(list ? ['--class', 'list'] : [])];
+    const files = { z: zipOf(Object.fromEntries(paths)), list: list ?? '' };
+    const { out, err } = await gradeFiles(files, 'z', ...flags);
+    const rows = JSON.parse(out).map(({ points, isBankUnchecked = false }) => [points, isBankUnchecked]);
+    return { rows, err };
+  };
+  const borrowed = changed(ada, { name: SPELLING_WITH_ADAS_BANK });
+
+  it('a borrowed bank is compared with its sender’s name', async () => {
+    const { rows } = await gradeFolders({ 'Ada Lovelace_3': ada, 'Ben Ito_4': borrowed });
+    expect(rows).toEqual([
+      [1, false],
+      [0, false],
+    ]);
+  });
+
+  it('a class that typed ids gets its points, and the teacher learns that no bank was checked', async () => {
+    const { rows, err } = await gradeFolders({ 'Ben Ito_4': await robBank('7001') });
+    expect([rows, err]).toEqual([[[1, true]], expect.stringContaining('could not check')]);
+  });
+
+  it('Moodle’s anonymous worksheet checks no bank either', async () => {
+    const { rows } = await gradeFolders(
+      { Participant_20: borrowed },
+      moodleFile('blind-sheet.csv').toString(),
+    );
+    expect(rows[0]).toEqual([1, true]);
+  });
 });
 
 it('a student cannot choose the title or the rules', async () => {

@@ -1,10 +1,11 @@
 /** Without any further flag, `grade` changes only what was graded, and all its exports agree. */
+import papa from 'papaparse/papaparse.min.js';
 import { describe, expect, it } from 'vitest';
 import { exportFromCanvas, importIntoCanvas } from '../../../../../test/support/canvas.ts';
 import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
 import { zipOf } from '../../../../../test/support/files.ts';
 import { grade, gradeFiles, handIn, linkOf, TITLE } from '../../../../../test/support/grading.ts';
-import { ASSIGNMENT, moodleFile, parseCsv } from '../../../../../test/support/moodle.ts';
+import { ASSIGNMENT, gradesIn, moodleFile, parseCsv } from '../../../../../test/support/moodle.ts';
 
 const SAVE = ['z', '--gradebook', 'book', '--out', 'o.csv'];
 const HOMEWORK = `${TITLE} (881)`;
@@ -55,6 +56,39 @@ describe('after an import into Canvas', () => {
     expect(grades).toEqual(['10,8', ',10', ',']);
   });
 
+  it.each([
+    ['reversed', (cells) => cells.toReversed()],
+    ['reversed and without SIS ids', (cells) => cells.toSpliced(2, 2).toReversed()],
+    ['with the section last', (cells) => [...cells.toSpliced(4, 1), cells[4]]],
+    ['without the section', (cells) => cells.toSpliced(4, 1)],
+    ['without the login', (cells) => cells.toSpliced(3, 1)],
+    [
+      'in capitals',
+      (cells, row) => cells.map((cell, at) => (row === 0 && at < 5 ? cell.toUpperCase() : cell)),
+    ],
+  ])('an export with its columns %s gives the grade, and changes no other', async (_, edit) => {
+    const canvas = createClass();
+    const book = papa.unparse(parseCsv(exportFromCanvas(canvas).replace('Final', 'Current')).map(edit));
+    const { store } = await grade({ z: handIn('Ann Lee'), book }, ...SAVE);
+    canvas[301][MIDTERM] = '9';
+    expect(importIntoCanvas(canvas, store.get('o.csv'))).toEqual([]);
+    expect(canvas[301]).toEqual({ Student: 'Lee, Ann', Notes: '', [MIDTERM]: '9', [HOMEWORK]: '10' });
+  });
+
+  it.each([
+    ['latin1', '', ','],
+    ['utf16le', '\ufeff', '\t'],
+  ])('an export that was saved in %s comes back in UTF-8, with commas', async (encoding, mark, delimiter) => {
+    const original = exportFromCanvas({ 301: { Student: 'Müller, Jörg', [HOMEWORK]: '' } });
+    const book = Buffer.from(mark + papa.unparse(parseCsv(original), { delimiter }), encoding);
+    const { store } = await grade({ z: handIn('Jörg Müller'), book }, ...SAVE);
+    expect(Buffer.from(store.get('o.csv')).toString().split('\r\n')).toEqual([
+      `Student,ID,SIS User ID,SIS Login ID,Section,${HOMEWORK}`,
+      expect.stringContaining('Points Possible'),
+      '"Müller, Jörg",301,,login301,A,10',
+    ]);
+  });
+
   it('lateness is no new assignment, even if a student has left the course', async () => {
     const canvas = createClass();
     const z = zipOf({ 'leeann_LATE_301_1_a.json': handIn('Ann Lee'), b: handIn('Cy Roy') });
@@ -99,11 +133,46 @@ describe('Moodle’s export', () => {
     expect(rows.map((cells) => cells[4])).toEqual(['100', '100', '100']);
   });
 
+  it.each([[[]], [['--column', '7', '--column', '8']]])(
+    'gets no cell of a challenge that the student has not submitted, with %j',
+    async (flags) => {
+      const handIns = { a: handIn('Ann Field'), b: await solve('Lars Berg', 'stop-progress') };
+      const line = 'a b --gradebook book --out o.csv --challenge stop-progress --points 5';
+      const { store } = await grade({ ...handIns, book: files.book }, ...line.split(' '), ...flags);
+      const saved = [...store].filter(([name]) => name.endsWith('.csv')).map(([, file]) => parseCsv(file));
+      const grades = saved.map(([, ...rows]) =>
+        rows.map((cells) => [cells[0], cells.length, cells.includes('5')]),
+      );
+      expect(grades).toEqual([[['Ann', 6, true]], [['Lars', 6, true]]]);
+    },
+  );
+
   it.each(['c', 'renamed'])('states no maximum, so a solution of %s gets no points unasked', async (name) => {
     const renamed = files.c.toString().replace('Depose the leader', 'Another title');
     const { err, store } = await gradeFiles({ ...files, renamed }, ...SAVE, '--challenge', name);
     expect([err, store.has('o.csv')]).toEqual([expect.stringContaining('--points'), false]);
   });
+});
+
+it('gives a copy 0 by a decision, and leaves the absent students and the copier’s own work alone', async () => {
+  const copies = {
+    'Ada_1_assignsubmission_file/a.json': handIn('Ada'),
+    'Ben_2_assignsubmission_file/a.json': handIn('Ada'),
+    'Cy_3_assignsubmission_file/a.json': handIn('Ada'),
+    'Cy_3_assignsubmission_file/b.json': handIn('Cy'),
+  };
+  const d =
+    'file,student\nBen_2_assignsubmission_file/a.json,0 for 7002\nCy_3_assignsubmission_file/a.json,0 for Cy';
+  const { store, rows } = await grade(
+    { z: zipOf(copies), book: LIST, d },
+    ...SAVE,
+    '--decisions',
+    'd',
+    '--csv',
+  );
+  expect(gradesIn(store.get('o.csv'), TITLE)).toBe('1 0 1 _');
+  expect(pointsIn(rows)).toEqual({ Ada: '1', Ben: '0', Cy: '1', Di: '' });
+  expect(rows.map(({ remarks }) => remarks).join()).not.toContain('edited');
 });
 
 it('gives an absent student 0 only if the teacher asks for it', async () => {

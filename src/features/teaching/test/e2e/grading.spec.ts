@@ -11,6 +11,7 @@ import { workbookOf } from '../../../../../test/support/files.ts';
 import { gradesIn, MOODLE_CASES, moodleFile } from '../../../../../test/support/moodle.ts';
 import { findReleased, challenges as released } from '../../../../../test/support/released.ts';
 import { handInHash } from '../../../course/challenges/model/hand-in-link.ts';
+import { customId } from '../../../course/path/model/custom-file.ts';
 
 const MARKUP = '<img src=x> Bob';
 const CLASS = [
@@ -88,6 +89,33 @@ test(
       );
       await page.getByLabel('Give 0 to these 2 students').check();
       expect(await saveGrades()).toBe('10 10 0 0');
+      await button(page, 'Clear all').click();
+    },
+    'a wrong file is taken back, an edited draft grades the class, and a copy gets 0': async (page) => {
+      const choose = (files) =>
+        page.getByLabel('Submissions, assignment or class list').setInputFiles(
+          Object.entries(files).map(([name, text]) => ({
+            name,
+            mimeType: 'text/plain',
+            buffer: Buffer.from(text),
+          })),
+        );
+      const edited = depose.text.replace(/^task: /m, 'task: Now: ');
+      await page.evaluate((text) => localStorage.setItem('quorumscope.draft.1', text), edited);
+      await page.reload();
+      const own = await honest('Ada');
+      const file = JSON.stringify({ ...own, handIn: { ...own.handIn, challenge: customId(depose.text) } });
+      await choose({
+        'Ada_1_assignsubmission_file_a.json': file,
+        'Ben_2_assignsubmission_file_a.json': file,
+        'old.challenge.txt': challenge('stop-progress').text,
+        'list.csv': 'Name,ID\nAda,7001\nBen,7002\nCy,7003',
+      });
+      await page.getByRole('button', { name: /^Remove Assignment/ }).click();
+      await button(page, `Grade with your draft “${depose.title}”`).click();
+      await button(page, 'Give 0 to Ben (7002)').click();
+      await expect(page.getByRole('table', { name: /^Grades in/ }).locator('b')).toHaveText(['1', '0', '–']);
+      expect(await textOf(await savedBy(button(page, 'Save your decisions')))).toContain(',0 for 7002,');
       await button(page, 'Clear all').click();
     },
     'a file for another challenge needs a look, and the teacher can say what was assigned': async (page) => {

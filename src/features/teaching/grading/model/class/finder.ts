@@ -26,6 +26,7 @@ interface Comparison {
 }
 
 const MAX_WORDS = 10;
+const WITHOUT_SPACES = /^[\p{scx=Han}\p{scx=Hangul}\p{scx=Hiragana}\p{scx=Katakana}]+$/u;
 const sortWords = (words: readonly string[]): string => words.toSorted().join(' ');
 const joinWords = (text: string): string =>
   accentedWords(withoutAccents(text))
@@ -64,6 +65,11 @@ const COMPARISONS: readonly Comparison[] = [
         // A login is often the first part of the mail address.
         ...student.ids.map((id) => id.replace(/@.*/, '')),
       ].map((text) => sortWords(plainWords(text))),
+  },
+  // The list does not show where the family name ends in 李娜, but "娜 李" does.
+  {
+    keyOf: (text) => accentedWords(text).toReversed().join(''),
+    keysOf: ({ spellings }) => spellings.filter((name) => WITHOUT_SPACES.test(name)).map(exactKey),
   },
 ];
 
