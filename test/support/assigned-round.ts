@@ -6,8 +6,8 @@ import { drawRound } from '../../src/features/practice/service/round.ts';
 
 export const [ASSIGNED] = listAssignedRounds([{ id: 'pbft', title: 'PBFT' }]);
 
-export async function roundOf(name: string) {
-  return (await drawRound(requestFor(ASSIGNED, name))).value;
+export async function roundOf(name: string, assigned = ASSIGNED) {
+  return (await drawRound(requestFor(assigned, name))).value;
 }
 
 /** The first answers are right, and the others are wrong. */

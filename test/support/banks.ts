@@ -28,7 +28,14 @@ export async function playToEnd(begun: GameState, turns: readonly PlayerTurn[]):
 export async function robBank(name: string, homework = HOMEWORK) {
   const challenge = openBank(homework, name);
   const game = await playToEnd(await beginGame(challenge), recipeFor(challenge.bank));
-  return handInOf(game, { name, title: homework.title, rules: rulesId(challenge), predictions: {} });
+  const { title, keyHash } = homework;
+  return handInOf(game, {
+    name,
+    title,
+    rules: rulesId(challenge),
+    predictions: {},
+    ...(keyHash && { keyHash }),
+  });
 }
 
 /** With five and with six replicas, a quorum is the liar and this many others. */

@@ -1,6 +1,6 @@
 /**
- * A round that a teacher assigns. The student's name gives the seed. Its hand-in has the form of a
- * challenge's, with the labels of the choices as its turns.
+ * A round that a teacher assigns. The student's name and the hash of the teacher's key give the seed. Its
+ * hand-in has the form of a challenge's, with the labels of the choices as its turns.
  */
 import { sha256Hex } from '../../../core/kernel/crypto/hash.ts';
 import type { HandIn } from '../../course/challenges/model/hand-in.ts';
@@ -18,6 +18,20 @@ export interface AssignedRound {
   readonly protocol: string;
   readonly role: SeatRole;
   readonly seed: 'by name';
+  /** The hash of the teacher's key. Links of 0.9.0 and earlier have none. */
+  readonly keyHash?: string | undefined;
+}
+
+/** The value of `assigned` in a link without a hash. */
+export const NO_KEY = '1';
+
+/** The students' address. */
+export function assignedHash({ protocol, role, keyHash = NO_KEY }: AssignedRound): string {
+  return `#/practice/${protocol}/${role}?assigned=${keyHash}`;
+}
+
+export function isRoundId(id: string): boolean {
+  return /^practice-[a-z0-9-]+-(follower|leader)$/.test(id);
 }
 
 /** Tells a round from a challenge. */
@@ -27,9 +41,15 @@ export function isRound(exercise: object): exercise is AssignedRound {
 
 /** Free practice and quizzes show their keys. On the page, their seeds are all below this one. */
 const FIRST_ASSIGNED_SEED = 2 ** 32;
+/** A link without a key shows its answers to anybody, so no name in it may give a round that has one. */
+const FIRST_KEYED_SEED = 2 ** 33;
 
-export function requestFor({ protocol, role, title }: AssignedRound, name: string): RoundRequest {
-  return { protocol, role, version: ASSIGNED_VERSION, seed: FIRST_ASSIGNED_SEED + seedOfName(name, title) };
+export function requestFor({ protocol, role, title, keyHash }: AssignedRound, name: string): RoundRequest {
+  const seed =
+    keyHash === undefined
+      ? FIRST_ASSIGNED_SEED + seedOfName(name, title)
+      : FIRST_KEYED_SEED + seedOfName(name, `${title}/${keyHash}`);
+  return { protocol, role, version: ASSIGNED_VERSION, seed };
 }
 
 function storedText({ text, storedAs }: PracticeChoice): string {
@@ -57,7 +77,7 @@ export function countRight({ decisions }: PracticeRound, answers: readonly numbe
 }
 
 export function createRoundHandIn(
-  { id, title }: AssignedRound,
+  { id, title, keyHash }: AssignedRound,
   name: string,
   round: PracticeRound,
   answers: readonly number[],
@@ -73,6 +93,7 @@ export function createRoundHandIn(
       seed,
       rules,
       roundVersion: ASSIGNED_VERSION,
+      ...(keyHash && { keyHash }),
       turns,
       hints: 0,
       predictions: {},

@@ -1,20 +1,22 @@
 /**
  * The link with which a teacher releases the answers of an assigned round. It has a code for each student who
- * handed in, so it opens no round that is still to be played. A code tells neither a name nor an answer.
+ * handed in, so it opens no round that is still to be played. A code tells neither a name nor an answer,
+ * and fits no other assignment of the same round.
  */
 import { sha256Hex } from '../../../core/kernel/crypto/hash.ts';
 import { seedOfName } from '../../course/challenges/model/seed.ts';
-import type { AssignedRound } from './assigned.ts';
+import { type AssignedRound, assignedHash } from './assigned.ts';
 
 const CODE_LENGTH = 5;
 
-function codeOf({ title }: AssignedRound, name: string): string {
-  return sha256Hex(new TextEncoder().encode(`review ${seedOfName(name, title)}`)).slice(0, CODE_LENGTH);
+function codeOf({ title, keyHash = '' }: AssignedRound, name: string): string {
+  const text = `review ${keyHash}${seedOfName(name, title)}`;
+  return sha256Hex(new TextEncoder().encode(text)).slice(0, CODE_LENGTH);
 }
 
 export function reviewHash(round: AssignedRound, names: readonly string[]): string {
   const codes = new Set(names.map((name) => codeOf(round, name)));
-  return `#/practice/${round.protocol}/${round.role}?review=${[...codes].sort().join('')}`;
+  return `${assignedHash(round)}&review=${[...codes].sort().join('')}`;
 }
 
 export function mayReview(codes: string, round: AssignedRound, name: string): boolean {

@@ -20,6 +20,7 @@ import { drawRound } from './round.ts';
 export async function judgeRound(file: HandIn, assigned: AssignedRound): Promise<Checked<Grade>> {
   const fail = (because: string) => accept({ ...UNPLAYED, solved: false, because });
   if (file.handIn.challenge !== assigned.id) return fail(`it is for ${show(file.handIn.challenge)}`);
+  if (file.handIn.keyHash !== assigned.keyHash) return fail('it was made with another link');
   const { name, seed, turns, rules, roundVersion = UNNAMED_ROUND_VERSION } = file.handIn;
   if (seed !== seedOfName(name, assigned.title)) return fail(`seed ${seed} is not the seed of this name`);
   if (roundVersion !== ASSIGNED_VERSION)

@@ -6,12 +6,14 @@ import { serve } from '../../../../scripts/static-server.mjs';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
 import { decide, mainButton, waitUntilIdle } from '../../../../test/e2e/support/course.ts';
 import { journeyOnNewPage, test } from '../../../../test/e2e/support/journey.ts';
+import { assignAgain, forgetKeys, gradeWithLink } from '../../../../test/e2e/support/keys.ts';
 import { hasten } from '../../../../test/e2e/support/open.ts';
 import { button, savedBy, textOf } from '../../../../test/e2e/support/page.ts';
 import { visit } from '../../../../test/e2e/support/screens.ts';
 import { ASSIGNED, answersWith, roundOf } from '../../../../test/support/assigned-round.ts';
+import { KEYED_ROUND } from '../../../../test/support/keys.ts';
 import { handInHash } from '../../course/challenges/model/hand-in-link.ts';
-import { createRoundHandIn } from '../model/assigned.ts';
+import { assignedHash, createRoundHandIn } from '../model/assigned.ts';
 import { reviewHash } from '../model/review.ts';
 import { drawRound } from '../service/round.ts';
 
@@ -55,6 +57,7 @@ async function giveName(page: Page): Promise<void> {
 
 let found: Awaited<ReturnType<typeof findRound>>;
 let site: Awaited<ReturnType<typeof serve>>;
+let teachersLink: string;
 let handIn: string;
 
 test(
@@ -103,11 +106,23 @@ test(
       await visit(page, '#/practice', site.address);
       await expect(page.locator('[data-state=missed]')).toHaveText(rule.title);
     },
-    'an assigned round outlasts a reload, and judges nothing': async (page) => {
+    'Assign keeps its key, makes a new one on request, and takes an earlier one': async (page) => {
       await visit(page, `#/assign/${ASSIGNED.id}`, site.address);
+      const link = page.getByRole('link', { name: 'Grade with it' });
+      teachersLink = await link.getAttribute('href');
+      await visit(page, '#/teach', site.address);
+      await page.reload();
+      await visit(page, `#/assign/${ASSIGNED.id}`, site.address);
+      await expect(link).toHaveAttribute('href', teachersLink);
+      await button(page, 'Make a new key').click();
+      await expect(link).not.toHaveAttribute('href', teachersLink);
+      await assignAgain(page, KEYED_ROUND);
+      teachersLink = await link.getAttribute('href');
+    },
+    'an assigned round outlasts a reload, and judges nothing': async (page) => {
       await page.getByRole('link', { name: /as a student/ }).click();
       await giveName(page);
-      const answers = answersWith(await roundOf(NAME), 3);
+      const answers = answersWith(await roundOf(NAME, KEYED_ROUND), 3);
       await expect(mainButton(page)).toHaveText('Confirm');
       await decide(page, 0, answers[0]);
       await page.reload();
@@ -120,14 +135,28 @@ test(
       await expectNoAxeViolations(page);
       handIn = await textOf(await savedBy(button(page, 'Save submission')));
     },
-    'the link of a submission leads its own student back to the round': async (page) => {
+    'the browser that has assigned the round grades it with one click': async (page) => {
       await visit(page, handInHash(JSON.parse(handIn)), site.address);
-      await expect(button(page, 'Save submission')).toBeVisible();
+      await button(page, 'Grade with this link').click();
+      await expect(page.getByRole('cell', { name: '50 %' })).toBeVisible();
+      await button(page, 'Clear all').click();
+    },
+    'without the key, neither the submission nor the students’ link shows a score': async (page) => {
+      await forgetKeys(page);
+      await visit(page, handInHash(JSON.parse(handIn)), site.address);
+      for (const link of [
+        assignedHash(KEYED_ROUND),
+        assignedHash(ASSIGNED),
+        teachersLink.replace('=0', '=1'),
+      ]) {
+        await gradeWithLink(page, link);
+        await expect(page.locator('form').getByRole('alert')).toBeVisible();
+        await expect(page.locator('[data-result=open]')).toBeVisible();
+        await expect(page.locator('.grading-rules, a[href*="show="]')).toHaveCount(0);
+      }
     },
     'the teacher grades it, and opens its decisions': async (page) => {
-      await visit(page, '#/teach/grade', site.address);
-      const file = { name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(handIn) };
-      await page.getByLabel('Submissions, assignment or class list').setInputFiles(file);
+      await gradeWithLink(page, teachersLink);
       await expect(page.getByRole('cell', { name: '50 %' })).toBeVisible();
       await expectNoAxeViolations(page);
       await page.getByRole('link', { name: NAME }).click();
@@ -142,7 +171,7 @@ test(
       await expect(page.locator('.is-lecture .stage [data-replica]').first()).toBeVisible();
     },
     'the review opens only for a student who was graded': async (page) => {
-      await visit(page, reviewHash(ASSIGNED, [NAME]), site.address);
+      await visit(page, reviewHash(KEYED_ROUND, [NAME]), site.address);
       await page.getByLabel('Your name or id').fill('Somebody Else');
       await button(page, 'Review').click();
       await expect(page.locator('form').getByRole('alert')).toContainText('Somebody Else');
@@ -152,8 +181,8 @@ test(
     },
     'it takes the answers from a file, if the student opens one': async (page) => {
       await page.reload();
-      const round = await roundOf(NAME);
-      const text = JSON.stringify(createRoundHandIn(ASSIGNED, NAME, round, answersWith(round, 5)));
+      const round = await roundOf(NAME, KEYED_ROUND);
+      const text = JSON.stringify(createRoundHandIn(KEYED_ROUND, NAME, round, answersWith(round, 5)));
       const file = { name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(text) };
       await page.getByLabel('Your submission').setInputFiles(file);
       await expect(rightAnswers(page)).toHaveCount(5);

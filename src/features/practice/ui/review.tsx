@@ -46,7 +46,8 @@ function StudentForm({ assigned, codes, onOpen }: ReviewProps & { onOpen(student
   const openFile = async (file: File): Promise<void> => {
     const read = parseHandIn(await file.slice(0, limits.scenarioCharacters).text());
     if (!read.ok) setProblem(wholeSentence(read.problem));
-    else if (read.value.handIn.challenge === assigned.id) open(read.value.handIn);
+    else if (read.value.handIn.challenge === assigned.id && read.value.handIn.keyHash === assigned.keyHash)
+      open(read.value.handIn);
     else setProblem('This submission is for another assignment.');
   };
   return (

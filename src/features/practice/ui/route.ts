@@ -3,7 +3,9 @@
 import * as v from 'valibot';
 import { protocolsServedBy } from '../../../app/routes/protocols.ts';
 import { defineRoute, matching, wholeNumber } from '../../../app/routes/route.ts';
+import { KEY_HASH } from '../../course/challenges/model/key.ts';
 import { ROUND_VERSIONS } from '../migrations/model/round-versions.ts';
+import { NO_KEY } from '../model/assigned.ts';
 import { listAssignedRounds } from '../model/assigned-list.ts';
 
 export const practiceProtocols = protocolsServedBy('practice');
@@ -12,6 +14,8 @@ export const assignedRounds = listAssignedRounds(practiceProtocols);
 
 /** An address brings back at most this many rules. */
 export const MAX_RULES = 8;
+
+const WHOLE_LINK = 'the whole link that your teacher sent';
 
 const ids = practiceProtocols.map(({ id }) => id);
 const ruleList = new RegExp(`^[\\w-]{1,60}(,[\\w-]{1,60}){0,${MAX_RULES - 1}}$`);
@@ -29,20 +33,19 @@ export const practiceRoute = defineRoute(
       chapter: v.optional(wholeNumber(2)),
       seed: v.optional(wholeNumber(9)),
       rules: v.optional(matching(ruleList, `up to ${MAX_RULES} names of rules with commas between them`)),
-      assigned: v.optional(v.literal('1', '1')),
-      review: v.optional(matching(/^([0-9a-f]{5})+$/, 'the whole link that your teacher sent')),
+      assigned: v.optional(
+        v.pipe(
+          v.string(),
+          v.check((text) => text === NO_KEY || KEY_HASH.test(text), WHOLE_LINK),
+        ),
+      ),
+      review: v.optional(matching(/^([0-9a-f]{5})+$/, WHOLE_LINK)),
     },
     'only a protocol and a role',
   ),
 );
 
 export const OVERVIEW = { label: 'Practice', hash: practiceRoute.hash() };
-
-/** Null if no round has this id. */
-export function assignedHash(id: string): string | null {
-  const round = assignedRounds.find((candidate) => candidate.id === id);
-  return round ? practiceRoute.hash({ protocol: round.protocol, role: round.role, assigned: 1 }) : null;
-}
 
 /** "raft/old-log" is "old-log" in an address. */
 export function ruleName(id: string): string {

@@ -3,9 +3,8 @@
  * try.
  */
 
-import type { HandIn } from '../../course/challenges/model/hand-in.ts';
 import { seedOfName } from '../../course/challenges/model/seed.ts';
-import { challengeProgress, noteGame, savedProgress } from '../../course/challenges/ui/challenge-progress.ts';
+import { challengeProgress, noteGame } from '../../course/challenges/ui/challenge-progress.ts';
 import { player } from '../../course/challenges/ui/student.ts';
 import { mergeLessonProgress } from '../../course/path/ui/lesson-progress.ts';
 import { type AssignedRound, createRoundHandIn, readAnswers, roundDigest } from '../model/assigned.ts';
@@ -26,14 +25,9 @@ export function saveAnswers(
 ): void {
   const file = createRoundHandIn(assigned, name, round, answers);
   const { seed, turns, hints, rules } = file.handIn;
-  noteGame(`${assigned.id}-${seed}`, { seed, turns, hints, rules });
+  noteGame([assigned.id, assigned.keyHash ?? [], seed].flat().join('-'), { seed, turns, hints, rules });
   if (player.site === null) return;
   player.site.take(file, true);
   // A package treats a round like a lesson with six steps, and must not learn which answers were right.
   for (const at of answers.keys()) mergeLessonProgress({ [assigned.id]: { [at + 1]: 'seen' } });
-}
-
-/** True if this is the submission of a round that was played in this browser. */
-export function isOwnRound({ handIn: { challenge, seed } }: HandIn): boolean {
-  return savedProgress(`${challenge}-${seed}`) !== undefined;
 }

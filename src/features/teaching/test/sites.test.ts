@@ -2,15 +2,18 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { ROOT } from '../../../../scripts/run.mjs';
+import { ASSIGNED } from '../../../../test/support/assigned-round.ts';
 import { depose, honest } from '../../../../test/support/class.ts';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
 import { inOrder } from '../../course/challenges/model/challenge.ts';
+import { hashKey } from '../../course/challenges/model/key.ts';
 import { courseFiles } from '../../course/cli/course-text.ts';
 import { readCourse } from '../../course/path/model/course.ts';
 import { BANKS } from '../../course/path/model/curriculum.ts';
 import { customId } from '../../course/path/model/custom-file.ts';
 import { textInLink } from '../../course/path/model/file-link.ts';
 import { orderLessons } from '../../course/path/model/path.ts';
+import { readPersonalLink, studentsHash } from '../keys/model/links.ts';
 import { builtInMaterial } from '../sites/model/material.ts';
 import { computeResult, parseWork, ROOM, serialiseWork, withGame } from '../sites/model/work.ts';
 import { connect } from '../sites/ui/api.ts';
@@ -48,19 +51,32 @@ describe('the commands', () => {
     'dist/assets/workshop.judge.js': '',
   };
   const scormOf = async (file: string, text?: string) => {
-    const { files, err } = await sim(['scorm', file, '--out', 'x.zip'], {
+    const { files, out, err } = await sim(['scorm', file, '--out', 'x.zip'], {
       ...page,
       ...(text && { [file]: text }),
     });
     const zip = files.has('x.zip') ? unzipSync(files.get('x.zip')) : {};
     const [, link = ''] = /data-scorm="(.*?)"/.exec(strFromU8(zip['index.html'] ?? new Uint8Array())) ?? [];
-    return { zip, err, course: textInLink(link).value };
+    return { zip, out, err, course: textInLink(link).value };
   };
 
-  it('scorm packs personal homework with its title and rules', async () => {
-    const text = '# Week 3\nbanks: reports\n';
-    expect((await scormOf('week.homework.txt', text)).course).toBe(text);
-  });
+  it.each([
+    ['week.homework.txt', '# Week 3\nbanks: reports\n', { title: 'Week 3', rules: [{ id: 'reports' }] }],
+    [ASSIGNED.id, undefined, { id: ASSIGNED.id }],
+  ])(
+    'scorm gives %s a new key, packs only its hash, and keeps that of a link',
+    async (file, text, expected) => {
+      const { course, out } = await scormOf(file, text);
+      const [link] = /#\/teach\/grade\S*/.exec(out);
+      const { personal, key } = readPersonalLink(link, [ASSIGNED]).value;
+      expect(personal).toMatchObject(expected);
+      expect(course).toContain(hashKey(key));
+      expect(course).not.toContain(key);
+      expect((await scormOf(file, text)).course).not.toBe(course);
+      for (const earlier of [link, studentsHash(personal)])
+        expect((await scormOf(earlier)).course).toBe(course);
+    },
+  );
 
   it('zip holds every file of the page', async () => {
     const zip = unzipSync((await sim(['zip'], page)).files.get('quorumscope.zip'));

@@ -35,6 +35,8 @@ export interface Challenge extends CourseFile {
   readonly seed: (typeof SEEDS)[number];
   /** Only where a name chooses one of several files, each with a fixed seed: the seed of that name's file. */
   readonly seedOf?: (name: string) => number;
+  /** Only for personal homework: the hash of the teacher's key, which its hand-ins repeat. */
+  readonly keyHash?: string | undefined;
   /** The right answer to `question:`, if the file has one. */
   readonly answer: 'yes' | 'no' | undefined;
   /** A par of no moves is not shown. */

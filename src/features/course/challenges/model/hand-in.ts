@@ -23,6 +23,7 @@ import {
   upgradeSandboxFile,
 } from '../../migrations/model/sandbox-hand-in.ts';
 import { MAX_TURNS } from './challenge-state.ts';
+import { KEY_HASH } from './key.ts';
 
 const whole = integer(0, Number.MAX_SAFE_INTEGER);
 
@@ -48,6 +49,8 @@ const current = object({
     rules: v.exactOptional(text(64)),
     /** Only for an assigned round: the version of its generator. The default is 1. */
     roundVersion: v.exactOptional(whole),
+    /** Only for a round or personal homework that was assigned with a key. */
+    keyHash: v.exactOptional(matching(KEY_HASH, 'the hash of a key')),
     turns: list(text(limits.titleCharacters), MAX_TURNS),
     hints: integer(0, MAX_TURNS),
   }),

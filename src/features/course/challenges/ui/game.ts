@@ -219,7 +219,11 @@ export function writeHandIn(
   const handIn = { name, challenge: id, title, seed, turns, hints, predictions, verdict };
   // The id of a teacher's challenge already identifies its text, but not the version of its tools.
   const rules = isCustomId(id) && challenge.tools.length === 0 ? undefined : game.rules;
-  return { version: 2, handIn: rules === undefined ? handIn : { ...handIn, rules } };
+  const { keyHash } = challenge;
+  return {
+    version: 2,
+    handIn: { ...handIn, ...(rules !== undefined && { rules }), ...(keyHash && { keyHash }) },
+  };
 }
 
 async function shown(

@@ -22,6 +22,7 @@ const banksOf = remembered((homework: Homework) =>
     (bank: Bank): BankChallenge => ({
       ...readChallenge({ id: homework.id, text: writeBank(bank) }),
       title: homework.title,
+      keyHash: homework.keyHash,
       seedOf: (name) => chooseBank(homework, name).seed,
       homework,
       bank,

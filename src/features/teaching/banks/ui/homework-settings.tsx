@@ -46,7 +46,7 @@ export function HomeworkSettings({ original, children }: SettingsProps): ReactNo
             />
             <span className="muted">
               Each student gets a bank that has broken one rule of its protocol, and robs it without hints.
-              The title and the student’s name or id choose the rule, the number of replicas and the leader.
+              The student’s name or id chooses the rule, the number of replicas and the leader.
             </span>
           </label>
           <fieldset>
@@ -65,7 +65,7 @@ export function HomeworkSettings({ original, children }: SettingsProps): ReactNo
         </div>
         <Alert text={problem} />
       </div>
-      {problem === null && children(writeHomework(title, rules))}
+      {problem === null && children(writeHomework(title, rules, first.keyHash))}
     </>
   );
 }

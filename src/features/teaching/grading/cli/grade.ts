@@ -49,9 +49,9 @@ export const grade: Command = {
       value: 'FILE',
       isRepeatable: true,
       help:
-        'The assigned challenge or personal homework: a file, its link or a built-in id. Repeat the ' +
-        'flag to add a translation.',
-      default: 'every built-in challenge and round',
+        'The assigned challenge, round or personal homework: a file, its link or a built-in id. Repeat ' +
+        'the flag to add a translation.',
+      default: 'every built-in challenge',
     },
     '--course': { value: 'FILE', help: 'Grade all challenges of this course file.' },
     ...classFlags,

@@ -12,7 +12,8 @@ import { readCourseText } from '../../../course/cli/course-text.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { listAssignedRounds } from '../../../practice/model/assigned-list.ts';
 import { listPractice } from '../../../practice/service/protocols.ts';
-import { type Assignment, joinAssignments, readAssignment } from '../model/assignment.ts';
+import { readPersonalLink } from '../../keys/model/links.ts';
+import { type Assignment, assignPersonal, joinAssignments, readAssignment } from '../model/assignment.ts';
 import { limits, type SizeLimit, sizeLimitOf } from '../model/limits.ts';
 import { foundAt, type HandInGenerator, parseItems } from '../model/sources/files.ts';
 import { handInsOfStudent, hasLink } from '../model/sources/links.ts';
@@ -31,11 +32,10 @@ export async function loadAssignment(
   for (const argument of ['--challenge', '--course'].flatMap(given.values)) {
     // A file of this name comes before an id in another spelling.
     const typedId = isMissingPath(cli, argument) ? normaliseId(argument) : argument;
-    const round = rounds.find(
-      ({ id, protocol, role }) => typedId === id || argument.includes(`#/practice/${protocol}/${role}`),
-    );
-    if (round !== undefined) {
-      assignment = joinAssignments(assignment, { challenges: [round], isSet: true });
+    const link = readPersonalLink(rounds.some(({ id }) => id === typedId) ? typedId : argument, rounds);
+    if (link !== null) {
+      if (!link.ok) return refuse(`${link.problem}, at --challenge`);
+      assignment = joinAssignments(assignment, assignPersonal(link.value.personal));
       continue;
     }
     const file = readCourseText(cli, argument, ['challenge']);

@@ -10,9 +10,10 @@ import { RELEASED_IDS } from '../../../course/migrations/model/released-ids.ts';
 import { paddedText, readCourse } from '../../../course/path/model/course.ts';
 import { customId, kindOfText } from '../../../course/path/model/custom-file.ts';
 import { expectedError, unknownItemError } from '../../../course/script/model/mistake.ts';
-import { type AssignedRound, isRound } from '../../../practice/model/assigned.ts';
+import { type AssignedRound, isRound, isRoundId } from '../../../practice/model/assigned.ts';
 import { findPlayedBank, isBank, openBank } from '../../banks/model/bank-challenge.ts';
 import { isHomeworkId, isHomeworkText, readHomework } from '../../banks/model/homework.ts';
+import type { Personal } from '../../keys/model/links.ts';
 import type { Submission } from './sources/submission.ts';
 
 /** Grading treats a round of practice as one more challenge. */
@@ -40,6 +41,10 @@ export function findRound(exercises: readonly Titled[], id: string): AssignedRou
 export function isAssignment(text: string): boolean {
   const kind = kindOfText(text);
   return kind === 'challenge' || kind === 'course' || isHomeworkText(text);
+}
+
+export function assignPersonal(personal: Personal): Assignment {
+  return { challenges: [isRound(personal) ? personal : openBank(personal)], isSet: true };
 }
 
 /** Reads a challenge, a course or personal homework. Throws its first mistake. */
@@ -70,14 +75,19 @@ export function readAssignment(
   return { challenges, isSet: true };
 }
 
-/** Adds a further file. A challenge with the rules of an earlier one becomes a version of that one. */
+/**
+ * Adds a further file. A challenge with the rules of an earlier one becomes a version of that one.
+ * A round's new link replaces its earlier one.
+ */
 export function joinAssignments(before: Assignment, added: Assignment): Assignment {
   if (!before.isSet) return added;
   const [challenges, versions] = [[...before.challenges], [...(before.versions ?? [])]];
   for (const challenge of added.challenges) {
-    const isIdTaken = challenges.some(({ id }) => id === challenge.id);
+    const sameId = challenges.findIndex(({ id }) => id === challenge.id);
+    const isIdTaken = sameId !== -1;
     if (isRound(challenge) || isBank(challenge)) {
-      if (!isIdTaken) challenges.push(challenge);
+      if (isIdTaken) challenges[sameId] = challenge;
+      else challenges.push(challenge);
       continue;
     }
     // A translation may follow the released text of a challenge whose rules have changed since.
@@ -126,8 +136,8 @@ export function challengeFor(
   file: HandIn,
   { challenges, versions = [], isSet }: Assignment,
 ): Exercise | undefined {
-  const { challenge: id, title } = file.handIn;
-  if (!isSet) return challenges.find((challenge) => challenge.id === id);
+  const { challenge: id, title, keyHash } = file.handIn;
+  if (!isSet) return challenges.find((challenge) => challenge.id === id && challenge.keyHash === keyHash);
   const all = [...challenges, ...versions];
   const found =
     all.find((challenge) => isPlayedOn(file, challenge)) ??
@@ -137,14 +147,25 @@ export function challengeFor(
   return isBank(found) ? findPlayedBank(found.homework, file) : found;
 }
 
-/** True if a submission is personal homework whose link the teacher has not given. */
-export function lacksHomeworkLink(found: readonly Submission[], { challenges }: Assignment<Titled>): boolean {
-  const played = found.flatMap(({ file }) => (file.ok ? file.value.handIn.challenge : []));
-  return played.some((id) => isHomeworkId(id) && !challenges.some((challenge) => challenge.id === id));
+/** True for a round and for personal homework. Only their link says what each student was asked. */
+export function needsLink({ handIn }: HandIn): boolean {
+  return isHomeworkId(handIn.challenge) || isRoundId(handIn.challenge);
 }
 
-/** False for a hand-in of another wording or version, and for one of another challenge. */
+/** The submissions whose link the teacher has not given. */
+export function listWithoutLink(
+  found: readonly Submission[],
+  { challenges }: Assignment,
+): readonly Submission[] {
+  return found.filter(
+    ({ file }) =>
+      file.ok && needsLink(file.value) && !challenges.some((challenge) => isPlayedOn(file.value, challenge)),
+  );
+}
+
+/** False for a hand-in of another wording, version or link, and for one of another challenge. */
 export function isPlayedOn({ handIn }: HandIn, challenge: Exercise): boolean {
+  if (handIn.keyHash !== challenge.keyHash) return false;
   return (
     [handIn.challenge, RELEASED_IDS.get(handIn.challenge)].includes(challenge.id) ||
     (!isRound(challenge) && handIn.challenge === cachedOwnId(challenge))

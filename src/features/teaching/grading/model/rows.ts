@@ -8,8 +8,7 @@ import { compareScores } from '../../../course/challenges/model/score.ts';
 import { hasOwnSeed } from '../../../course/challenges/model/seed.ts';
 import { isSimilarTitle } from '../../../course/challenges/model/versions.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
-import { isHomeworkId } from '../../banks/model/homework.ts';
-import { type Assignment, isMadeFor, isPlayedOn, type Titled } from './assignment.ts';
+import { type Assignment, isMadeFor, isPlayedOn, needsLink, type Titled } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { accentedWords } from './class/spelling.ts';
 import { listAskedRules } from './hard-rules.ts';
@@ -84,7 +83,8 @@ export function buildRows(all: readonly Graded[], context: GradingContext): read
       row: isDecided ? { ...row, outcome: 'graded', mayHaveWork: undefined } : row,
     };
   });
-  const included = withOtherBanksInDoubt(flagOutsideGuess(entries, context), context.list, context.decided);
+  const linked = flagOtherLinks(entries, context);
+  const included = withOtherBanksInDoubt(flagOutsideGuess(linked, context), context.list, context.decided);
   const judged = withPoints(withCopiesInDoubt(included, context.list, context.decided)).map((entry, at) =>
     context.decided?.has(at) ? entry : withVersionDoubt(entry),
   );
@@ -118,7 +118,7 @@ function buildRow(
     isSenderUnknown,
     isScorm: sender.isScorm || undefined,
     hasUnknownRules: rulesMismatch === 'unknown' || undefined,
-    lacksLink: (file.ok && !challenge && isHomeworkId(file.value.handIn.challenge)) || undefined,
+    lacksLink: (file.ok && !challenge && needsLink(file.value)) || undefined,
   };
   if (reason !== undefined) return markIgnored({ ...row, status: 'unreadable' }, reason);
   if (task !== undefined) return buildCodeRow(row, task, grade, list !== null);
@@ -276,6 +276,21 @@ function withVersionDoubt(entry: GradedEntry): GradedEntry {
   const advice = row.hasUnknownRules ? NEWER_RELEASE : OTHER_VERSION;
   const because = graded.challenge && isRound(graded.challenge) ? row.because : `${row.because}. ${advice}`;
   return { ...entry, row: { ...row, outcome: 'needs a look', because, mayHaveWork: true } };
+}
+
+/** A link with another key gives other questions, whose answers a student may have seen. */
+function flagOtherLinks(
+  entries: readonly GradedEntry[],
+  { decided }: GradingContext,
+): readonly GradedEntry[] {
+  return entries.map((entry, at) => {
+    const { file, challenge } = entry.graded;
+    if (!file.ok || challenge === undefined || !isRound(challenge)) return entry;
+    const isOtherLink = file.value.handIn.challenge === challenge.id && !isPlayedOn(file.value, challenge);
+    if (!isOtherLink || entry.row.outcome === 'ignored' || decided?.has(at)) return entry;
+    const row = markOtherChallenge(entry.row, file.value);
+    return { ...entry, row: { ...row, status: 'not judged', because: entry.row.because } };
+  });
 }
 
 /** If the assignment is a guess, a file for any other challenge may be assigned work too. */

@@ -1,7 +1,7 @@
 /** The sentences that sum up a class, for the page and the command line. */
 import { isUnicode } from '../../../../core/scenario/formats/encodings.ts';
 import { formatCount, groupDigits, joinWithAnd } from '../../../../core/text/names.ts';
-import { isHomeworkId } from '../../banks/model/homework.ts';
+import { needsLink } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { latenessNotes } from './lateness.ts';
 import { listSome } from './names.ts';
@@ -22,7 +22,7 @@ export function formatSummary(all: readonly GradeRow[]): string {
     'partly right': partly,
     'not solved': count('not solved') - partly,
     'not judged': count('not judged'),
-    'waiting for the homework’s link': waiting,
+    'waiting for the assignment’s link': waiting,
     unreadable: count('unreadable') - waiting,
   };
   const parts = [
@@ -93,8 +93,8 @@ export function unknownChallengeWords(all: readonly Graded[]): string | null {
   const unknown = all.flatMap(({ file, challenge, task }) =>
     file.ok && !challenge && !task ? file.value : [],
   );
-  if (unknown.some(({ handIn }) => isHomeworkId(handIn.challenge)))
-    return 'Some submissions are personal homework. To grade them, add the link that you gave the class.';
+  if (unknown.some(needsLink))
+    return 'Some submissions are rounds or personal homework. To grade them, add the link that you gave the class.';
   return unknown.length > 0
     ? 'Some submissions are for another challenge. If you assigned it, add its file or its course.'
     : null;
@@ -124,7 +124,7 @@ function listOtherChallenges(rows: readonly GradeRow[]): readonly string[] {
 function warnAboutAssignment(rows: readonly GradeRow[]): readonly string[] {
   if (!areAllForOtherChallenges(rows)) return [];
   const titles = listSome(listOtherChallenges(rows));
-  return [`Warning: Check the assignment, because all submissions were made for ${titles}.`];
+  return [`Warning: Check the assignment, because all submissions were made for another one: ${titles}.`];
 }
 
 /** What concerns the whole class is said once, instead of in a remark on every student. */

@@ -10,8 +10,7 @@ import type { HandIn } from '../../../course/challenges/model/hand-in.ts';
 import { likeliestFirst, rulesId } from '../../../course/challenges/model/versions.ts';
 import { isCustomId } from '../../../course/path/model/custom-file.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
-import { isHomeworkId } from '../../banks/model/homework.ts';
-import type { Exercise } from '../model/assignment.ts';
+import { type Exercise, needsLink } from '../model/assignment.ts';
 import type { Graded } from '../model/row.ts';
 
 export interface Replayer {
@@ -28,8 +27,8 @@ export async function replaySubmission(
   current: Exercise | undefined,
   replayer: Replayer,
 ): Promise<Replayed> {
-  if (current === undefined && isHomeworkId(file.handIn.challenge))
-    return { challenge: current, grade: refuse('expected the link of this personal homework, found none') };
+  if (current === undefined && needsLink(file))
+    return { challenge: current, grade: refuse('expected the link of its assignment, found none') };
   if (current === undefined && isCustomId(file.handIn.challenge)) {
     const problem = `it was played on your own challenge "${file.handIn.challenge}", so add that file`;
     return { challenge: current, grade: refuse(problem) };

@@ -8,20 +8,17 @@ import { Button } from '../../../../app/widgets/button.tsx';
 import { FileButton } from '../../../../app/widgets/fields/file-button.tsx';
 import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
 import { groupDigits } from '../../../../core/text/names.ts';
-import { handInsInLinks } from '../../../course/challenges/model/hand-in-link.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
-import { player } from '../../../course/challenges/ui/student.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
-import { assignedHash } from '../../../practice/ui/route.ts';
-import { isOwnRound } from '../../../practice/ui/saved-answers.ts';
 import { InstallLink, ToolCard, ToolScreen } from '../../tools/ui/tool-screen.tsx';
-import { lacksHomeworkLink } from '../model/assignment.ts';
+import { listWithoutLink } from '../model/assignment.ts';
+import { isLockedBank } from '../model/locked-banks.ts';
 import { replayableGame } from '../model/spread.ts';
 import { itemsWords } from '../model/summary.ts';
 import { AssignedChoice } from './assigned-choice.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
 import { GradingUpdate } from './grading-update.tsx';
-import { addSource, hasUnsavedDecisions, type Inputs, NO_INPUTS } from './inputs.ts';
+import { addSource, hasUnsavedDecisions, type Inputs, listUnlocked, NO_INPUTS } from './inputs.ts';
 import { Replay, RoundReplay } from './replay.tsx';
 import { GRADE } from './table.tsx';
 import { type GradingProgress, useGrading } from './use-grading.ts';
@@ -30,7 +27,7 @@ import './grade.css';
 // These parts need the decoders, which are large.
 const ClassListPanel = lazyPart(() => import('./class-list-panel.tsx'), 'ClassListPanel');
 const DraftOffer = lazyPart(() => import('./draft-offer.tsx'), 'DraftOffer');
-const HomeworkLink = lazyPart(() => import('./homework-link.tsx'), 'HomeworkLink');
+const AskForLink = lazyPart(() => import('./personal-link.tsx'), 'AskForLink');
 const Results = lazyPart(() => import('./results.tsx'), 'Results');
 const SourceList = lazyPart(() => import('./source-list.tsx'), 'SourceList');
 
@@ -45,27 +42,28 @@ export function GradeScreen() {
 
 function GradeView() {
   const hash = useHash();
-  usePath(['example', 'hand-in', 'show']);
+  usePath(['example', 'hand-in', 'show', 'key', 'round', 'file']);
   const { inputs, assignment, progress, all, add, change } = useGrading();
   const isOver = useDrop(add);
   const list = inputs.list?.content ?? null;
   const query = new URLSearchParams(hash.split('?')[1]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an address is taken once.
   useEffect(() => {
-    if (!query.has('example') && !query.has('hand-in')) return;
-    const ownRound = findOwnRound(hash);
-    if (ownRound !== null) return redirect(ownRound);
     if (query.has('example')) change(replaceWith(example()));
-    else add([{ path: 'link', file: new Blob([hash]) }]);
-    // The address would keep a student's name in the browser's history.
+    else if (query.has('hand-in')) add([{ path: 'link', file: new Blob([hash]) }]);
+    else if (query.has('key'))
+      change(async (before) => (await import('./personal-link.tsx')).withOpenedLink(before, hash));
+    else return;
+    // The address would keep a student's name or the key in the browser's history.
     redirect(GRADE);
   }, [hash]);
   const shown = all?.[Number(query.get('show') ?? Number.NaN)];
   const replay = shown && replayableGame(shown);
-  if (replay) {
+  if (shown && replay) {
     const { challenge } = replay;
     if (isRound(challenge)) return <RoundReplay key={hash} {...replay} assigned={challenge} />;
-    return <Replay key={hash} {...replay} challenge={challenge} />;
+    const hasSandbox = !isLockedBank(shown, listUnlocked(inputs));
+    return <Replay key={hash} {...replay} challenge={challenge} hasSandbox={hasSandbox} />;
   }
   return (
     <ToolScreen
@@ -82,7 +80,7 @@ function GradeView() {
         )}
       </div>
       {inputs.problems.length > 0 && <Alert text={inputs.problems.join(' ')} />}
-      {lacksHomeworkLink(inputs.found, inputs.assignment) && <HomeworkLink change={change} />}
+      {lacksLink(inputs) && <AskForLink inputs={inputs} change={change} />}
       {inputs.found.length > 0 && <DraftOffer inputs={inputs} change={change} />}
       {inputs.needsCommand && <InstallLink />}
       {progress !== null && <ProgressBar {...progress} total={inputs.found.length} />}
@@ -100,12 +98,8 @@ function GradeView() {
   );
 }
 
-/** A student who tries the link of their own round gets back to it, and sees no answers. */
-function findOwnRound(hash: string): string | null {
-  const [file] = handInsInLinks(hash);
-  if (!file?.ok || !isOwnRound(file.value)) return null;
-  player.name = file.value.handIn.name;
-  return assignedHash(file.value.handIn.challenge);
+function lacksLink({ found, assignment }: Inputs): boolean {
+  return listWithoutLink(found, assignment).length > 0;
 }
 
 const DISCARD = 'You have not saved your decisions about these submissions. Discard them?';
@@ -138,7 +132,7 @@ interface InvitationProps {
 
 function Invitation({ inputs, add, forget }: InvitationProps) {
   const lacksFiles = inputs.list === null || inputs.found.length === 0;
-  const isNextStep = lacksFiles && !lacksHomeworkLink(inputs.found, inputs.assignment);
+  const isNextStep = lacksFiles && !lacksLink(inputs);
   return (
     <div className="index-head">
       <div>

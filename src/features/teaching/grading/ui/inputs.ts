@@ -2,7 +2,7 @@
 
 import type { Checked } from '../../../../core/scenario/problem.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
-import { assignedRounds } from '../../../practice/ui/route.ts';
+import { listKeptHashes } from '../../keys/ui/kept-keys.ts';
 import { type Assignment, joinAssignments } from '../model/assignment.ts';
 import type { ClassFile, ClassList, ClassListChoices } from '../model/class/class-list.ts';
 import type { Decision } from '../model/decisions.ts';
@@ -23,6 +23,8 @@ export interface Inputs {
   readonly sources: readonly Source[];
   readonly found: readonly Submission[];
   readonly assignment: Assignment;
+  /** The hashes of the keys in the teacher's links that were opened or pasted here. */
+  readonly keyHashes: readonly string[];
   /** Without an assignment: the ids of the built-in challenges that the teacher has ticked. */
   readonly assigned?: readonly string[];
   readonly list: {
@@ -51,7 +53,8 @@ export interface Inputs {
 export const NO_INPUTS: Inputs = {
   sources: [],
   found: [],
-  assignment: { challenges: [...challenges, ...assignedRounds], isSet: false },
+  assignment: { challenges, isSet: false },
+  keyHashes: [],
   list: null,
   decisions: [],
   problems: [],
@@ -66,6 +69,11 @@ export function addSource(inputs: Inputs, source: Source): Inputs {
     assignment: assignment ? joinAssignments(inputs.assignment, assignment) : inputs.assignment,
     decisions: [...inputs.decisions, ...decisions],
   };
+}
+
+/** The browser that has assigned something needs no teacher's link for it. */
+export function listUnlocked({ keyHashes }: Pick<Inputs, 'keyHashes'>): readonly string[] {
+  return [...keyHashes, ...listKeptHashes()];
 }
 
 export function hasUnsavedDecisions({ decisions, isUnsaved = false, isExample }: Inputs): boolean {

@@ -24,6 +24,8 @@ type Game = Pick<GameView, 'challenge' | 'seed' | 'hints' | 'turns'>;
 type ReplayProps = Game & {
   readonly name: string;
   readonly grade: Grade;
+  /** The sandbox would name a bank's broken rule. */
+  readonly hasSandbox: boolean;
 };
 
 type RoundReplayProps = Pick<ReplayProps, 'name' | 'turns'> & { readonly assigned: AssignedRound };
@@ -43,7 +45,7 @@ export function RoundReplay({ assigned, name, turns }: RoundReplayProps) {
 }
 
 /** It opens at the end of the game. */
-export function Replay({ name, grade, ...whole }: ReplayProps): ReactNode {
+export function Replay({ name, grade, hasSandbox, ...whole }: ReplayProps): ReactNode {
   const summary = `${grade.solved ? 'Solved' : 'Not solved'}: ${grade.because}.`;
   const { challenge, seed, hints, turns } = whole;
   const key = JSON.stringify([challenge.text, seed, hints, turns]);
@@ -78,6 +80,7 @@ export function Replay({ name, grade, ...whole }: ReplayProps): ReactNode {
         next === undefined ? { label: 'From the start', act: goTo(0) } : { label: 'Next turn', act: onwards }
       }
       busy={busy}
+      hasSandbox={hasSandbox}
     >
       <div className="challenge-table">
         <GamePicture game={game} />

@@ -10,12 +10,13 @@ import type { Challenge } from '../../../course/challenges/model/challenge.ts';
 import { scoreWords } from '../../../course/challenges/model/score.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import { isBank } from '../../banks/model/bank-challenge.ts';
-import { type Assignment, lacksHomeworkLink } from '../model/assignment.ts';
+import { type Assignment, listWithoutLink } from '../model/assignment.ts';
 import type { ClassList } from '../model/class/class-list.ts';
 import { getFinder } from '../model/class/finder.ts';
 import { decisionFor, resolveDecisions, withZero } from '../model/decisions.ts';
 import { buildGradebook, createPointsOf, listItems } from '../model/gradebook/gradebook.ts';
 import { buildRuleReports } from '../model/hard-rules.ts';
+import { hasKey, isLockedBank } from '../model/locked-banks.ts';
 import type { Graded, GradeRow } from '../model/row.ts';
 import { buildRows } from '../model/rows.ts';
 import { groupSolutions } from '../model/spread.ts';
@@ -29,7 +30,7 @@ import {
 import { Doubts } from './doubts.tsx';
 import { GradebookPanel } from './gradebook-panel.tsx';
 import { HardRules } from './hard-rules.tsx';
-import type { Inputs } from './inputs.ts';
+import { type Inputs, listUnlocked } from './inputs.ts';
 import { Save } from './save.tsx';
 import { type Decide, GRADE, Table, useFirst } from './table.tsx';
 import type { ChangeInputs } from './use-grading.ts';
@@ -46,7 +47,7 @@ interface ResultsProps {
 }
 
 export function Results({ all, inputs, assignment, list, change }: ResultsProps) {
-  const { decisions, due, points } = inputs;
+  const { decisions, due, points, keyHashes } = inputs;
   const { columns, missing } = inputs.list ?? {};
   const resolved = useMemo(
     () => resolveDecisions(decisions, all, list?.students ?? []),
@@ -60,9 +61,21 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
     () => list && buildGradebook(rows, list, assignment, { points, columns, missing }),
     [rows, list, assignment, points, columns, missing],
   );
-  const reports = useMemo(() => buildRuleReports(rows, assignment.challenges), [rows, assignment]);
-  // A form above asks for the link of personal homework.
-  const unknown = lacksHomeworkLink(inputs.found, inputs.assignment) ? null : unknownChallengeWords(all);
+  const { reports, hidesRules } = useMemo(() => {
+    const unlocked = listUnlocked({ keyHashes });
+    const locked = assignment.challenges.filter(
+      (exercise) => isBank(exercise) && !hasKey(exercise, unlocked),
+    );
+    // The figures of the robbed banks alone would say that nobody has failed, so these are left out too.
+    const tallied = rows.filter((row, at) => {
+      const graded = all[at];
+      return graded && !isLockedBank(graded, unlocked) && !locked.some(({ id }) => id === row.challenge);
+    });
+    return { reports: buildRuleReports(tallied, assignment.challenges), hidesRules: locked.length > 0 };
+  }, [all, rows, assignment, keyHashes]);
+  // A form above asks for a missing link.
+  const isLinkMissing = listWithoutLink(inputs.found, inputs.assignment).length > 0;
+  const unknown = isLinkMissing ? null : unknownChallengeWords(all);
   const ungraded = guessedAssignmentWords(rows, assignment, 'under “What did you assign?”');
   const guess = guessedEncodingWords(rows, list, 'under Change, beside the list’s name');
   const played = [...new Set(all.flatMap(({ challenge }) => challenge ?? []))];
@@ -79,6 +92,12 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
   return (
     <>
       <HardRules reports={reports} />
+      {hidesRules && (
+        <p className="hint">
+          To see which rules the banks break, open the teacher’s link that you saved from{' '}
+          <a href="#/assign">Assign homework</a>, or grade on the command line.
+        </p>
+      )}
       <section className="surface box">
         <h2 aria-live="polite">{formatSummary(rows)}</h2>
         <p className="muted">{formatInputCounts(rows)}</p>

@@ -1,5 +1,6 @@
 /** `scorm FILE` and `zip`: the built page as a package for a course site, or for a closed network. */
 
+import { randomBytes } from 'node:crypto';
 import { basename, join } from 'node:path';
 import type { Flag } from '../../../../cli/arguments.ts';
 import { badInput, type Cli, exit, formatWriteError } from '../../../../cli/cli.ts';
@@ -9,6 +10,7 @@ import { normaliseId, offerIds } from '../../../../core/scenario/ids.ts';
 import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { inOrder, readChallenge } from '../../../course/challenges/model/challenge.ts';
+import { createKey, hashKey, KEY_BYTES } from '../../../course/challenges/model/key.ts';
 import { beginGame } from '../../../course/challenges/service/begin.ts';
 import { courseFiles } from '../../../course/cli/course-text.ts';
 import { playLesson } from '../../../course/lessons/service/play.ts';
@@ -17,11 +19,15 @@ import { toProblem } from '../../../course/script/model/mistake.ts';
 import { listAssignedRounds } from '../../../practice/model/assigned-list.ts';
 import { listPractice } from '../../../practice/service/protocols.ts';
 import { courseFile, homeworkFile } from '../../cli/file-kinds.ts';
-import { builtInMaterial, type Material, readCustom } from '../model/material.ts';
+import { readPersonalLink, studentsHash, teachersHash, withKeyHash } from '../../keys/model/links.ts';
+import { builtInMaterial, type Material, personalMaterial, readCustom } from '../model/material.ts';
 import { LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
 import { listSiteSettings } from '../model/settings.ts';
 
 const DEFAULT_ZIP = 'quorumscope.zip';
+const SAVE_LINK =
+  'Save your teacher’s link, and keep it to yourself, because it shows the answers. It is the page’s ' +
+  'address followed by';
 const outFlag: Flag = { value: 'FILE', help: 'The zip file to write.' };
 
 export const scorm: Command = {
@@ -30,23 +36,25 @@ export const scorm: Command = {
   summary: 'Write a SCORM 1.2 package for a course site.',
   help:
     'FILE is the file of a lesson, a challenge, a course or personal homework. It can also be the id of a ' +
-    'built-in lesson, challenge or round, a unit such as unit-quorums, or "all".',
+    'built-in lesson, challenge or round, a unit such as unit-quorums, or "all". A round or personal ' +
+    "homework gets a new key, and the teacher's link with that key is printed. To keep an earlier key, " +
+    'give its link as FILE.',
   example: 'scorm unit-quorums',
   exitCodes: { 0: 'The package was written.' },
   flags: { '--out': { ...outFlag, default: 'NAME-scorm.zip, named after the input' } },
   async run(cli, given) {
     const [file = ''] = given.positionals;
-    const material = await loadMaterial(cli, file);
-    if (!material.ok) return badInput(cli, material.problem);
-    const { id, isBuiltIn } = material.value;
-    const name = isBuiltIn
-      ? id
-      : basename(file).replace(/(\.(lesson|challenge|course|homework))?\.txt$/i, '');
+    const loaded = await loadMaterial(cli, file);
+    if (!loaded.ok) return badInput(cli, loaded.problem);
+    const { material, name, key } = loaded.value;
     const out = given.value('--out') ?? `${name}-scorm.zip`;
-    const code = await write(cli, out, (page) => scormZip(page, material.value));
-    if (code === exit.asExpected)
-      for (const setting of listSiteSettings(material.value.kind))
-        cli.out(`In Moodle, set “${setting.name}” to “${setting.value}”. ${setting.reason}\n`);
+    const code = await write(cli, out, (page) => scormZip(page, material));
+    if (code !== exit.asExpected) return code;
+    const { kind, personal } = material;
+    for (const setting of listSiteSettings(kind))
+      cli.out(`In Moodle, set “${setting.name}” to “${setting.value}”. ${setting.reason}\n`);
+    if (personal) cli.out(`To grade on the command line, pass --challenge "${studentsHash(personal)}"\n`);
+    if (personal && key) cli.out(`${SAVE_LINK} ${teachersHash(personal, key)}\n`);
     return code;
   },
 };
@@ -61,7 +69,14 @@ export const zip: Command = {
   run: (cli, given) => write(cli, given.value('--out') ?? DEFAULT_ZIP, (page) => accept(pageZip(page))),
 };
 
-async function loadMaterial(cli: Cli, file: string): Promise<Checked<Material>> {
+interface Packaged {
+  readonly material: Material;
+  /** For the zip file. */
+  readonly name: string;
+  readonly key?: string | undefined;
+}
+
+async function loadMaterial(cli: Cli, file: string): Promise<Checked<Packaged>> {
   const root = cli.root ?? '.';
   const path = orderLessons(courseFiles(root, 'lesson'));
   const rounds = listAssignedRounds(await listPractice());
@@ -70,17 +85,34 @@ async function loadMaterial(cli: Cli, file: string): Promise<Checked<Material>> 
   const other = text.ok ? describeOtherKind(text.value, [courseFile, homeworkFile], cli.fileKinds) : null;
   if (other !== null)
     return refuse(`expected a lesson, a challenge, a course or personal homework, ${other}, at ${file}`);
-  if (text.ok)
-    return playMaterial(text.value, builtIn).then(accept, (error) =>
-      refuse(`${toProblem(error).problem} of ${file}`),
+  if (text.ok) {
+    const name = basename(file).replace(/(\.(lesson|challenge|course|homework))?\.txt$/i, '');
+    return playMaterial(text.value, builtIn).then(
+      (material) => accept(withKey(material, name)),
+      (error) => refuse(`${toProblem(error).problem} of ${file}`),
     );
+  }
   const named = builtIn.find(({ id }) => id === normaliseId(file));
-  if (named !== undefined) return accept(named);
+  if (named !== undefined) return accept(withKey(named, named.id));
+  const link = readPersonalLink(file, rounds);
+  if (link !== null) {
+    if (!link.ok) return link;
+    const { personal, key } = link.value;
+    return accept({ material: personalMaterial(personal), name: personal.id, key });
+  }
   const offered = offerIds(
     builtIn.map(({ id }) => id),
     file,
   );
   return refuse(`expected a file or a built-in id (${offered}), ${text.problem}, at ${file}`);
+}
+
+/** Makes a key for a round or for personal homework, unless its file has the hash of one. */
+function withKey(material: Material, name: string): Packaged {
+  const { personal } = material;
+  if (personal === undefined || personal.keyHash !== undefined) return { material, name };
+  const key = createKey(randomBytes(KEY_BYTES));
+  return { material: personalMaterial(withKeyHash(personal, hashKey(key))), name, key };
 }
 
 /** Throws the first mistake. */

@@ -13,24 +13,30 @@ import {
 import type { CourseFile, LessonOutline } from '../../../course/path/model/path.ts';
 import { readLanguage, readScript } from '../../../course/script/model/lines.ts';
 import { unknownItemError } from '../../../course/script/model/mistake.ts';
-import type { AssignedRound } from '../../../practice/model/assigned.ts';
+import { type AssignedRound, assignedHash, isRound } from '../../../practice/model/assigned.ts';
 import { BANK_RULES } from '../../banks/model/banks.ts';
 import { isHomeworkText, readHomework, writeHomework } from '../../banks/model/homework.ts';
+import type { Personal } from '../../keys/model/links.ts';
 
 export interface Material extends CourseFile {
   /** A round has no file, so its text is empty. */
   readonly kind: CustomKind | 'round' | 'homework';
   readonly title: string;
   readonly isBuiltIn: boolean;
+  /** Only for a round and for personal homework, which get a key. */
+  readonly personal?: Personal;
 }
 
-const FIRST_TITLE = 'Rob your own bank';
+export function personalMaterial(personal: Personal): Material {
+  const { id, title } = personal;
+  if (isRound(personal)) return { id, kind: 'round', title, text: '', isBuiltIn: true, personal };
+  const text = writeHomework(title, personal.rules, personal.keyHash);
+  return { id, kind: 'homework', title, text, isBuiltIn: false, personal };
+}
 
 const PERSONAL_HOMEWORK: Material = {
+  ...personalMaterial(readHomework(writeHomework('Rob your own bank', BANK_RULES))),
   id: 'personal-bank',
-  kind: 'homework',
-  title: FIRST_TITLE,
-  text: writeHomework(FIRST_TITLE, BANK_RULES),
   isBuiltIn: true,
 };
 
@@ -58,7 +64,7 @@ export function builtInMaterial(
     ...courses,
     ...arrangeLessons(path).flatMap(({ lessons }) => lessons.map(as('lesson'))),
     ...challenges.map(as('challenge')),
-    ...rounds.map((round) => as('round')({ ...round, text: '' })),
+    ...rounds.map(personalMaterial),
   ];
 }
 
@@ -91,10 +97,7 @@ export interface CustomMaterial {
 
 /** Reads a teacher's file. Throws a `Mistake`. */
 export function readCustom(text: string, builtIn: readonly Material[]): CustomMaterial {
-  if (isHomeworkText(text)) {
-    const { id, title } = readHomework(text);
-    return { material: { id, kind: 'homework', title, text, isBuiltIn: false }, files: [] };
-  }
+  if (isHomeworkText(text)) return { material: personalMaterial(readHomework(text)), files: [] };
   const [id, kind] = [customId(text), kindOfText(text) ?? 'lesson'];
   const { title, items } =
     kind === 'course'
@@ -110,9 +113,9 @@ export function readCustom(text: string, builtIn: readonly Material[]): CustomMa
 }
 
 /** The students' copy. One lesson or challenge becomes a course of one, so that it leads to no other. */
-export function asCourse({ id, kind, title, text, isBuiltIn }: Material): string {
-  // A package names a round by its id.
-  if (kind === 'round') return id;
+export function asCourse({ id, kind, title, text, isBuiltIn, personal }: Material): string {
+  // A round has no file, so its package holds its address.
+  if (personal && isRound(personal)) return assignedHash(personal);
   if (kind === 'course' || kind === 'homework') return forStudents(text);
   if (isBuiltIn) return `# ${title}\n=== ${kind}: ${id}\n`;
   const language = readLanguage(readScript(text).head);

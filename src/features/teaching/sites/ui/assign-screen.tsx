@@ -1,6 +1,6 @@
 /** A teacher chooses what to assign, and gets its link, its file and its SCORM package, or the whole page. */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import * as v from 'valibot';
 import { readUserText } from '../../../../app/controls/files/file-kind.ts';
 import { entryId } from '../../../../app/routes/history.ts';
@@ -23,11 +23,21 @@ import { isStageFile } from '../../../course/path/model/stage-file.ts';
 import { path } from '../../../course/path/ui/built-in.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
+import { isRound } from '../../../practice/model/assigned.ts';
 import { assignedRounds } from '../../../practice/ui/route.ts';
+import { readHomework } from '../../banks/model/homework.ts';
 import { HomeworkSettings } from '../../banks/ui/homework-settings.tsx';
+import { encodeHomework, type Personal } from '../../keys/model/links.ts';
+import { WithKey } from '../../keys/ui/with-key.tsx';
 import { findLecture } from '../../migrations/model/lectures.ts';
 import { ToolScreen } from '../../tools/ui/tool-screen.tsx';
-import { builtInCourse, builtInMaterial, type Material, readCustom } from '../model/material.ts';
+import {
+  builtInCourse,
+  builtInMaterial,
+  type Material,
+  personalMaterial,
+  readCustom,
+} from '../model/material.ts';
 import { type AssignedStage, AssignStage, assignedStages, readAssignedStage } from './assign-stage.tsx';
 import { AsLink, AsScorm, SiteSettings, WholePage } from './assign-ways.tsx';
 
@@ -81,12 +91,19 @@ export function AssignScreen() {
     setOpened({ hash, material: read });
     keepFile({ entry: entryId(), ...named });
   };
-  const choose = (id: string) => {
+  const choose = (chosen: { id: string } | { file: string }) => {
     setOpened(null);
     keepFile(null);
     setRefusal(null);
-    location.replace(routes.assign.hash({ id }));
+    location.replace(routes.assign.hash(chosen));
   };
+  const reopen = (earlier: Personal) =>
+    choose(isRound(earlier) ? { id: earlier.id } : { file: encodeHomework(earlier) });
+  const personalWays = (personal: Personal) => (
+    <WithKey key={material?.id} personal={personal} onEarlier={reopen}>
+      {(keyed, card) => <Ways material={personalMaterial(keyed)} problem={null} keyCard={card} />}
+    </WithKey>
+  );
   if (!linked.loading && problem !== null && !hash.includes('?')) return <UnknownAddress />;
   return (
     <ToolScreen
@@ -94,12 +111,14 @@ export function AssignScreen() {
       says="Choose the material, and then how your class will get it."
       isBusy={linked.loading || isReading}
     >
-      <Choice material={material} refusal={refusal} onChoose={choose} onOpen={open} />
-      {material?.kind === 'homework' ? (
+      <Choice material={material} refusal={refusal} onChoose={(id) => choose({ id })} onOpen={open} />
+      {material?.kind === 'homework' && (
         <HomeworkSettings key={material.text} original={material.text}>
-          {(text) => <Ways material={readCustom(text, builtIn).material} problem={null} />}
+          {(text) => personalWays(readHomework(text))}
         </HomeworkSettings>
-      ) : (
+      )}
+      {material?.kind === 'round' && material.personal && personalWays(material.personal)}
+      {material?.kind !== 'homework' && material?.kind !== 'round' && (
         <Ways material={material} problem={problem} />
       )}
     </ToolScreen>
@@ -109,9 +128,10 @@ export function AssignScreen() {
 interface WaysProps {
   readonly material: Assigned | null;
   readonly problem: string | null;
+  readonly keyCard?: ReactNode;
 }
 
-function Ways({ material, problem }: WaysProps) {
+function Ways({ material, problem, keyCard }: WaysProps) {
   return (
     <>
       <div className="cards large">
@@ -124,7 +144,10 @@ function Ways({ material, problem }: WaysProps) {
         )}
         {material?.kind === 'stage' && <AssignStage key={material.stage.text} stage={material.stage} />}
         {material && material.kind !== 'stage' && <AsLink key={`link ${material.id}`} material={material} />}
-        {material && material.kind !== 'stage' && <AsScorm key={material.id} material={material} />}
+        {keyCard}
+        {material && material.kind !== 'stage' && (
+          <AsScorm key={`${material.id} ${material.personal?.keyHash}`} material={material} />
+        )}
         <WholePage />
       </div>
       {material && material.kind !== 'stage' && <SiteSettings kind={material.kind} />}

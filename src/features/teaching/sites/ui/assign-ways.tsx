@@ -5,14 +5,12 @@ import * as v from 'valibot';
 import { useEntryState } from '../../../../app/routes/kept.ts';
 import { fileName } from '../../../../app/widgets/download.ts';
 import { NumberEntry } from '../../../../app/widgets/fields/number-entry.tsx';
-import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
 import { forStudents } from '../../../course/path/model/custom-file.ts';
 import { hashOfFile } from '../../../course/path/model/file-link.ts';
 import { allDrafts } from '../../../course/path/ui/drafts.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
-import { assignedHash } from '../../../practice/ui/route.ts';
-import { homeworkRoute } from '../../banks/ui/route.ts';
+import { studentsHash } from '../../keys/model/links.ts';
 import { ToolCard, ToolCommand } from '../../tools/ui/tool-screen.tsx';
 import type { Material } from '../model/material.ts';
 import { listSiteSettings } from '../model/settings.ts';
@@ -49,12 +47,7 @@ export function AsLink({ material }: { readonly material: Material }) {
         </div>
       )}
       {hash !== null && <StudentLink key={hash} hash={hash} />}
-      {kind === 'homework' && (
-        <p>
-          <strong>Keep the link or its file, because you need it for grading.</strong> To try a student’s
-          bank, open the link and type their name.
-        </p>
-      )}
+      {kind === 'homework' && <p>To try a student’s bank, open the link and type their name.</p>}
       {editable !== undefined && (
         <a
           className="link"
@@ -84,16 +77,21 @@ function findEditableText({ kind, text, isBuiltIn }: Material): string | undefin
   return allDrafts().find((draft) => forStudents(draft.text) === text)?.text;
 }
 
-function materialHash({ id, kind, text, isBuiltIn }: Material, seed: number | undefined): string | null {
-  if (kind === 'round') return assignedHash(id);
-  if (kind === 'homework') return homeworkRoute.hash({ file: encodeLink(text) ?? '' });
+function materialHash(
+  { id, kind, text, isBuiltIn, personal }: Material,
+  seed: number | undefined,
+): string | null {
+  if (kind === 'round' || kind === 'homework') return personal ? studentsHash(personal) : null;
   if (!isBuiltIn || kind === 'course') return hashOfFile(forStudents(text), kind);
   if (kind === 'lesson') return routes.lesson.hash({ lesson: id });
   return routes.challenge.hash({ id, seed, homework: 1 });
 }
 
 export function AsScorm({ material }: { readonly material: Material }) {
-  const { id, kind, title, isBuiltIn } = material;
+  const { id, kind, title, isBuiltIn, personal } = material;
+  const file = isBuiltIn ? id : `mine.${kind}.txt`;
+  // With its id alone, the command would make another key.
+  const argument = kind === 'round' && personal ? `"${studentsHash(personal)}"` : file;
   return (
     <ToolCard figure="grades" title="For a course site">
       <p>
@@ -118,7 +116,7 @@ export function AsScorm({ material }: { readonly material: Material }) {
           the site’s data and <a href="#/teach/grade">grade the moves again</a>.
         </p>
       )}
-      <ToolCommand>scorm {isBuiltIn ? id : `mine.${kind}.txt`}</ToolCommand>
+      <ToolCommand>scorm {argument}</ToolCommand>
     </ToolCard>
   );
 }

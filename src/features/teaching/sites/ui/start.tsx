@@ -10,9 +10,10 @@ import { parseOutline } from '../../../course/path/model/path.ts';
 import { lessonProgress, openStep } from '../../../course/path/ui/lesson-progress.ts';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { DECISIONS } from '../../../practice/model/round.ts';
-import { assignedHash, assignedRounds } from '../../../practice/ui/route.ts';
+import { assignedRounds } from '../../../practice/ui/route.ts';
 import { isHomeworkText, readHomework } from '../../banks/model/homework.ts';
 import { homeworkRoute } from '../../banks/ui/route.ts';
+import { readPersonalLink, studentsHash } from '../../keys/model/links.ts';
 import { type Replay, withEarlierWork } from './corrected.ts';
 import '../../../course/path/ui/built-in.ts';
 import { useReported } from '../../../course/path/ui/course-site.ts';
@@ -23,15 +24,16 @@ import { reportTo } from './report.ts';
 import { SiteBar } from './site-bar.tsx';
 
 /**
- * @param file the course, the personal homework or the id of a round, as a link carries it
+ * @param file the course, the personal homework or the address of a round, as a link carries it
  * @returns what stands in the bar in place of its links
  */
 export async function startPackage(file: string, engine: EngineApi): Promise<ReactNode> {
   const text = textInLink(file);
   if (!text.ok) return void location.replace(routes.course.hash({ file }));
-  const round = assignedRounds.find(({ id }) => id === text.value);
-  if (round !== undefined) {
-    const hash = assignedHash(round.id) ?? '';
+  const link = text.value.startsWith('#/practice/') ? readPersonalLink(text.value, assignedRounds) : null;
+  if (link?.ok) {
+    const round = link.value.personal;
+    const hash = studentsHash(round);
     const parts = [
       { id: round.id, asks: Array.from({ length: DECISIONS }, () => true), isRound: true } as const,
     ];

@@ -59,7 +59,7 @@ it('the report counts each student once for each rule, and releases only the rou
   expect(tallies.map((match) => match.slice(1)).sort()).toEqual(expected.sort());
   const failures = tallies.map(([, , failed]) => Number(failed));
   expect(failures).toEqual(failures.toSorted().reverse());
-  const [, codes] = out.match(/\?review=(\w+)/);
+  const [, codes] = out.match(/&review=(\w+)/);
   expect(['ada', 'Ben', 'Cy'].map((name) => mayReview(codes, ASSIGNED, name))).toEqual([true, true, false]);
 });
 

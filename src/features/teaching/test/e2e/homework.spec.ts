@@ -1,13 +1,18 @@
 /** Personal homework on a touch screen, from the student's moves to the teacher's report. */
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { pressTurns, waitUntilIdle } from '../../../../../test/e2e/support/course.ts';
 import { resize, stillBox } from '../../../../../test/e2e/support/geometry.ts';
 import { journeyOnNewPage, test } from '../../../../../test/e2e/support/journey.ts';
+import { assignAgain, forgetKeys, gradeWithLink } from '../../../../../test/e2e/support/keys.ts';
 import { button, openFile, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
-import { HOMEWORK, NAMES, robBank } from '../../../../../test/support/banks.ts';
+import { NAMES, robBank } from '../../../../../test/support/banks.ts';
+import { KEYED_HOMEWORK, TEACHERS_KEY } from '../../../../../test/support/keys.ts';
 import { chooseBank } from '../../banks/model/homework.ts';
+import { teachersHash } from '../../keys/model/links.ts';
 
-const NAME = NAMES.find((name) => chooseBank(HOMEWORK, name).replicas === 6);
+const NAME = NAMES.find((name) => chooseBank(KEYED_HOMEWORK, name).replicas === 6);
+const RULE = chooseBank(KEYED_HOMEWORK, NAME).rule.title;
+const toSandbox = (page: Page) => page.locator('.course-links').getByText('Try it in the sandbox');
 
 let link: string;
 let submission: string;
@@ -19,10 +24,12 @@ test(
   journeyOnNewPage({
     'on a phone, the five receivers of a proposal fit into one line': async (page) => {
       await page.goto('./#/assign');
-      await page.getByRole('textbox', { name: 'Title' }).fill(HOMEWORK.title);
+      await assignAgain(page, KEYED_HOMEWORK);
+      await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue(KEYED_HOMEWORK.title);
       await page.getByRole('link', { name: /as a student/ }).click();
       await page.getByRole('textbox', { name: 'Your name' }).fill(NAME);
       link = page.url();
+      await forgetKeys(page);
       await button(page, 'Open my bank').click();
       await button(page, 'Start your attack').click();
       await resize(page, 390, 664);
@@ -38,7 +45,7 @@ test(
       expect((await stillBox(button(page, 'Replay'))).height).toBeLessThan(bar.height - 2);
     },
     'a solved bank says whose it is, also when it is opened again': async (page) => {
-      await pressTurns(page, (await robBank(NAME)).handIn.turns);
+      await pressTurns(page, (await robBank(NAME, KEYED_HOMEWORK)).handIn.turns);
       await page.reload();
       await page.getByRole('textbox', { name: 'Your name' }).fill(NAME);
       await button(page, 'Open my bank').click();
@@ -53,18 +60,27 @@ test(
       await expect(page.locator('[data-result=open]')).toBeVisible();
       await expect(page.locator('main .primary')).toHaveText(['Grade with this link']);
       await expect(page.locator('main .problem')).toHaveCount(0);
-      await page.getByRole('textbox', { name: 'The link' }).fill(link);
-      await button(page, 'Grade with this link').click();
+      await gradeWithLink(page, link);
       await expect(page.locator('[data-result=solved]')).toBeVisible();
     },
-    'a single rule is not called the hardest': async (page) => {
+    'without the key, an empty try names no rule, and does not lead to the sandbox': async (page) => {
       await button(page, 'Clear all').click();
       const { handIn, ...file } = JSON.parse(submission);
       await openFile(page, 'b.json', JSON.stringify({ ...file, handIn: { ...handIn, turns: [] } }));
-      await page.getByRole('textbox', { name: 'The link' }).fill(link);
-      await button(page, 'Grade with this link').click();
-      await expect(page.locator('.grading-rules h2')).toContainText(chooseBank(HOMEWORK, NAME).rule.title);
+      await gradeWithLink(page, link);
+      await expect(page.locator('[data-result=other]')).toBeVisible();
+      await expect(page.locator('main')).not.toContainText(RULE);
+      await page.getByRole('link', { name: NAME }).click();
+      await expect(button(page, 'From the start')).toBeVisible();
+      await expect(toSandbox(page)).toHaveCount(0);
+    },
+    'the teacher’s link names the rule, and a single one is not called the hardest': async (page) => {
+      await page.goto(`./${teachersHash(KEYED_HOMEWORK, TEACHERS_KEY)}`);
+      await expect(page.locator('.grading-rules h2')).toContainText(RULE);
+      await expect(page).toHaveURL(/grade$/);
       await expect(page.locator('.grading-rules h2')).not.toContainText('hardest');
+      await page.getByRole('link', { name: NAME }).click();
+      await expect(toSandbox(page)).toHaveCount(1);
     },
   }),
 );

@@ -17,10 +17,12 @@ import {
   upload,
 } from '../../../../../test/e2e/support/course-site.ts';
 import { journeyOnNewPage, test } from '../../../../../test/e2e/support/journey.ts';
+import { assignAgain, gradeWithLink } from '../../../../../test/e2e/support/keys.ts';
 import { button, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
 import { ASSIGNED, answersWith, roundOf } from '../../../../../test/support/assigned-round.ts';
-import { HOMEWORK, robBank } from '../../../../../test/support/banks.ts';
+import { robBank } from '../../../../../test/support/banks.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
+import { KEYED_HOMEWORK, KEYED_ROUND } from '../../../../../test/support/keys.ts';
 import { handInsInLinks, joinPieces } from '../../../course/challenges/model/hand-in-link.ts';
 import { beginGame } from '../../../course/challenges/service/begin.ts';
 import { listAuditedRules } from '../../../course/challenges/service/flaw.ts';
@@ -150,13 +152,13 @@ test(
     },
     'personal homework opens the bank of the typed name': async (page) => {
       await page.goto('./#/assign');
-      await page.getByRole('textbox', { name: 'Title' }).fill(HOMEWORK.title);
+      await assignAgain(page, KEYED_HOMEWORK);
       await upload(page, root, 'banks', await zipBy(page, 'Save the SCORM package'));
       await page.getByRole('link', { name: /as a student/ }).click();
       for (const name of ['Ada Abara', 'Bo Costa']) {
         await page.getByRole('textbox').fill(name);
         await button(page, 'Open my bank').click();
-        await expect(page.getByText(`the leader R${chooseBank(HOMEWORK, name).leader}`)).toBeVisible();
+        await expect(page.getByText(`the leader R${chooseBank(KEYED_HOMEWORK, name).leader}`)).toBeVisible();
         await button(page, 'Change the name').click();
       }
     },
@@ -166,11 +168,11 @@ test(
       await button(page, 'Open my bank').click();
       await page.setViewportSize({ width: 1366, height: 650 });
       await button(page, 'Start your attack').click();
-      await pressTurns(page, (await robBank('Ada Abara')).handIn.turns);
+      await pressTurns(page, (await robBank('Ada Abara', KEYED_HOMEWORK)).handIn.turns);
       await button(page, 'Restore the rule').click();
       await button(page, 'Hand in').click();
       const buffer = Buffer.from(await textOf(await savedBy(button(page, 'Save submission'))));
-      const rules = listAuditedRules(await beginGame(openBank(HOMEWORK, 'Ada Abara')));
+      const rules = listAuditedRules(await beginGame(openBank(KEYED_HOMEWORK, 'Ada Abara')));
       const changed = rules.findIndex(({ restored }) => restored !== null);
       await page.locator('.audit-rules button').nth(changed).click();
       await expect(page.locator('.challenge-goal [data-state="lost"]')).not.toHaveCount(0);
@@ -181,20 +183,19 @@ test(
         .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
       await expect(page.locator('[data-result=open]')).toBeVisible();
       await expect(page.getByRole('heading', { name: /^1 submission/ })).not.toContainText('unreadable');
-      await page.getByRole('textbox', { name: 'The link' }).fill(link);
-      await button(page, 'Grade with this link').click();
+      await gradeWithLink(page, link);
       await expect(page.locator('[data-result=solved]')).toBeVisible();
       await page.getByRole('link', { name: 'Ada Abara' }).click();
       await expect(page.locator('[data-outcome=solved]')).toBeVisible();
     },
     'in a package, the login chooses the bank': async (page) => {
-      const { seed, turns, rules } = (await robBank('s17')).handIn;
+      const { seed, turns, rules, keyHash } = (await robBank('s17', KEYED_HOMEWORK)).handIn;
       const frame = await launch(page, site.address, 'banks', 's17');
       await button(frame, 'Start your attack').click();
       await pressTurns(frame, turns);
       const done = await leave(page);
       expect(done).toMatchObject({ score: '100', status: 'passed' });
-      const handIn = { challenge: HOMEWORK.id, name: 's17', seed, turns, rules };
+      const handIn = { challenge: KEYED_HOMEWORK.id, name: 's17', seed, turns, rules, keyHash };
       expect(handInsInLinks(done.suspend_data)).toMatchObject([{ value: { handIn } }]);
     },
     'the zip of the page plays a lesson': async (page) => {
@@ -206,8 +207,9 @@ test(
       await expect(page.locator('option:checked')).toContainText('Lecture 3');
       await page.goto(`./#/assign/${ASSIGNED.id}`);
       await expect(page.getByRole('term').first()).toHaveText(/Number of attempts: 1/);
+      await assignAgain(page, KEYED_ROUND);
       await upload(page, root, 'round', await zipBy(page, 'Save the SCORM package'));
-      const answers = answersWith(await roundOf('s17'), 3);
+      const answers = answersWith(await roundOf('s17', KEYED_ROUND), 3);
       let frame = await launch(page, site.address, 'round', 's17');
       await decide(frame, 0, answers[0]);
       const begun = await leave(page);
@@ -219,7 +221,7 @@ test(
       expect(done).toMatchObject({ score: '', status: 'completed' });
       expect(done.suspend_data).toContain(`${ASSIGNED.id}:ssssss`);
       const [file] = handInsInLinks(done.suspend_data);
-      expect((await judgeRound(file.value, ASSIGNED)).value.share).toBe(0.5);
+      expect((await judgeRound(file.value, KEYED_ROUND)).value.share).toBe(0.5);
     },
   }),
 );

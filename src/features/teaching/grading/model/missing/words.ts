@@ -19,7 +19,7 @@ export function describeDoubt(doubt: Doubt): string {
     case 'not found':
       return 'your download lacks work that the worksheet lists';
     case 'no link':
-      return 'the link of the personal homework is missing';
+      return 'the link of the assignment is missing';
     case 'whole class':
       return 'your download has nobody’s work for this assignment';
     case 'group work':
