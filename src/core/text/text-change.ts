@@ -8,7 +8,9 @@ export interface TextChange {
 }
 
 /** The change leaves out what both texts begin and end with. */
-export function findChange(before: string, after: string): TextChange {
+export function findChange(before: string, text: string): TextChange {
+  // An editor holds only line feeds, and would take half of a CRLF for a further line break.
+  const after = text.replace(/\r\n?/g, '\n');
   const shorter = Math.min(before.length, after.length);
   let prefix = 0;
   while (prefix < shorter && before[prefix] === after[prefix]) prefix += 1;
