@@ -22,11 +22,12 @@ function sandboxAt(hash) {
   const shows = (id) => vi.waitFor(() => expect(page.store.getState().info?.scenario.id).toBe(id), PATIENT);
   const isNamed = () =>
     vi.waitFor(async () => expect(location.hash).toBe(await hashNow(page.store.getState())), PATIENT);
-  /** As in a browser, the screen is shown before the change is reported. */
-  const leaveAndReturnTo = (next) => {
+  /** As in a browser, the screen is shown before the change is reported, by some turns of its promises. */
+  const leaveAndReturnTo = async (next, turns = 0) => {
     stop();
     location.hash = next;
     stop = syncWithUrl(page);
+    for (let turn = 0; turn < turns; turn += 1) await null;
     tell();
   };
   return { location, tell, shows, isNamed, leaveAndReturnTo, store: page.store };
@@ -47,13 +48,17 @@ it('opens a link that is followed just before the address is written', async () 
   await shows('primary-crash');
 });
 
-it.each(['#/sandbox', '#/pbft/fault-free'])('follows the run after a return to %s', async (link) => {
+it.each([
+  ['#/sandbox', 0],
+  ['#/sandbox', 10],
+  ['#/pbft/fault-free', 10],
+])('follows the run after a return to %s, reported after %i turns', async (link, turns) => {
   const { shows, isNamed, leaveAndReturnTo, store } = sandboxAt('#/pbft/first-light');
   const { actions } = store.getState();
   await shows('first-light');
   await actions.intervene({ do: 'crash', replica: 0 }, 'fault');
   await isNamed();
-  leaveAndReturnTo(link);
+  await leaveAndReturnTo(link, turns);
   await isNamed();
   await actions.intervene({ do: 'crash', replica: 1 }, 'fault');
   await isNamed();
@@ -65,7 +70,7 @@ it('writes a move that was made just before leaving, when Back returns to its en
   await shows('first-light');
   await isNamed();
   await store.getState().actions.move({ kind: 'event', target: 9 });
-  leaveAndReturnTo(location.hash);
+  await leaveAndReturnTo(location.hash);
   await isNamed();
   expect(store.getState().frame.cursor).toBe(9);
 });
