@@ -4,7 +4,7 @@ import { byFocus } from '../../../src/app/stage/messages/in-focus.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { Demo, homeRun } from '../../../src/features/course/home/ui/demo.ts';
 import { findStatus, nameReplica } from '../../../src/features/course/home/ui/demo-words.ts';
-import { latestSlots } from '../../../src/features/course/home/ui/latest-slots.ts';
+import { latestSlots, stateHash } from '../../../src/features/course/home/ui/latest-slots.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 
@@ -80,7 +80,7 @@ it('a misled replica that crashes keeps the order that it has executed', async (
   await playOut();
   await demo.toggle(3);
   await playOut();
-  expect(ledgers().slice(2)).toEqual(['ABC', 'AB']);
+  expect(ledgers().slice(2)).toEqual(['ABC', 'ab']);
 });
 
 it('a liar that crashes at once is down, and neither lies nor fails', async () => {
@@ -116,12 +116,23 @@ it('two liars fail if one of them crashes before it has lied', async () => {
   expect(await outcome()).toBe('lie-failed');
 });
 
-it('a crashed replica keeps the payments that it has executed, and its name stays short', async () => {
+it('a crashed replica shows the hash to which it has gone back', async () => {
+  const { store, demo, ledgers } = await openHome();
+  const hashOfR1 = () => stateHash(store.getState().frame, 1);
+  const atStart = store.getState().frame.replicas[1].root;
+  for (let done = 0; done < 5; done++) await store.getState().actions.move({ kind: 'round' });
+  expect([ledgers()[1], hashOfR1()]).toEqual(['A', store.getState().frame.replicas[1].root]);
+  expect(hashOfR1()).not.toBe(atStart);
+  await demo.toggle(1);
+  expect([ledgers()[1], hashOfR1()]).toEqual(['a', atStart]);
+});
+
+it('a crashed replica keeps the letters of its payments, and its name stays short', async () => {
   const { store, demo, playOut, ledgers } = await openHome(5);
   expect(ledgers()[1]).toBe('A');
   await demo.toggle(1);
   await playOut();
-  expect(ledgers().slice(0, 2)).toEqual([expect.stringMatching(/^AB/), 'A']);
+  expect(ledgers().slice(0, 2)).toEqual([expect.stringMatching(/^AB/), 'a']);
   for (const replica of store.getState().frame.replicas)
     expect(nameReplica(replica).split(' ').length).toBeLessThan(10);
   for (let turn = 0; turn < 3; turn++) {

@@ -8,7 +8,7 @@ import { CURE_ICONS, TOOL_ICONS } from '../../../../app/widgets/fault-icons.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { shortDigest } from '../../../../core/text/names.ts';
 import type { Frame, ReplicaFrame } from '../../../../session/frames/frame.ts';
-import { type FramesBeforeCrash, latestSlots, type ShownSlot } from './latest-slots.ts';
+import { type FramesBeforeCrash, latestSlots, type ShownSlot, stateHash } from './latest-slots.ts';
 
 interface LedgersProps {
   readonly frame: Frame;
@@ -42,7 +42,7 @@ export function Ledgers({ frame, beforeCrash, onToggle }: LedgersProps): ReactNo
 }
 
 function Row({ replica, frame, beforeCrash, onToggle }: RowProps): ReactNode {
-  const { id, status, root } = replica;
+  const { id, status } = replica;
   const isDown = status === 'crashed';
   const action = isDown ? 'Recover' : 'Crash';
   const Icon = isDown ? CURE_ICONS.Recover : TOOL_ICONS.crash;
@@ -57,14 +57,10 @@ function Row({ replica, frame, beforeCrash, onToggle }: RowProps): ReactNode {
           <SlotBox key={shown.slot} {...shown} />
         ))}
       </span>
-      {isDown ? (
-        <span className="hint">down</span>
-      ) : (
-        <code>
-          <span className="visually-hidden">State hash </span>
-          {shortDigest(root)}
-        </code>
-      )}
+      <code>
+        <span className="visually-hidden">{isDown ? 'Down, with the state hash ' : 'State hash '}</span>
+        {shortDigest(stateHash(frame, id))}
+      </code>
       <Button aria-label={`${action} R${id}`} onClick={() => onToggle(id)}>
         <Icon size={14} /> {action}
       </Button>
