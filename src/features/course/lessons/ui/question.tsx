@@ -116,7 +116,7 @@ export function Result({ children, ...open }: OpenStep & { readonly children?: R
   if (step.question?.isTask && ran)
     return (
       <div className="course-feedback task-result" data-current data-right={chosen?.isRight} lang="en">
-        <Headline answer={ran} />
+        <Headline answer={ran} isOwnMove={chosen !== null} />
         {chosen ? <Move open={open} answer={chosen} /> : <p>The move shown is {quoted(open, ran)}</p>}
         {children}
       </div>
@@ -142,13 +142,18 @@ export function Result({ children, ...open }: OpenStep & { readonly children?: R
   );
 }
 
-function Headline({ answer }: { readonly answer: PlayedAnswer }): ReactNode {
+interface HeadlineProps {
+  readonly answer: PlayedAnswer;
+  readonly isOwnMove: boolean;
+}
+
+function Headline({ answer, isOwnMove }: HeadlineProps): ReactNode {
   const SolvedIcon = answer.attackWorked === false ? ShieldCheck : CircleCheck;
   const Icon = answer.isRight ? SolvedIcon : RotateCcw;
   return (
     <strong className="flex-line">
       <Icon size="1.15em" />
-      {describeResult(answer)}
+      {describeResult(answer, isOwnMove)}
     </strong>
   );
 }

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { lessons, playLessonText } from '../../../../../test/support/course.ts';
 import { cueAfter } from '../../lessons/model/cues.ts';
 import { runAttempt } from '../../lessons/service.ts';
+import { describeResult } from '../../lessons/text/attempt.ts';
 
 const STOP = `# Stop
 ## Stop the payment
@@ -45,6 +46,16 @@ it('judges an attack apart from its task, also after a move that the file does n
   ]);
   expect(await move(1, 'crash:1,crash:2')).toMatchObject({ isNarrated: true, attackWorked: true });
   expect(await move(1, 'crash:1')).toMatchObject({ isNarrated: true, attackWorked: false });
+});
+
+it('credits the learner with a trick only after a move of their own', async () => {
+  const { steps } = await open(`${STOP}attack works if: c0 waits`);
+  const solution = steps[0].answers.find(({ isRight }) => isRight);
+  const stopped = { ...solution, attackWorked: false };
+  for (const answer of [solution, stopped]) {
+    expect(describeResult(answer, true)).toMatch(/\byour\b/i);
+    expect(describeResult(answer, false)).not.toMatch(/\byour?\b/i);
+  }
 });
 
 it('goes on from a move that only the narrator tells to the written one, which makes the point', async () => {
