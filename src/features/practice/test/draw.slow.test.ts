@@ -98,6 +98,16 @@ test('a step that is taken too early is answered with its own count, and a jump 
   expect(decisions[2].jump).toMatch(/view 1.*slot 3/);
 });
 
+test('a follower that refuses a matching message is told of the check, and not of its entries', async () => {
+  const { decisions } = unwrap(await drawRound({ protocol: 'raft', version: 2, seed: 476969 }));
+  const { choices, rule } = decisions[1];
+  expect(rule.id).toBe('raft/late-entries');
+  expect(choices.find(({ action }) => action === 'refuse')).toMatchObject({
+    breaks: { id: 'raft/log-check' },
+    whyNot: expect.stringMatching(/slot 2\b/),
+  });
+});
+
 test.each(protocols)('$id: a choice with a rule of its own can say why it is wrong', async ({ id }) => {
   const { practice } = unwrap(await loadPractice({ protocol: id, seed: 1 }));
   // Paxos's reasons all compare the two ballots, which also explains a wrong refusal.

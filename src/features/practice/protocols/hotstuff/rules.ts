@@ -56,8 +56,8 @@ export const rules = {
   join: {
     title: 'Join f + 1 others',
     says:
-      'Until its own timer runs out, a replica gives up on its view only if f + 1 other replicas have ' +
-      'done so.',
+      'A replica gives up on its view as soon as f + 1 other replicas have done so. Otherwise it waits ' +
+      'until its own timer runs out.',
     cites: 'join',
     asked: 'seldom',
   },

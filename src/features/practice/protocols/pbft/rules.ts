@@ -46,7 +46,9 @@ export const rules = {
   },
   committed: {
     title: 'Deciding needs a quorum',
-    says: `${wordsOf('short-commit-quorum')} They must match, and include the replica’s own.`,
+    says:
+      `${wordsOf('short-commit-quorum')} They must match, and include the replica’s own. ` +
+      'A replica decides as soon as it has them.',
     cites: 'committed',
   },
   'old-view': {

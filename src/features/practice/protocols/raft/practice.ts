@@ -148,16 +148,21 @@ const logGap = {
   why: 'Your log has no entry from term {prevTerm} in slot {prevSlot}.',
 } as const satisfies ReasonSpec;
 
+const refuseLeader = {
+  action: 'refuse',
+  text: 'Refuse the leader’s message',
+  storedAs: 'Answer no',
+  rule: 'log-check',
+  whyNot:
+    '{prevSlot ? Your log has an entry from term {prevTerm} in slot {prevSlot} : ' +
+    'The message names no previous entry}, so the check passes.',
+} as const satisfies ChoiceSpec;
+
 const onEntries = {
   ...shown,
   on: ['APPEND-ENTRIES'],
   choices: [
-    {
-      action: 'refuse',
-      text: 'Refuse the leader’s message',
-      storedAs: 'Answer no',
-      doesNot: { sent: { type: 'APPENDED', ok: true } },
-    },
+    { ...refuseLeader, doesNot: { sent: { type: 'APPENDED', ok: true } } },
     {
       action: 'accept',
       each: ['prevSlot + entries.length', 'log.length', 'log.length + entries.length'],
@@ -196,12 +201,7 @@ const onHeartbeat = {
   // An entry of the leader's own term is known to match, so committing it would be no mistake.
   unless: [{ commit: '> {prevSlot}', 'log.length': '> {prevSlot}', 'state.log.last.term': '{term}' }],
   choices: [
-    {
-      action: 'refuse',
-      text: 'Refuse the leader’s message',
-      storedAs: 'Answer no',
-      doesNot: { sent: { type: 'HEARTBEAT-REPLY', ok: true } },
-    },
+    { ...refuseLeader, doesNot: { sent: { type: 'HEARTBEAT-REPLY', ok: true } } },
     {
       action: 'accept',
       each: ['state.commitIndex', 'prevSlot', 'commit', 'log.length'],

@@ -55,8 +55,8 @@ export const rules = {
   'log-check': {
     title: 'Check the previous entry',
     says:
-      'A follower accepts the leader’s message only if its log contains the previous entry that the ' +
-      'message names, with the same term. It then appends any entries that it is missing.',
+      'A follower accepts the leader’s message if its log contains the previous entry that the message ' +
+      'names, with the same term, and refuses it otherwise. It appends only the entries that it is missing.',
     cites: 'store',
   },
   conflict: {
@@ -70,7 +70,9 @@ export const rules = {
   },
   'late-entries': {
     title: 'Keep matching entries',
-    says: `${wordsOf('always-truncate')} So a message that merely arrives late never shortens its log.`,
+    says:
+      `${wordsOf('always-truncate')} It does not append entries that it already has. ` +
+      'So a message that merely arrives late makes its log neither shorter nor longer.',
     cites: 'store',
     source: 'Ongaro and Ousterhout 2014, §5.5, Figure 2',
     runs: { cutAt: [null], network: { duplicateRate: 0.5 } },

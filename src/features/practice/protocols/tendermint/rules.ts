@@ -96,8 +96,8 @@ export const rules = {
   skip: {
     title: 'Follow f + 1 others',
     says:
-      'Until timeoutPrecommit runs out, a replica moves to a later round only if f + 1 replicas have ' +
-      'sent it messages from that round.',
+      'A replica moves to a later round as soon as f + 1 replicas have sent it messages from that round. ' +
+      'Otherwise it stays in its round until timeoutPrecommit runs out.',
     cites: 'skip',
   },
   'valid-value': {
