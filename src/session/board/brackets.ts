@@ -5,7 +5,7 @@ import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { endpointNames } from '../../core/text/names.ts';
 import type { Bracket } from '../frames/board.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
-import { entryAt, isHeld, type ReplicaCells, valueName } from './cells.ts';
+import { entryAt, isHeld, type ReplicaCells, slotSuffix, valueName } from './cells.ts';
 import { letterOf } from './key.ts';
 import type { BoardSource } from './source.ts';
 
@@ -48,7 +48,7 @@ function unknownCommitBrackets(
   const { slot, digest: value } = commit;
   const holders = lines.filter((line) => line.isHonest && entryAt(line, slot)?.value === value);
   if (holders.length === 0) return [];
-  const name = valueName(source, { slot, value });
+  const name = valueName(source, { slot, value }) + slotSuffix(source, lines, { slot, value });
   const text = `${name} is held by ${holders.length} ${of}`;
   const outlook = `${name} is committed, but no running replica knows it`;
   return [{ column: `slot ${slot}`, replicas: holders.map(({ id }) => id), text, outlook }];
@@ -162,7 +162,9 @@ function slotBrackets(
     line.executed < slot && entryAt(line, slot)?.stage !== 'final';
   const isSettled = isSaved(lines, slot) || !lines.some((line) => line.isUp && isOpen(line));
   if (valueGroups.length < 2 && isSettled) return [];
-  return valueGroups.map(([name, valueGroup]) => {
+  return valueGroups.map(([groupName, valueGroup]) => {
+    const value = (valueGroup[0] && entryAt(valueGroup[0], slot)?.value) ?? null;
+    const name = groupName + slotSuffix(source, lines, { slot, value });
     const at = (stage: string) => valueGroup.filter((line) => entryAt(line, slot)?.stage === stage);
     const [final, backed] = [at('final'), at('backed')];
     const renewed = final.length === 0 && renewedBracket(name, valueGroup, slot, viewWord, of);
@@ -171,7 +173,6 @@ function slotBrackets(
     const phase = final.length > 0 ? 'committed' : backed[0] && entryAt(backed[0], slot)?.phase;
     const isNamed = valueGroups.length > 1 && phase !== undefined && replicas.length <= 2;
     const isMajority = phase === undefined && 2 * replicas.length > lines.length;
-    const value = valueGroup[0] && entryAt(valueGroup[0], slot)?.value;
     // Whoever has committed it may have crashed since, or have replaced the entry by a snapshot.
     const isUncommitted =
       isMajority && !listCommits(source).some((commit) => commit.slot === slot && commit.digest === value);

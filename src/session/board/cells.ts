@@ -162,6 +162,19 @@ export function valueName(
   return letterOf(source, value, slot) ?? shortDigest(value);
 }
 
+/** " in slot 3" if another slot has a value of the same name, so that a sentence could mean either. */
+export function slotSuffix(
+  source: BoardSource,
+  lines: readonly ReplicaCells[],
+  meant: { readonly slot: Slot; readonly value: Digest | null },
+): string {
+  const name = valueName(source, meant);
+  const elsewhere = lines.flatMap(({ entries }) => entries).filter(({ slot }) => slot !== meant.slot);
+  const byValue = new Map(elsewhere.map((entry) => [entry.value, entry]));
+  const hasNamesake = [...byValue.values()].some((entry) => valueName(source, entry) === name);
+  return hasNamesake ? ` in slot ${meant.slot}` : '';
+}
+
 /** The ring reads the same list, and a local view has only what its replica knows. */
 function isRival({ frame }: BoardSource, digest: Digest, slot: Slot): boolean {
   return frame.contested.some((value) => value.slot === slot && value.digest === digest && value.rank > 0);

@@ -6,7 +6,7 @@ import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import { endpointNames, plural, sentenceCase } from '../../core/text/names.ts';
 import type { Bracket, GridBoard } from '../frames/board.ts';
 import type { ValueAcceptance } from '../history/acceptances.ts';
-import { entryAt, type ReplicaCells, valueName } from './cells.ts';
+import { entryAt, type ReplicaCells, slotSuffix, valueName } from './cells.ts';
 import type { BoardSource } from './source.ts';
 
 export type ChosenSummary = Pick<GridBoard, 'brackets' | 'outlook'>;
@@ -49,16 +49,18 @@ export function compareChoices(
   const news = near.filter(isNews);
   const shown = forks[0] ?? news.find(({ slot }) => slot >= focus) ?? news[0];
   if (shown === undefined) return unchosen(source, lines, focus);
+  const nameOf = (valueGroup: ValueGroup): string =>
+    valueName(source, valueGroup) + slotSuffix(source, lines, valueGroup);
   const rivals = near.filter(({ slot }) => slot === shown.slot).slice(0, MAX_BRACKETS);
   const brackets = rivals.map((valueGroup) => ({
-    ...createBracket(source, valueGroup),
-    outlook: `${valueName(source, valueGroup)} is chosen in ${formatView(source, valueGroup)}`,
+    ...createBracket(source, lines, valueGroup),
+    outlook: `${nameOf(valueGroup)} is chosen in ${formatView(source, valueGroup)}`,
   }));
   if (rivals.length > 1) return { brackets };
   const knowers = lines.filter((line) => knows(line, shown)).map(({ id }) => id);
   const who = knowers.length === 0 ? 'no replica' : `only ${formatReplicas(knowers)}`;
   const verb = plural(Math.max(1, knowers.length), 'knows', 'know');
-  return { brackets, outlook: sentenceCase(`${who} ${verb} that ${valueName(source, shown)} is chosen.`) };
+  return { brackets, outlook: sentenceCase(`${who} ${verb} that ${nameOf(shown)} is chosen.`) };
 }
 
 /** Acceptances of different views never add up. */
@@ -70,7 +72,7 @@ function unchosen(source: BoardSource, lines: readonly ReplicaCells[], slot: Slo
   });
   const newest = groupByView(held).slice(-MAX_BRACKETS);
   const needed = quorumSize(source);
-  const brackets = newest.map((valueGroup) => ({ ...createBracket(source, valueGroup), needed }));
+  const brackets = newest.map((valueGroup) => ({ ...createBracket(source, lines, valueGroup), needed }));
   if (brackets.length < 2) return { brackets };
   const { viewWord = 'view' } = source.run.assembly.manifest;
   return {
@@ -96,10 +98,10 @@ function knows(line: ReplicaCells, { slot, value }: ValueGroup): boolean {
   return entry === undefined ? line.executed >= slot : entry.stage === 'final' && entry.value === value;
 }
 
-function createBracket(source: BoardSource, valueGroup: ValueGroup): Bracket {
+function createBracket(source: BoardSource, lines: readonly ReplicaCells[], valueGroup: ValueGroup): Bracket {
   const { slot } = valueGroup;
   const replicas = valueGroup.replicas.toSorted((a, b) => a - b);
-  const value = valueName(source, valueGroup);
+  const value = valueName(source, valueGroup) + slotSuffix(source, lines, valueGroup);
   const text = `${formatReplicas(replicas)} accepted ${value} in ${formatView(source, valueGroup)}`;
   return { column: `slot ${slot}`, replicas, text };
 }

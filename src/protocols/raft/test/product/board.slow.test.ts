@@ -15,6 +15,23 @@ import { withBoard } from '../../../../session/board/board-of.ts';
 import { visibleFrame } from '../../../../session/local-view/visible.ts';
 import { raft } from '../../../registry.ts';
 
+it('a count names its slot while another slot has the same letter', async () => {
+  const run = await catalogueRun('raft-joint-consensus', 200);
+  const named = new Set<boolean>();
+  for (let cursor = 1; cursor <= run.length; cursor++) {
+    const board = gridAt(run, cursor);
+    for (const { column: name, text } of board.brackets.filter(({ column }) => column.startsWith('slot'))) {
+      const [letter] = text.split(' ');
+      const slots = board.columns.filter((other) =>
+        column(board, other.name).some((cell) => cell.letter === letter),
+      );
+      expect(text.includes(name), `${cursor}: ${text}`).toBe(slots.length > 1);
+      named.add(slots.length > 1);
+    }
+  }
+  expect(named).toEqual(new Set([false, true]));
+});
+
 it('a split vote has two brackets, and none once a leader is elected', async () => {
   const run = await catalogueRun('raft-split-vote', 30);
   const { rows, brackets } = gridAt(run, 18);
