@@ -13,13 +13,18 @@ const FILE = fromRoot('src/features/course/pages/ui/blanks.txt');
 export function listBlanks(lesson: string, step: LessonStep, played: PlayedStep): string[] {
   const shown = listShownTexts(played);
   return listProse(step.section).flatMap((text) => {
-    const parts = text.split(PROSE_BLANK).map((part) => part.replace(/[^\w\s]/g, '\\$&'));
-    const pattern = new RegExp(`^${parts.join('(.+?)')}$`);
+    const pattern = patternOfProse(text);
     const values = shown.find((caption) => pattern.test(caption))?.match(pattern);
     if (!values) throw new Error(`expected step ${step.id} of ${lesson} to show "${text}"`);
     const blanks = text.match(PROSE_BLANK) ?? [];
     return blanks.map((blank, at) => `${lesson}/${step.id}\t${blank}\t${values[at + 1]}`);
   });
+}
+
+/** It matches a line of a file once its blanks are filled, and has a group for each of them. */
+export function patternOfProse(text: string): RegExp {
+  const parts = text.split(PROSE_BLANK).map((part) => part.replace(/[^\w\s]/g, '\\$&'));
+  return new RegExp(`^${parts.join('(.+?)')}$`);
 }
 
 /** Answers may share an explanation, so the right ones come first. */

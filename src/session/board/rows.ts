@@ -16,7 +16,7 @@ export function buildRows(source: BoardSource): Pick<BoardBase, 'rows' | 'accoun
   const { application } = run.assembly;
   const hasLedger = frame.task === undefined;
   const rivals = holders.map((holder) => findRivalState(holder, source));
-  const holding = source.beside?.holdings[0] ?? findDiffering(source, rivals) ?? firstPayer(source);
+  const holding = source.beside?.holdings[0] ?? chooseHolding(source, rivals);
   // Nobody is behind a liar.
   const honest = holders.filter(({ id }) => frame.replicas[id]?.behaviour === 'honest');
   const furthest = Math.max(0, ...honest.map(({ held }) => held?.glyph.executedSlot ?? 0));
@@ -71,22 +71,21 @@ function findRivalState({ held }: Holder, { run, frame, holders }: BoardSource):
   return rival?.held ?? null;
 }
 
-/** Where states differ, the story is about a balance that shows it. */
-function findDiffering(
-  { run, frame, holders }: BoardSource,
-  rivals: readonly (HeldState | null)[],
-): Holding | null {
+/** The column keeps the first payer's balance, unless states differ and only another balance shows it. */
+function chooseHolding(source: BoardSource, rivals: readonly (HeldState | null)[]): Holding {
+  const { run, frame, holders } = source;
+  const { balance, differing } = run.assembly.application;
+  const usual = firstPayer(source);
   const index = rivals.findIndex((rival) => rival !== null);
   const blamed = frame.broken?.kind === 'always' ? frame.broken.replicas.map((id) => holders[id]?.held) : [];
-  const pairs = [blamed, [holders[index]?.held, rivals[index]]];
-  const found = pairs.map(
-    ([ours, theirs]) =>
-      ours && theirs && run.assembly.application.differing(ours.application, theirs.application),
+  const pairs = [blamed, [holders[index]?.held, rivals[index]]].flatMap(([ours, theirs]) =>
+    ours && theirs ? { ours: ours.application, theirs: theirs.application } : [],
   );
-  return found.find(Boolean) ?? null;
+  if (pairs.some(({ ours, theirs }) => balance(ours, usual) !== balance(theirs, usual))) return usual;
+  return pairs.map(({ ours, theirs }) => differing(ours, theirs)).find(Boolean) ?? usual;
 }
 
-/** Otherwise it is about the account of the first operation, so that the column keeps its meaning. */
+/** The account of the first operation, so that the column keeps its meaning. */
 export function firstPayer({ run, frame }: Pick<BoardSource, 'run' | 'frame'>): Holding {
   const { work } = run.recording.log;
   const end = work.executionsUpTo(frame.cursor);

@@ -1,5 +1,10 @@
 /** Plays every step of every built-in lesson with every answer, and checks what all lessons promise. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import {
+  isOnPicture,
+  listGivenBalances,
+  listMarkedSlots,
+} from '../../../../test/support/app/lesson-pictures.ts';
 import { stripShare } from '../../../../test/support/app/point-strip.ts';
 import { chosenLessons, lessons, playLessonText } from '../../../../test/support/course.ts';
 import { gapsOf, sharesOf, shotsOf } from '../../../../test/support/focus-gaps.ts';
@@ -18,6 +23,7 @@ const NAMES =
   /\{[^}]*\}|\b[Rc]\d+\b|\b(account|oracle|layer|phase|slot|world|Figure)s? \d+( and \d+)?|§\S+|\b\d?f( \+ 1)?\b|\b2[q(]/gi;
 
 const shares: number[] = [];
+let balancesChecked = 0;
 const choices = new Map<string, ReturnType<typeof shownChoices>>();
 
 /** A learner reads 150 words a minute, watches each beat for 3 seconds, and thinks for 15 at a question. */
@@ -80,6 +86,23 @@ describe.each(chosenLessons)('$id', ({ id, number, text, minutes, licence, chapt
   it('draws what its captions name, and has it in focus', () => {
     shares.push(...sharesOf(all));
     expect(gapsOf(all)).toEqual([]);
+  });
+
+  it('draws each account whose balance a caption gives', async () => {
+    const missing: string[] = [];
+    for (const balance of listGivenBalances(steps, all)) {
+      balancesChecked += 1;
+      if (!(await isOnPicture(balance))) missing.push(`${balance.owner}: ${balance.shot.caption}`);
+    }
+    expect(missing).toEqual([]);
+  });
+
+  it('names the slot of the mark, if a caption gives the slots of a snapshot or a checkpoint', async () => {
+    for (const shot of all.flatMap(shotsOf)) {
+      const { caption } = shot;
+      if (!/snapshot|checkpoint/.test(caption) || !/slots? \d/.test(caption)) continue;
+      for (const slot of await listMarkedSlots(shot)) expect(caption).toContain(`slot ${slot}`);
+    }
   });
 
   it('leaves most of a phone’s picture to the replicas, the log or the chain', () => {
@@ -191,6 +214,11 @@ it('no place and no length of an answer scores more than 5 points above chance',
     skip();
   }
   expect(Math.max(...Object.values(points))).toBeLessThanOrEqual(5);
+});
+
+it.runIf(chosenLessons.length === lessons.length)('the check of balances finds them in the captions', () => {
+  console.log(`Balances in captions: ${balancesChecked}`);
+  expect(balancesChecked).toBeGreaterThan(30);
 });
 
 it('Home starts the first lesson, and each lesson has a place of its own', () => {
