@@ -1,6 +1,7 @@
 /** How a protocol chooses and fills its board, as plain data. The page draws it. */
 import type { Digest, ReplicaId, RuleId, Slot, View } from './ids.ts';
 import type { Weighed } from './members.ts';
+import type { Request } from './message.ts';
 import type { DescribeContext } from './present.ts';
 import type { GraphView } from './shown/graph.ts';
 import type { BlockAt, BlockLife } from './shown/life.ts';
@@ -19,6 +20,8 @@ export interface BoardView<State> {
   variables?(state: State, ctx: DescribeContext): readonly BoardVariable[];
   /** The log, in ascending order. Default: the slots of `glyph`. */
   entries?(state: State, ctx: DescribeContext): readonly BoardEntry[];
+  /** The requests that the replica keeps until it executes them. Default: `waiting` of the state. */
+  waiting?(state: State): readonly { readonly request: Request }[];
   /** The last rounds of the replica's graph, what decides each leader, and the end of its log. */
   graph?(state: State, ctx: DescribeContext): GraphView;
   /** The majorities that the replica's decision rests on, or null. The page offers them beside the table. */

@@ -15,7 +15,7 @@ import { edits } from './lies/edits.ts';
 import { miningSpeed } from './lies/hiding.ts';
 import { race } from './lies/race.ts';
 import { selfish } from './lies/selfish.ts';
-import { gapBlocks } from './mempool.ts';
+import { gapBlocks, mempoolOf } from './mempool.ts';
 import { type Block, maxPayload, messages } from './messages.ts';
 import { missingBlocks } from './reasons.ts';
 import { rules } from './rules.ts';
@@ -102,7 +102,7 @@ export const nakamoto = defineProtocol({
     view: ({ tip }) => tip.length,
     glyph: glyphOf,
     describe: describeReplica,
-    board: { kind: 'tree', longestWins: true, statuses, life: lifeOf },
+    board: { kind: 'tree', longestWins: true, waiting: mempoolOf, statuses, life: lifeOf },
     waitingFor,
     missingBlocks,
   },

@@ -22,6 +22,7 @@ export const board: BoardView<RaftState> = {
   title: 'What each replica has stored',
   variables,
   entries,
+  waiting: ({ waiting, reads }) => (reads.length === 0 ? waiting : [...waiting, ...reads]),
   entriesKeepViews: true,
   stableWord: 'snapshot',
   dropsBy: ['raft/store', 'raft/install'],

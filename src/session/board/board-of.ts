@@ -10,6 +10,7 @@ import { blockNameIn } from '../history/block-names.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { buildGridBoard } from './grid.ts';
 import { letterOf } from './key.ts';
+import { listRequests } from './requests/rows.ts';
 import { type BoardSource, createBoardSource } from './source.ts';
 import { buildStrip } from './strip.ts';
 import { withTriggers } from './triggers.ts';
@@ -37,7 +38,18 @@ export function withBoard(run: PageRun, frame: Frame, beside?: Board, pinnedSlot
     letters,
     ...small,
   };
-  return 'blocks' in board ? { ...drawnFrame, blockNames: nameBlocksOnRing(run, drawnFrame) } : drawnFrame;
+  return {
+    ...drawnFrame,
+    ...('blocks' in board && { blockNames: nameBlocksOnRing(run, drawnFrame) }),
+    ...(frame.task === undefined && { requests: listRequests({ ...source, frame: drawnFrame }) }),
+  };
+}
+
+/** The board comes before the caption, so its list may lack a request that the caption names. */
+export function withNamedRequests(run: PageRun, frame: Frame): Frame {
+  const { requests, narration } = frame;
+  if (requests === undefined || (narration === undefined && frame.followed === undefined)) return frame;
+  return { ...frame, requests: listRequests(createBoardSource(run, frame), requests.rows) };
 }
 
 function nameBlocksOnRing(run: PageRun, frame: Frame): Readonly<Record<Digest, string>> {

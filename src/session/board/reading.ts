@@ -1,7 +1,9 @@
 /** Reads the entries of a state, by the protocol's own function or by the defaults. */
 import type { BoardEntry } from '../../core/kernel/board.ts';
-import type { DescribeContext, SlotGlyph } from '../../core/kernel/present.ts';
+import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
+import type { DescribeContext, SlotGlyph, TreeView } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
+import type { RecordedRun } from '../run/on-disk.ts';
 
 const STAGES = ['held', 'held', 'backed', 'final', 'final'] as const;
 
@@ -9,6 +11,16 @@ export function readEntries(manifest: Manifest, state: unknown, ctx: DescribeCon
   const { board } = manifest;
   if (board?.kind !== 'logs') return [];
   return board.entries?.(state, ctx) ?? slotsHeld(manifest, state, ctx).map(toBoardEntry);
+}
+
+/** By run and replica. From one frame to the next, most replicas keep their state. */
+const lastTrees = new WeakMap<object, { readonly state: unknown; readonly tree: TreeView | undefined }[]>();
+
+export function readTree(run: RecordedRun, state: unknown, ctx: DescribeContext): TreeView | undefined {
+  const last = getOrInsert(lastTrees, run, () => []);
+  if (last[ctx.self]?.state !== state)
+    last[ctx.self] = { state, tree: run.assembly.manifest.describe(state, ctx).tree };
+  return last[ctx.self]?.tree;
 }
 
 export function slotsHeld(manifest: Manifest, state: unknown, ctx: DescribeContext): readonly SlotGlyph[] {

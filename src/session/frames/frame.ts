@@ -30,6 +30,7 @@ import type { CorruptionFrame } from './corruption.ts';
 import type { LiarChoice, ReplyChoice } from './liar-choice.ts';
 import type { LoopFrame } from './loop.ts';
 import type { Followed, Narration } from './narration.ts';
+import type { RequestList } from './requests.ts';
 import type { InputTask } from './task.ts';
 
 export interface Frame {
@@ -95,6 +96,8 @@ export interface Frame {
   readonly closing?: Closing;
   /** What each replica holds. Every frame that goes to the page has it. */
   readonly board?: Board;
+  /** Where the requests stand. A frame with a board has it, unless the protocol has a `task`. */
+  readonly requests?: RequestList;
   /** By digest: the letters of the values on the ring, and the names of inputs. Empty for an empty value. */
   readonly letters?: Readonly<Record<Digest, string>>;
   /** By digest: the names of the blocks on the ring, such as "block 5′". Absent without blocks. */

@@ -26,6 +26,7 @@ import { LaneMarkLog } from './lane-mark-log.ts';
 import { createLaneMarks, type LaneMark } from './lane-marks.ts';
 import { lastUpTo } from './last-up-to.ts';
 import { LostEntries } from './lost-entries.ts';
+import { RequestLog } from './request-log.ts';
 import { SharedList } from './shared-list.ts';
 import { StepClock, type StepEdge } from './step-clock.ts';
 import { receivedMessage } from './taken-in.ts';
@@ -81,6 +82,7 @@ export class RunLog {
   values: ValueLog;
   blocks = new BlockLog();
   lost = new LostEntries();
+  requests: RequestLog;
   acceptances = new SharedList<ValueAcceptance>();
   private standings = new SharedList<FaultsFromCursor>();
   arrows: ArrowLog;
@@ -103,6 +105,7 @@ export class RunLog {
     const votes = listMessageStyles(manifest).filter(({ hue }) => hue.startsWith('vote'));
     this.voteTypes = new Set(votes.map(({ type }) => type));
     this.values = new ValueLog(manifest.spec?.values ?? [], valueNames);
+    this.requests = new RequestLog(manifest);
     this.clock = new StepClock(replicas);
     this.arrows = new ArrowLog(
       new Map(listMessageStyles(manifest).map(({ type }, position) => [type, position])),
@@ -114,6 +117,7 @@ export class RunLog {
     const step = this.clock.stepOf(event, this.index, this.manifest.idleTypes);
     this.index.add(event, step);
     if (event.kind === 'command') this.commands.push(event);
+    if (event.kind === 'client') this.requests.addClientEvent(event);
     this.addChosen(event);
     const { work } = this.manifest.cluster;
     if (event.kind === 'replica' && work) {
@@ -211,6 +215,7 @@ export class RunLog {
     copy.values = this.values.upTo(cursor);
     copy.blocks = this.blocks.upTo(cursor);
     copy.lost = this.lost.upTo(cursor);
+    copy.requests = this.requests.upTo(cursor);
     copy.acceptances = cut(this.acceptances, (acceptance) => acceptance.cursor, cursor);
     copy.standings = cut(this.standings, (standing) => standing.cursor, cursor);
     copy.arrows = this.arrows.upTo(cursor);

@@ -36,7 +36,7 @@ export function frameAt(
   const narrated =
     isSilent || !isNarrated ? shown : { ...shown, narration: narration.narrate(run, shown, told?.cursors()) };
   const whole = corruption?.withCorruption(run, narrated) ?? narrated;
-  return withSubject(run, whole);
+  return run.withNamedRequests(withSubject(run, whole));
 }
 
 /** Shows a cursor, and notes that the user has seen the open branch so far. */

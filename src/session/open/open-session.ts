@@ -128,6 +128,7 @@ export class OpenSession {
     if (session.scenario.hidden !== undefined) this.localView ??= await import('../local-view/visible.ts');
     await boards.loadBoard(run);
     run.withBoard = (frame) => boards.withBoard(run, frame, undefined, this.pinnedSlot);
+    run.withNamedRequests = (frame) => boards.withNamedRequests(run, frame);
     run.narrators = await this.narratorsOf(run.assembly.plan);
     this.turningPoints.set(run, new TurningPoints(run, await commentary));
     return run;

@@ -72,6 +72,8 @@ export class PageRun {
     const letterOf = (digest: Digest): string | null => values.letterAt(digest, frame.cursor);
     return frame.viewer === undefined ? { ...frame, letters: valueLetters(frame, letterOf) } : frame;
   };
+  /** It comes with the same code. */
+  withNamedRequests = (frame: Frame): Frame => frame;
   /** Null for a run that is always inline. */
   private readonly workers: WorkerHost | null;
   private hasWorkers = false;
@@ -278,7 +280,10 @@ export class PageRun {
     const { assembly, recording } = this;
     const { log } = recording;
     const version = versionAfter(event, assembly.host);
-    if (event.kind === 'replica') noteLosses(this, event, version?.state?.protocol);
+    if (event.kind === 'replica') {
+      noteLosses(this, event, version?.state?.protocol);
+      log.requests.addStep(event, recording.stateAt(event.replica, event.index), version?.state ?? null);
+    }
     recording.add(event);
     this.pacer?.countEvent();
     if (this.isPaired && !this.workers?.isAbsent) this.workerSteps.add(event.index);

@@ -3,6 +3,7 @@ import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { TreeNode, TreeView } from '../../../core/kernel/present.ts';
 import { requestsFor } from '../../history/carried-values.ts';
+import { readTree } from '../reading.ts';
 import type { BoardSource } from '../source.ts';
 
 export interface HeldTree {
@@ -27,19 +28,11 @@ export interface Merged {
   readonly sent: number | null;
 }
 
-/** By run and replica. From one frame to the next, most replicas keep their state. */
-const lastTrees = new WeakMap<object, { readonly state: unknown; readonly tree: TreeView | undefined }[]>();
-
 /** The trees of the honest replicas, then those of the liars. */
 export function collectTrees({ run, frame, holders }: BoardSource): readonly HeldTree[] {
-  const last = lastTrees.get(run) ?? [];
-  lastTrees.set(run, last);
   const trees = holders.flatMap(({ id, held, ctx }): readonly HeldTree[] => {
     if (held === null) return [];
-    const { protocol: state } = held;
-    if (last[id]?.state !== state)
-      last[id] = { state, tree: run.assembly.manifest.describe(state, ctx).tree };
-    const tree = last[id]?.tree;
+    const tree = readTree(run, held.protocol, ctx);
     return tree ? [{ replica: id, lies: frame.replicas[id]?.behaviour !== 'honest', tree }] : [];
   });
   return trees.sort((a, b) => Number(a.lies) - Number(b.lies));

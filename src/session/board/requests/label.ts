@@ -1,0 +1,24 @@
+/** Says what a request asks for, in parts that the page puts together. */
+import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
+import type { Request } from '../../../core/kernel/message.ts';
+import { isRead, readAccount } from '../../../core/kernel/reads.ts';
+import type { RequestLabel } from '../../frames/requests.ts';
+import { valuesInWords } from '../../history/text/values.ts';
+import type { BoardSource } from '../source.ts';
+
+/**
+ * In a local view it has no letter, because the letters of the run count values that the viewer never saw.
+ */
+export function labelRequest({ run, frame }: BoardSource, request: Request): RequestLabel {
+  const { client, timestamp, operation } = request;
+  const reading = run.assembly.application.readOperation(operation);
+  const words = valuesInWords([{ digest: requestDigest(request), requests: [request] }], () => reading)[0];
+  const letter = frame.viewer === undefined && run.letterOfRequest(client, timestamp, frame.cursor);
+  const label = { client, timestamp, words: words ?? '', ...(letter && { letter }) };
+  if (isRead(operation)) return { ...label, kind: 'read', account: readAccount(operation) };
+  if (reading === null) return { ...label, kind: 'other' };
+  const { account, row } = reading;
+  if (row.kind !== 'transfer') return { ...label, kind: 'other', account };
+  const amount = `${String(row.amount).replace(/\.0+$/, '')} ${String(row.asset)}`;
+  return { ...label, kind: 'payment', account, payee: Number(row.to), amount };
+}

@@ -1,0 +1,240 @@
+/**
+ * Reads where a request stands at each replica. It combines the notes of the run with what protocols declare
+ * for the board, and knows no single protocol. What a protocol does not declare is left out, never guessed.
+ */
+import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
+import type { Digest, Hex, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
+import type { Request } from '../../../core/kernel/message.ts';
+import {
+  type BlockRequest,
+  type HeldRequest,
+  isSameRequest,
+  type RequestId,
+  type StateAtReplica,
+} from '../../frames/requests.ts';
+import { lastReplyTo, listWaiting } from '../../history/client-records.ts';
+import type { RequestNote } from '../../history/request-log.ts';
+import type { LoggedExecution } from '../../history/work-log.ts';
+import type { BoardSource, HeldState, Holder } from '../source.ts';
+import { labelRequest } from './label.ts';
+import { listPlaces, type Placed } from './places.ts';
+
+/** What the run has recorded about one request, up to the cursor. */
+interface History {
+  readonly request: Request;
+  readonly notes: readonly RequestNote[];
+  /** All executions of the slots in which some replica has executed it, the oldest first. */
+  readonly executions: readonly LoggedExecution[];
+}
+
+export class RequestReader {
+  readonly source: BoardSource;
+  private readonly places = new Map<ReplicaId, readonly Placed[]>();
+
+  constructor(source: BoardSource) {
+    this.source = source;
+  }
+
+  notesOf(id: RequestId): readonly RequestNote[] {
+    return this.source.run.recording.log.requests.notesOf(id, this.source.frame.cursor);
+  }
+
+  timeOf({ cursor }: { readonly cursor: number }): TimeUs {
+    return this.source.run.recording.log.index.timeOf(cursor - 1);
+  }
+
+  /** By replica. Null for those that a local view does not show. */
+  statesOf(request: Request): readonly (StateAtReplica | null)[] {
+    const { frame, holders } = this.source;
+    const history = this.historyOf(request);
+    const states: (StateAtReplica | null)[] = frame.replicas.map(() => null);
+    for (const holder of holders) states[holder.id] = this.stateAt(holder, history);
+    return states;
+  }
+
+  /** The requests that a replica keeps outside its log or chain, in the order of their arrival. */
+  listHeld(
+    holder: Holder,
+    limit: number,
+  ): { readonly first: readonly HeldRequest[]; readonly count: number } {
+    const { held, id } = holder;
+    const waiting = this.waitingAt(holder);
+    if (held === null || waiting.length === 0) return { first: [], count: 0 };
+    const standing = this.placesAt(holder).filter(({ isAbandoned }) => !isAbandoned);
+    const placed = new Set(standing.flatMap(({ requests }) => requests.map(({ signature }) => signature)));
+    const outside = waiting.filter(({ signature }) => !placed.has(signature));
+    const first = outside.slice(0, limit).flatMap((request) => {
+      const since = this.heldSince(id, this.notesOf(request));
+      return since === undefined ? [] : { ...labelRequest(this.source, request), since };
+    });
+    return { first, count: outside.length };
+  }
+
+  /** What has become of each request of a block, in the order of the block. */
+  listInBlock(block: Digest, requests: readonly Request[]): readonly BlockRequest[] {
+    const { frame, holders } = this.source;
+    const honest = holders.filter(({ id }) => frame.replicas[id]?.behaviour === 'honest');
+    const isWitness = ({ replica, digest }: LoggedExecution): boolean =>
+      digest === block && honest.some(({ id }) => id === replica);
+    const histories = requests.map((request) => this.historyOf(request));
+    const execution = histories.flatMap(({ executions }) => executions).findLast(isWitness);
+    return histories.map((history, index) => {
+      const isMeant = (other: RequestId): boolean => isSameRequest(other, history.request);
+      const position = requests.findIndex(isMeant) === index ? execution?.commands.findIndex(isMeant) : -1;
+      const { reason } = this.readReceipt(execution?.receipts?.[position ?? -1]);
+      const left = honest.map((holder) => this.findLeftFor(block, holder, history)).find(Boolean);
+      return {
+        ...labelRequest(this.source, history.request),
+        ...(reason !== undefined && { refusal: reason }),
+        ...(execution && position === -1 && { isSkipped: true }),
+        ...(left && { returnedFrom: { number: left.number, value: left.value } }),
+      };
+    });
+  }
+
+  /** The abandoned block from which a request has come into this one. */
+  private findLeftFor(block: Digest, holder: Holder, history: History): Placed | undefined {
+    const places = this.placesOf(holder, history.request);
+    const own = places.find(({ value }) => value === block);
+    if (own === undefined || own.isAbandoned) return undefined;
+    return places.findLast(({ isAbandoned, number }) => isAbandoned && number < own.number);
+  }
+
+  private placesOf(holder: Holder, request: Request): readonly Placed[] {
+    return this.placesAt(holder).filter(({ requests }) =>
+      requests.some((other) => isSameRequest(other, request)),
+    );
+  }
+
+  /** A crashed replica holds nothing. */
+  waitingAt({ id, held }: Holder): readonly Request[] {
+    const { run, frame } = this.source;
+    if (frame.replicas[id]?.status === 'crashed') return [];
+    return listWaiting(run.assembly.manifest, held?.protocol).map(({ request }) => request);
+  }
+
+  placesAt(holder: Holder): readonly Placed[] {
+    const { id, held } = holder;
+    return getOrInsert(this.places, id, () => (held === null ? [] : listPlaces(this.source, holder, held)));
+  }
+
+  private historyOf(request: Request): History {
+    const { run, frame } = this.source;
+    const notes = this.notesOf(request);
+    const executions = notes
+      .flatMap((note) =>
+        note.kind === 'executed' ? run.recording.log.work.decisionsIn(note.slot, frame.cursor) : [],
+      )
+      .sort((a, b) => a.cursor - b.cursor);
+    return { request, notes, executions };
+  }
+
+  private stateAt(holder: Holder, history: History): StateAtReplica {
+    const { id, held } = holder;
+    if (held === null || this.source.frame.replicas[id]?.status === 'crashed') return { kind: 'down' };
+    const executed = this.readExecuted(id, held, history);
+    if (executed !== null) return executed;
+
+    const isMeant = (other: RequestId): boolean => isSameRequest(other, history.request);
+    const places = this.placesOf(holder, history.request);
+    const abandoned = this.findUndone(id, history) ?? places.findLast(({ isAbandoned }) => isAbandoned);
+    const standing = places.find(({ isAbandoned }) => !isAbandoned);
+    if (standing !== undefined) {
+      const { number, value, votes } = standing;
+      return {
+        kind: 'proposed',
+        place: { number, value },
+        ...(votes && { votes: { has: votes.has, needed: votes.needed } }),
+        ...(abandoned && abandoned.value !== value && { hasReturned: true }),
+      };
+    }
+    const waiting = listWaiting(this.source.run.assembly.manifest, held.protocol);
+    const isWaiting = waiting.some(({ request }) => isMeant(request));
+    const heldSince = isWaiting ? this.heldSince(id, history.notes) : undefined;
+    if (abandoned !== undefined) {
+      const { number, value, cursor } = abandoned;
+      return {
+        kind: 'discarded',
+        place: { number, value },
+        ...(cursor !== undefined && { since: this.timeOf({ cursor }) }),
+        ...(heldSince !== undefined && { heldSince }),
+      };
+    }
+    return heldSince === undefined ? this.readArrival(id, history) : { kind: 'held', since: heldSince };
+  }
+
+  private heldSince(replica: ReplicaId, notes: readonly RequestNote[]): TimeUs | undefined {
+    const note = notes.findLast((other) => other.kind === 'held' && other.replica === replica);
+    return note && this.timeOf(note);
+  }
+
+  private readExecuted(replica: ReplicaId, held: HeldState, history: History): StateAtReplica | null {
+    const { request, executions } = history;
+    const { executedSlot } = held.glyph;
+    const positionIn = ({ commands }: LoggedExecution): number =>
+      commands.findIndex((other) => isSameRequest(other, request));
+    const own = executions.filter((execution) => execution.replica === replica);
+    const last = own.findLast((execution) => positionIn(execution) >= 0);
+    // The replica may have lost that execution in a crash, or have replaced it with another block.
+    if (
+      last?.digest &&
+      last.slot <= executedSlot &&
+      own.findLast(({ slot }) => slot === last.slot) === last
+    ) {
+      const place = { number: last.slot, value: last.digest };
+      return { ...this.readReceipt(last.receipts?.[positionIn(last)]), place, since: this.timeOf(last) };
+    }
+    // A replica that copies a state executes nothing, but the state has the last reply to each client.
+    const reply = lastReplyTo(held.protocol, request.client);
+    if (reply === undefined || reply.timestamp < request.timestamp) return null;
+    if (reply.timestamp === request.timestamp) return this.readReceipt(reply.result);
+    const isCopied = (execution: LoggedExecution): boolean =>
+      positionIn(execution) >= 0 &&
+      execution.slot <= executedSlot &&
+      executions.every(({ slot, digest }) => slot !== execution.slot || digest === execution.digest);
+    const copied = this.source.frame.viewer === undefined ? executions.find(isCopied) : undefined;
+    return copied ? this.readReceipt(copied.receipts?.[positionIn(copied)]) : null;
+  }
+
+  private readReceipt(receipt: Hex | undefined): { kind: 'executed' | 'refused'; reason?: string } {
+    const reading = receipt === undefined ? null : this.source.run.assembly.application.readReceipt(receipt);
+    return reading?.code ? { kind: 'refused', reason: reading.reason } : { kind: 'executed' };
+  }
+
+  /** The block in which the replica executed the request before it went back to an earlier state. */
+  private findUndone(replica: ReplicaId, { request, executions }: History): Placed | undefined {
+    const { run, frame } = this.source;
+    const last = executions.findLast(
+      (execution) =>
+        execution.replica === replica && execution.commands.some((other) => isSameRequest(other, request)),
+    );
+    if (!last?.digest || !run.assembly.manifest.board?.longestWins) return undefined;
+    const resets = run.recording.log.requests.resetsBetween(replica, last.cursor, frame.cursor);
+    const undoing = resets.find(({ slot }) => slot !== null && slot < last.slot);
+    return (
+      undoing && { number: last.slot, value: last.digest, requests: last.commands, cursor: undoing.cursor }
+    );
+  }
+
+  /** The state of a request that the replica does not keep. */
+  private readArrival(replica: ReplicaId, { request, notes }: History): StateAtReplica {
+    const { run, frame } = this.source;
+    const arrival = notes.findLast(
+      (note) =>
+        (note.kind === 'held' || note.kind === 'received' || note.kind === 'ignored') &&
+        note.replica === replica,
+    );
+    if (arrival && !run.recording.log.requests.isForgotten(arrival, replica, frame.cursor)) {
+      const since = this.timeOf(arrival);
+      if (arrival.kind !== 'ignored') return { kind: 'received', since };
+      // That the viewer has ignored a request would give a hidden liar away.
+      return frame.wayHidden ? { kind: 'unheard' } : { kind: 'ignored', since };
+    }
+    const digest = requestDigest(request);
+    const isComing = frame.inFlight.some(
+      ({ to, summary }) => to === replica && summary.type === 'REQUEST' && summary.digest === digest,
+    );
+    return { kind: isComing ? 'on-its-way' : 'unheard' };
+  }
+}
