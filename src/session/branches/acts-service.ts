@@ -6,7 +6,7 @@ import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { type PlannedPayment, planPayment, queuePayment } from '../faults/independent-payment.ts';
-import { nextPayment } from '../faults/payments.ts';
+import { nextPayment } from '../faults/payable.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { planRivalPayments } from '../faults/rival-payments.ts';
 import { movedTo } from '../local-view/shown.ts';

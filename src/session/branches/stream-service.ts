@@ -1,6 +1,7 @@
 /** The call behind "Keep paying". Play asks for one more payment before each delivery. */
 
-import { independentPayment, listWaitingPayers } from '../faults/independent-payment.ts';
+import { independentPayment } from '../faults/independent-payment.ts';
+import { listWaitingPayers } from '../faults/payable.ts';
 import { limits } from '../limits.ts';
 import { defineCall, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';

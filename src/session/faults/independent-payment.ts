@@ -1,7 +1,8 @@
 /** What Pay sends: a payment with a payer and a client of its own, which succeeds in any order. */
 
 import { isRecord } from '../../core/kernel/form.ts';
-import type { Hex, ReplicaId } from '../../core/kernel/ids.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { OperationRow } from '../../core/kernel/operation.ts';
 import { transfer } from '../../core/scenario/builders.ts';
 import { limits as fileLimits } from '../../core/scenario/limits.ts';
 import { PAYERS } from '../../core/scenario/one-payment.ts';
@@ -9,7 +10,8 @@ import type { Intervention } from '../branches/intervention.ts';
 import { limits } from '../limits.ts';
 import { listAccounts } from '../open/run-info-of.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { AMOUNTS, createTrial, nextPayment, planBefore, requestTo, submitBy } from './payments.ts';
+import { createSafeTrial, listRefusedNonces, listWaitingPayers, nextPayment } from './payable.ts';
+import { AMOUNTS, freeClients, immediatePayment, submitBy, withNonce } from './payments.ts';
 
 export interface PlannedPayment {
   readonly command: Intervention;
@@ -32,6 +34,18 @@ export function planPayment(run: PageRun, cursor: number, to?: ReplicaId): Plann
   const mayOvertake = rows.length > 1 || scenario.workload.opening.length < PAYERS.length;
   if (to !== undefined && mayOvertake) return { command: requestTo(run, cursor, to) };
   return { command: { ...queuePayment(run, cursor, nextPayment(run, cursor)), ...only }, remark: NO_PAYER };
+}
+
+/**
+ * The command by which a free client sends a payment to this replica alone. It may never be answered, so it
+ * avoids the first client and the first account, which later payments use.
+ */
+export function requestTo(run: PageRun, cursor: number, to: ReplicaId): Intervention {
+  const [first, second] = freeClients(run, run.frame(cursor));
+  const client = first > 0 ? first : second;
+  const payment = immediatePayment(run, cursor, listAccounts(run)[client]);
+  const row = payment === null ? nextPayment(run, cursor) : withNonce(payment);
+  return { ...submitBy(run, client, row), to };
 }
 
 /** It waits behind the payer's open payment, because it would be refused for its nonce if it overtook it. */
@@ -59,9 +73,13 @@ export function independentPayment(
     .filter(({ account }) => !busy.has(account))
     .slice(0, limits.payersTried);
   if (pairs.length === 0) return null;
-  const row = amounts
-    .flatMap((amount) => pairs.map(({ account, to }) => transfer(account, to, amount)))
-    .find(createTrial(run, cursor, []));
+  const rows = amounts.flatMap((amount) => pairs.map(({ account, to }) => transfer(account, to, amount)));
+  const tryPayment = createSafeTrial(run, cursor, []);
+  // A row that names its nonce fits only this course of the run, so it is the last resort.
+  const withRefusedNonces = (row: OperationRow): readonly OperationRow[] =>
+    listRefusedNonces(run, cursor, Number(row.account)).map((nonce) => ({ ...row, nonce }));
+  const row =
+    rows.find(tryPayment) ?? rows.flatMap(withRefusedNonces).slice(0, limits.paymentsTried).find(tryPayment);
   if (row === undefined) return null;
   const own = clients.findIndex(
     ({ onlyAccount, submitted }, client) =>
@@ -70,20 +88,4 @@ export function independentPayment(
   const client = own < 0 ? clients.length : own;
   if (client >= fileLimits.clients) return null;
   return submitBy(run, client, row);
-}
-
-/**
- * For each client, the accounts of its unanswered and planned requests. Other requests count as account 0.
- */
-export function listWaitingPayers(run: PageRun, cursor: number): readonly (readonly number[])[] {
-  const { application } = run.assembly;
-  const plan = planBefore(run, cursor);
-  return run.frame(cursor).clients.map(({ id, accepted }, client) => {
-    const submitted = plan.commands.flatMap((command): Hex | [] =>
-      command.do === 'submit' && command.client === id ? command.operation : [],
-    );
-    return [...(plan.clients[client]?.operations ?? []), ...submitted]
-      .slice(accepted, accepted + limits.requestsAhead)
-      .map((operation) => application.readOperation(operation)?.account ?? 0);
-  });
 }

@@ -5,7 +5,6 @@
  */
 import type { OperationReading } from '../../core/kernel/application.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
-import type { OperationRow } from '../../core/kernel/operation.ts';
 import type { Intervention } from '../branches/intervention.ts';
 import { listLiars, type Sides, sidesAgainst } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
@@ -29,20 +28,20 @@ interface DoubleSpend {
 /**
  * The two copies come first. The protocol's own equivocation follows, if it has one. The last plans are
  * for a liar whose turn to propose is still some way off.
- * @param payer the account that is tried first, if both payments are new
+ * @param payers the accounts that are tried first: one for the rival payments, and one for any others
  */
 export function planLies(
   run: PageRun,
   frame: Frame,
   added: readonly ReplicaId[],
-  payer?: number,
+  payers: readonly number[] = [],
 ): readonly (readonly Intervention[])[] {
   const { collude, equivocate } = run.assembly.manifest.behaviours;
   const liars = [...new Set([...added, ...listLiars(frame)])];
   const alone =
     equivocate?.parameters?.firstClient && planLieOfOne(run, frame, added, sidesAgainst(liars, frame));
   if (alone) return [alone];
-  const spend = frame.task ? null : planDoubleSpend(run, frame, payer);
+  const spend = frame.task ? null : planDoubleSpend(run, frame, payers[0]);
   const own = liars.map((replica) => ({
     do: 'behave',
     replica,
@@ -65,7 +64,7 @@ export function planLies(
   const [liar = 0] = liars;
   const direct = liars.length === 1 && isUnknownLeader(run, frame, liar) && { to: liar };
   const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];
-  const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar, payer) : [];
+  const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar, payers) : [];
   const laterLies = ownFor(freeClients(run, frame)[1]);
   return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...laterLies, ...payments])];
 }
@@ -121,18 +120,23 @@ function planForNextTurn(
   run: PageRun,
   frame: Frame,
   to: ReplicaId,
-  payer?: number,
+  [payer, otherPayer]: readonly number[],
 ): readonly (readonly Intervention[])[] {
   const first = immediatePayment(run, frame.cursor, payer);
   if (first === null) return [];
+  // The rivals may overtake the ordinary payments. If all had one payer, both rivals would then be refused.
+  const ordinary = immediatePayment(run, frame.cursor, otherPayer ?? payer) ?? first;
   const [one, other, third] = freeClients(run, frame);
-  const submit = (client: number, row: OperationRow, ahead: number): Intervention =>
-    submitBy(run, client, { ...row, nonce: Number(first.nonce) + ahead });
-  return Array.from({ length: limits.paymentsBeforeLie + 1 }, (_, length) => [
-    ...Array.from({ length }, (_, ahead) => submit(third, first.row, ahead)),
-    { ...submit(one, first.row, length), to },
-    { ...submit(other, conflictingPayment(run, first), length), to },
-  ]);
+  return Array.from({ length: limits.paymentsBeforeLie + 1 }, (_, length) => {
+    const nonce = Number(first.nonce) + (ordinary.account === first.account ? length : 0);
+    return [
+      ...Array.from({ length }, (_, ahead) =>
+        submitBy(run, third, { ...ordinary.row, nonce: Number(ordinary.nonce) + ahead }),
+      ),
+      { ...submitBy(run, one, { ...first.row, nonce }), to },
+      { ...submitBy(run, other, { ...conflictingPayment(run, first), nonce }), to },
+    ];
+  });
 }
 
 /** It uses the transfers that are on their way, and adds what is missing. Null if no account can pay. */

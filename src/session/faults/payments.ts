@@ -2,30 +2,17 @@
 
 import { loaded } from '../../assembly/loaded.ts';
 import type { OperationReading, Snapshot } from '../../core/kernel/application.ts';
-import type { Hex, ReplicaId } from '../../core/kernel/ids.ts';
+import type { Hex, Slot, TimeUs } from '../../core/kernel/ids.ts';
 import type { OperationRow } from '../../core/kernel/operation.ts';
-import type { ScenarioCommand } from '../../core/scenario/types.ts';
+import { type ScenarioCommand, toMicroseconds } from '../../core/scenario/types.ts';
 import type { RunPlan } from '../../core/sim/plan.ts';
 import { type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
-import type { Frame } from '../frames/frame.ts';
+import type { Frame, ReplicaFrame } from '../frames/frame.ts';
 import { limits } from '../limits.ts';
 import { listAccounts } from '../open/run-info-of.ts';
 import type { PageRun } from '../run/page-run.ts';
 
 export const AMOUNTS = ['10.00', '0.10'];
-
-/**
- * One more payment, for the end of a client's queue: the preset of the form, and what a button sends. It is
- * the first candidate if none can be paid, and null if the run has no accounts.
- */
-export function nextPayment(run: PageRun, cursor: number): OperationRow | null {
-  const { clients } = run.frame(cursor);
-  const planned = run.assembly.plan.clients.flatMap(({ operations }, client) =>
-    operations.slice(clients[client]?.accepted).slice(0, limits.requestsAhead),
-  );
-  const candidates = listCandidates(run);
-  return candidates.find(createTrial(run, cursor, planned)) ?? candidates[0] ?? null;
-}
 
 /** A payment that can be sent at once, ahead of the rest of the workload. `payer` is tried first. */
 export function immediatePayment(run: PageRun, cursor: number, payer?: number): OperationReading | null {
@@ -34,7 +21,7 @@ export function immediatePayment(run: PageRun, cursor: number, payer?: number): 
   const sent = plan.clients.flatMap(({ operations }, client) =>
     operations.slice(clients[client]?.accepted, clients[client]?.submitted),
   );
-  const tryPayment = createTrial(run, cursor, sent);
+  const tryPayment = createTrialAfterAll(run, cursor, sent);
   // The workload may have signed ahead for every account. Then its own next payments tell the valid nonces.
   const upcoming = plan.clients
     .flatMap(({ operations }, client) => operations.slice(clients[client]?.submitted))
@@ -48,10 +35,10 @@ export function immediatePayment(run: PageRun, cursor: number, payer?: number): 
   return row === undefined ? null : tryPayment(row);
 }
 
-/** An account for which no client is waiting, so that its new clients have names of their own. */
-export function findFreePayer(run: PageRun, { clients }: Frame): number | undefined {
+/** The accounts for which no client is waiting. Their new payments overtake no others. */
+export function listFreePayers(run: PageRun, { clients }: Frame): readonly number[] {
   const busy = clients.flatMap(({ request }) => (request?.state === 'waiting' ? request.account : []));
-  return busy.length === 0 ? undefined : listAccounts(run).find((account) => !busy.includes(account));
+  return listAccounts(run).filter((account) => !busy.includes(account));
 }
 
 /**
@@ -117,18 +104,6 @@ export function freeClients(
   return [first, second, third];
 }
 
-/**
- * The command by which a free client sends a payment to this replica alone. It may never be answered, so it
- * avoids the first client and the first account, which later payments use.
- */
-export function requestTo(run: PageRun, cursor: number, to: ReplicaId): Intervention {
-  const [first, second] = freeClients(run, run.frame(cursor));
-  const client = first > 0 ? first : second;
-  const payment = immediatePayment(run, cursor, listAccounts(run)[client]);
-  const row = payment === null ? nextPayment(run, cursor) : withNonce(payment);
-  return { ...submitBy(run, client, row), to };
-}
-
 /** The command adds the client to the run if the workload has fewer. */
 export function submitBy(run: PageRun, client: number, row: OperationRow | null): Intervention {
   const isNew = client >= run.session.scenario.workload.clients;
@@ -139,34 +114,48 @@ export function withNonce({ row, nonce }: OperationReading): OperationRow {
   return { ...row, nonce: Number(nonce) };
 }
 
-/**
- * Returns a function that tries a row after `pending` and the submitted requests. It gives null if refused.
- */
-export function createTrial(
-  run: PageRun,
-  cursor: number,
-  pending: readonly Hex[],
-): (row: OperationRow) => OperationReading | null {
-  const { application, planner } = run.assembly;
-  const now = placeCommand(run.recording, cursor, { do: 'heal' });
-  const commands = commandsBefore(run, cursor);
+/** Tries a row as the next command of the session. Null if the ledger refuses it. */
+export type Trial = (row: OperationRow) => OperationReading | null;
+
+/** It assumes that `pending` and all submitted requests are executed in their order. */
+function createTrialAfterAll(run: PageRun, cursor: number, pending: readonly Hex[]): Trial {
   const { replicas, at } = run.frame(cursor);
-  // The ledger refuses a request that it has executed already, so it does no harm to repeat one.
-  const submitted = (plan: RunPlan): readonly Hex[] =>
-    plan.commands.flatMap((command) =>
-      command.do === 'submit' && command.at <= at ? command.operation : [],
-    );
-  const executedSlotAt = (id: number): number => replicas[id]?.glyph?.executedSlot ?? -1;
-  const [furthest = 0] = [...replicas.keys()].sort((a, b) => executedSlotAt(b) - executedSlotAt(a));
-  const slot = Math.max(0, executedSlotAt(furthest)) + 1;
-  const before: Snapshot = run.recording.stateAt(furthest, cursor)?.application ?? application.genesis;
-  const recent = submitted(planBefore(run, cursor)).slice(-limits.requestsAhead);
-  const { state } = application.execute(before, slot, [...pending, ...recent]);
+  const recent = listSubmitted(planBefore(run, cursor), at).slice(-limits.requestsAhead);
+  return createTrial(run, cursor, findFurthestLedger(run, cursor, replicas), [...pending, ...recent]);
+}
+
+interface Ledger {
+  readonly state: Snapshot;
+  /** The last slot that it has executed. */
+  readonly slot: Slot;
+}
+
+export function findFurthestLedger(run: PageRun, cursor: number, replicas: readonly ReplicaFrame[]): Ledger {
+  const slotOf = ({ glyph }: ReplicaFrame): Slot => glyph?.executedSlot ?? -1;
+  const [furthest] = replicas.toSorted((a, b) => slotOf(b) - slotOf(a));
+  const state = furthest && run.recording.stateAt(furthest.id, cursor)?.application;
+  const slot = furthest ? Math.max(0, slotOf(furthest)) : 0;
+  return { state: state ?? run.assembly.application.genesis, slot };
+}
+
+/** @param pending what the ledger executes before the row */
+export function createTrial(run: PageRun, cursor: number, ledger: Ledger, pending: readonly Hex[]): Trial {
+  const { application, planner } = run.assembly;
+  const { atMs } = placeCommand(run.recording, cursor, { do: 'heal' });
+  const commands = commandsBefore(run, cursor);
+  const { state } = application.execute(ledger.state, ledger.slot + 1, pending);
   return (row) => {
-    const signed = submitted(planner([...commands, { atMs: now.atMs, do: 'submit', row }])).at(-1) ?? '';
-    const [receipt = ''] = application.execute(state, slot + 1, [signed]).receipts;
+    const plan = planner([...commands, { atMs, do: 'submit', row }]);
+    const signed = listSubmitted(plan, toMicroseconds(atMs)).at(-1) ?? '';
+    const [receipt = ''] = application.execute(state, ledger.slot + 2, [signed]).receipts;
     return application.readReceipt(receipt)?.code === 0 ? application.readOperation(signed) : null;
   };
+}
+
+function listSubmitted({ commands }: RunPlan, until: TimeUs): readonly Hex[] {
+  return commands.flatMap((command) =>
+    command.do === 'submit' && command.at <= until ? command.operation : [],
+  );
 }
 
 /** The commands that stay if the user acts at this cursor. */
@@ -183,7 +172,7 @@ export function planBefore(run: PageRun, cursor: number): RunPlan {
   return isWhole ? run.assembly.plan : run.assembly.planner(commands);
 }
 
-function listCandidates(run: PageRun): readonly OperationRow[] {
+export function listCandidates(run: PageRun): readonly OperationRow[] {
   const accounts = listAccounts(run);
   return AMOUNTS.flatMap((amount) =>
     loaded.declaration.assets.flatMap(({ name: asset }) =>

@@ -10,7 +10,7 @@ import { hasLedgerOnDisk } from '../run/on-disk.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Problem } from '../run/problem.ts';
 import { planLies } from './lie.ts';
-import { findFreePayer } from './payments.ts';
+import { listFreePayers } from './payments.ts';
 import { planTextbookLie } from './textbook-lie.ts';
 
 /** What Corrupt adds to a balance, in smallest units: 1,000 USD, or 10 BTC. */
@@ -40,8 +40,8 @@ export function planFault(
     case 'lie': {
       const added = [replica, ...fellows];
       const textbook = planTextbookLie(run, frame, added);
-      const payer = byHand ? findFreePayer(run, frame) : undefined;
-      const plans = textbook === null ? planLies(run, frame, added, payer) : [textbook];
+      const payers = byHand ? listFreePayers(run, frame) : [];
+      const plans = textbook === null ? planLies(run, frame, added, payers) : [textbook];
       return byHand ? plans.map(withControl) : plans;
     }
     case 'corrupt': {

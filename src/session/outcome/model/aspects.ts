@@ -134,13 +134,17 @@ export function listOwnPayments(own: Outcome, other: Outcome): readonly RequestO
   });
 }
 
-/** The requests that both runs answer, in an order that is the same from either side. */
+/** The requests that both runs pay or both refuse, in an order that is the same from either side. */
 export function pairRequests(
   own: Outcome,
   other: Outcome,
 ): readonly (readonly [RequestOutcome, RequestOutcome])[] {
   const theirs = new Map(other.requests.map((request) => [request.key, request]));
-  const answered = own.requests.filter(({ key, wait }) => wait !== null && theirs.get(key)?.wait != null);
+  const answered = own.requests.filter(({ key, wait, result }) => {
+    const counterpart = theirs.get(key);
+    if (wait === null || counterpart?.wait == null) return false;
+    return (result === 'refused') === (counterpart.result === 'refused');
+  });
   return answered
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))
     .map((request) => [request, theirs.get(request.key) ?? request]);

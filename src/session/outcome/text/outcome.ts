@@ -164,11 +164,12 @@ function contrastTimes(own: TimeUs, usual: TimeUs | null): string {
   return `${time} instead of ${time.endsWith(` ${usualUnit}`) ? usualNumber : formatTime(usual)}`;
 }
 
-/** Of several requests, the one whose wait differs most. */
+/** Of several requests, the one whose wait differs most. A refused one is named only if no other differs. */
 function describeDelay(own: Outcome, other: Outcome | null): string {
   const gap = ([ours, theirs]: readonly [RequestOutcome, RequestOutcome]): number =>
     Math.abs((ours.wait ?? 0) - (theirs.wait ?? 0));
-  const [pair] = pairRequests(own, other ?? own).toSorted((a, b) => gap(b) - gap(a));
+  const pairs = pairRequests(own, other ?? own).toSorted((a, b) => gap(b) - gap(a));
+  const pair = pairs.find((both) => both[0].result !== 'refused' && gap(both) >= 1000) ?? pairs[0];
   if (pair === undefined) return `the decision takes ${formatTime(answerTime(own))}`;
   const [ours, theirs] = pair;
   if (own.requests.length === 1) return `the answer takes ${formatTime(ours.wait ?? 0)}`;

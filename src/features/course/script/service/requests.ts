@@ -2,7 +2,7 @@
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { letterOfNumber, numberOfLetter } from '../../../../core/text/letters.ts';
 import type { Intervention } from '../../../../session/branches/intervention.ts';
-import { requestTo } from '../../../../session/faults/payments.ts';
+import { requestTo } from '../../../../session/faults/independent-payment.ts';
 import { NotNow } from '../model/mistake.ts';
 import type { PhraseArguments } from './phrase.ts';
 import { type ActPhrase, type EventRange, frameAt, glyphAt } from './reading.ts';
