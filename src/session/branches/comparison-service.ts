@@ -15,7 +15,6 @@ import type { PageVerdict } from '../verdicts/obstacle.ts';
 import { verdictsAt } from '../verdicts/verdicts-at.ts';
 import { framesOfOtherRun, isSameProtocol } from './beside.ts';
 import { type BranchComparison, compareRuns, compareWithout } from './compare.ts';
-import { underProtocol } from './under-protocol.ts';
 import { currentRunWithout } from './without/service.ts';
 
 export interface BranchBeside extends WayBeside {
@@ -124,7 +123,9 @@ async function branchBeside(session: OpenSession, id: number): Promise<KeptBranc
   const open = session.run.session;
   const isBehind = plays !== undefined && plays.interventions !== open.interventions;
   if (!isBehind || !isSameRun(plays, open)) return branch;
-  const changed = underProtocol(open, run.session.scenario.protocol.id);
+  const { repeatUnderProtocol } = await import('./repeat-under-protocol.ts');
+  const changed = await repeatUnderProtocol(session, run.session.scenario.protocol.id, run.session);
   if ('problem' in changed) return branch;
-  return Object.assign(branch, { run: await session.begin(changed), plays: open });
+  const next = changed === run.session ? run : await session.begin(changed);
+  return Object.assign(branch, { run: next, plays: open });
 }

@@ -1,6 +1,6 @@
 /** The calls that add a branch to the open session, or switch to one. */
 
-import { loadPack, retryWithAllLoaded } from '../../assembly/on-demand/load.ts';
+import { loadPack } from '../../assembly/on-demand/load.ts';
 import { loadSession } from '../loading/load-session.ts';
 import { movedTo, shownAt } from '../local-view/shown.ts';
 import type { KeptBranch } from '../open/branches.ts';
@@ -13,7 +13,6 @@ import { forkedAt, withInterventions } from '../run/page-session.ts';
 import { firstDifference } from './carried.ts';
 import { forkRun } from './fork.ts';
 import { lastAct } from './intervention-words.ts';
-import { underProtocol } from './under-protocol.ts';
 
 export const branchService = (session: OpenSession) => ({
   /** Switches to another branch, at the same simulated time if that branch reaches it. */
@@ -48,7 +47,8 @@ export const branchService = (session: OpenSession) => ({
   keepProtocol: defineCall({
     async full(cursor: number, protocol: string): Promise<Moved | Problem> {
       await loadPack(protocol);
-      const changed = await retryWithAllLoaded(() => underProtocol(session.run.session, protocol));
+      const { repeatUnderProtocol } = await import('./repeat-under-protocol.ts');
+      const changed = await repeatUnderProtocol(session, protocol);
       if ('problem' in changed) return changed;
       const next = await forkRun(session, changed, 0);
       const branch = keep(session, next, 0, sameScenarioWords(next.assembly.manifest.title));

@@ -23,8 +23,16 @@ export interface SettingsUnder {
   readonly ignored: readonly string[];
 }
 
-/** @param script all commands of the run, with those of the user */
-export function settingsUnder(open: Scenario, id: string, script: readonly ScenarioCommand[]): SettingsUnder {
+/**
+ * @param script the commands that both protocols play
+ * @param needed the number of replicas that the user's other actions need
+ */
+export function settingsUnder(
+  open: Scenario,
+  id: string,
+  script: readonly ScenarioCommand[],
+  needed: number,
+): SettingsUnder {
   const { manifest, usual } = describeProtocol(open.protocol.id);
   const other = describeProtocol(id);
   const { own = {}, ...shared } = open.protocol.options;
@@ -50,7 +58,8 @@ export function settingsUnder(open: Scenario, id: string, script: readonly Scena
   };
 
   const usualSize = other.usual?.protocol.replicas;
-  const keepsSize = usualSize !== undefined && fitsSize(open, usual, script, usualSize);
+  const keepsSize =
+    usualSize !== undefined && usualSize >= needed && fitsSize(open, usual, script, usualSize);
   const replicas = keepsSize ? usualSize : Math.max(open.protocol.replicas, other.manifest.cluster.least);
   const changedDelay = listChanged(
     { networkDelayMs: open.network.delayMs },

@@ -1,7 +1,7 @@
 /**
- * The same scenario with the same acts under another protocol. Faults of machines and links mean the same
- * everywhere. A lie may not exist there; then the liar says nothing, which is a lie of every protocol. The
- * session remembers what was not played, so that the page can name it.
+ * The same scenario under another protocol. Faults of machines and links mean the same everywhere. A named
+ * lie may not exist there; then the liar says nothing, which is a lie of every protocol. What is not played
+ * is listed, so that the page can name it.
  */
 
 import { getManifest } from '../../assembly/loaded.ts';
@@ -17,14 +17,22 @@ import { countClients } from '../../core/scenario/rows/clients.ts';
 import type { Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
-import type { ReplacedLie } from '../frames/unplayed.ts';
+import type { ReplacedLie, Unplayed } from '../frames/unplayed.ts';
 import type { Problem } from '../open/call.ts';
-import { inCurrentEdition, type PageSession, withInterventions } from '../run/page-session.ts';
+import { inCurrentEdition, type PageSession } from '../run/page-session.ts';
 import { removedRules } from '../run/removed-rules.ts';
 import { settingsUnder } from './settings-under.ts';
+import { countReplicasNeeded, readUserActions, type UserAction } from './user-actions.ts';
+
+export interface UnderProtocol {
+  /** It has none of the user's actions yet. */
+  readonly session: PageSession;
+  readonly actions: readonly UserAction[];
+  readonly unplayed: Unplayed;
+}
 
 /** Removed rules and expectations belong to the old protocol and are left out. */
-export function underProtocol(open: PageSession, id: string): PageSession | Problem {
+export function underProtocol(open: PageSession, id: string): UnderProtocol | Problem {
   const { scenario, rows, seed, interventions, notes, edition } = inCurrentEdition(open);
   const { operators } = scenario.protocol;
   if (!Object.hasOwn(known.protocols, id)) {
@@ -38,8 +46,14 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
     return { problem: `expected another protocol for a ${ours}, found ${id}, which is one for a ${theirs}` };
   const { expect: _expect, commands: written, ...rest } = withoutCommentary(scenario);
   const commands = singleCommands(written, scenario.protocol);
-  const script = [...commands, ...interventions];
-  const { replicas, options, delayMs, carried, kept, ignored } = settingsUnder(scenario, id, script);
+  const actions = readUserActions(
+    interventions,
+    getManifest(scenario.protocol.id),
+    scenario.protocol.replicas,
+  );
+  const script = [...commands, ...actions.flatMap(listWrittenCommands)];
+  const settings = settingsUnder(scenario, id, script, countReplicasNeeded(actions));
+  const { replicas, options, delayMs, carried, kept, ignored } = settings;
   const sized = { ...scenario.protocol, id, replicas };
   const weights = findWeightsError(sized, getManifest(id).cluster) === null && sized.weights;
   const protocol = {
@@ -52,22 +66,41 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
   const network = { ...rest.network, delayMs };
   const empty = validateScenario({ ...rest, protocol, network, commands: [] }, known);
   if (!empty.ok) return { problem: empty.problem };
-  // A lie may name a client that only a later command adds.
-  const clients = countClients(scenario, script);
-  const there = { ...empty.value, workload: { ...empty.value.workload, clients } };
-  const playableCommands = (some: readonly ScenarioCommand[]) =>
-    some.flatMap((command) => adaptCommand(there, command) ?? []);
+  const there = withClients(empty.value, [...commands, ...interventions]);
   const session: PageSession = {
-    scenario: { ...empty.value, commands: playableCommands(commands) },
+    scenario: { ...empty.value, commands: commands.flatMap((command) => adaptCommand(there, command) ?? []) },
     fromCatalogue: false,
     rows,
     seed,
     interventions: [],
     notes,
     edition,
-    unplayed: { ...findUnplayed(there, scenario, script), carried, kept, ignored },
   };
-  return withInterventions(session, playableCommands(interventions));
+  return { session, actions, unplayed: { ...findUnplayed(there, scenario, script), carried, kept, ignored } };
+}
+
+/**
+ * The commands that the other protocol gets as they are written. Those of a tool are made anew there, and so
+ * are the ones for the messages that a cut or a rule catches.
+ */
+export function listWrittenCommands({ kind, commands }: UserAction): readonly ScenarioCommand[] {
+  if (kind !== 'other') return [];
+  const catchesMessages = affects(commands[0], 'links');
+  return commands.filter((command) => !(catchesMessages && affects(command, 'message')));
+}
+
+/** The commands that this session's protocol can play, as it plays them. */
+export function adaptCommands(
+  { scenario, interventions }: PageSession,
+  commands: readonly ScenarioCommand[],
+): readonly ScenarioCommand[] {
+  const there = withClients(scenario, [...scenario.commands, ...interventions, ...commands]);
+  return commands.flatMap((command) => adaptCommand(there, command) ?? []);
+}
+
+/** A lie may name a client that only another command adds. */
+function withClients(scenario: Scenario, script: readonly ScenarioCommand[]): Scenario {
+  return { ...scenario, workload: { ...scenario.workload, clients: countClients(scenario, script) } };
 }
 
 /** The command as the protocol of `scenario` plays it. Null if it has no counterpart there. */

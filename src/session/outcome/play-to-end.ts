@@ -22,7 +22,6 @@ interface SeenPast {
   readonly cursor: number;
 }
 
-/** A liar that the user plays sends what the page preselects, as it does if the user only presses Deliver. */
 export async function playToEnd(
   open: OpenSession,
   played: PageSession,
@@ -30,23 +29,37 @@ export async function playToEnd(
 ): Promise<PlayedCopy> {
   const start = past?.cursor ?? 0;
   const copy = await open.openCopy(played, past);
+  const ending = await playUntil(copy, start, (run) => watchEnding(run, start));
+  return { run: copy.run, ending: ending ?? 'limit' };
+}
+
+/**
+ * A liar that the user plays sends what the page preselects, as it does if the user only presses Deliver.
+ * Null if the run can go no further before it reaches the goal.
+ * @param watch is called again for each preselection, because that replaces the run
+ */
+export async function playUntil<Goal>(
+  copy: OpenSession,
+  start: number,
+  watch: (run: PageRun) => () => Goal | null,
+): Promise<Goal | null> {
   let next = start;
-  // Each pass moves `next` forward, and `watchEnding` limits the number of events.
+  // Each pass moves `next` forward, and a run has a limited number of events.
   while (true) {
     const { run } = copy;
-    const findEnding = watchEnding(run, start);
+    const findGoal = watch(run);
     const isLiarSpeaking = (): boolean => {
       if (copy.choices === null) return false;
       while (next < run.length && listSpokenIn(run, run.recording.glance(next)).length === 0) next++;
       return next < run.length;
     };
-    let ending: Ending | null = null;
+    let goal: Goal | null = null;
     await run.extend(() => {
-      ending = findEnding();
-      return ending !== null || isLiarSpeaking();
+      goal = findGoal();
+      return goal !== null || isLiarSpeaking();
     });
-    ending ??= findEnding();
-    if (ending !== null || !isLiarSpeaking()) return { run, ending: ending ?? 'limit' };
+    goal ??= findGoal();
+    if (goal !== null || !isLiarSpeaking()) return goal;
     next = Math.max(next + 1, await preselect(copy, await endOfInstant(run, next)));
   }
 }

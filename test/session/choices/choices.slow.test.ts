@@ -215,9 +215,9 @@ it('the caption of a chosen silence also tells what the others get', async () =>
 });
 
 it.each([
-  ['first-light', 'raft', 'twin'],
-  ['raft-first', 'pbft', 'equivocate'],
-])('beside %s, %s plays the lie without its choices', async (id, protocol, lie) => {
+  ['first-light', 'raft', 'equivocate'],
+  ['raft-first', 'pbft', 'twin'],
+])('beside %s, %s plays its own lie without the choices', async (id, protocol, lie) => {
   const page = await sandbox(id);
   await takeLiar(page, 0);
   await answer(page, await playToChoice(page), { 1: 'silence' });

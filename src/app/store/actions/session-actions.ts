@@ -236,7 +236,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     },
     async compareProtocol(protocol) {
       const kept = await controller.jump('scenario', () =>
-        controller.loadBeside().then(() => engine.keepProtocol(selectCursor(get()), protocol)),
+        controller.loadBeside().then(() => engineInParts.keepProtocol(selectCursor(get()), protocol)),
       );
       const other = get().info?.branches.at(-1);
       if (kept && other !== undefined) await controller.beside?.showBranch(other.id);

@@ -76,7 +76,7 @@ export function cursorOfPlace(run: PageRun, place: Place): number {
 }
 
 /** True for a cut or a rule that has also caught the messages in flight, as those of the fault tools do. */
-function caughtFlights(action: Action, frame: Frame): boolean {
+export function caughtFlights(action: Action, frame: Frame): boolean {
   const named = action.filter((command) => affects(command, 'message'));
   return (
     action.some((command) => affects(command, 'links')) &&

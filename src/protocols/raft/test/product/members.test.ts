@@ -71,7 +71,7 @@ it('another protocol names the weights and changes that it cannot play', () => {
   const session = good(readSession({ kind: 'catalogue', id: 'raft-members' }));
   expect(good(underProtocol(session, 'pbft')).unplayed).toMatchObject({ losesWeights: true, changes: 2 });
   for (const { id } of Object.values(builtIn).filter(({ cluster }) => cluster.members?.weighted))
-    expect(good(underProtocol(session, id)).scenario).toMatchObject({
+    expect(good(underProtocol(session, id)).session.scenario).toMatchObject({
       protocol: { weights: [1, 1, 1, 0] },
       commands: session.scenario.commands,
     });
