@@ -63,7 +63,15 @@ it('the hash and its choices are frozen, because assigned links depend on them',
     reviewHash(KEYED_ROUND, ['Ada']),
     KEYED_HOMEWORK.id,
     chooseBank(KEYED_HOMEWORK, 'Ada').seed,
-  ]).toMatchInlineSnapshot();
+  ]).toMatchInlineSnapshot(`
+    [
+      "2a5080029b45043d",
+      "260c8c8d24de5e20",
+      "#/practice/pbft/follower?assigned=2a5080029b45043d&review=a2619",
+      "personal-ac311d4e91",
+      251,
+    ]
+  `);
 });
 
 describe('a round', async () => {

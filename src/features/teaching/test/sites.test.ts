@@ -105,7 +105,7 @@ describe('the commands', () => {
     ['an unknown id in a course', '# C\n=== lesson: nope', /line 2 of nope/],
     ['a mistake in a course', '# C\n=== lesson\n# L\n## S\nscenario: none\nsay: Hi.', /line 5 of nope/],
   ])('%s gets no package', async (_name, text, place) => {
-    expect(await scormOf('nope', text)).toEqual({ zip: {}, err: expect.stringMatching(place) });
+    expect(await scormOf('nope', text)).toEqual({ zip: {}, out: '', err: expect.stringMatching(place) });
   });
 });
 

@@ -8,7 +8,7 @@ import { tryWrite } from '../../../../app/store/state/web-storage.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 
 const QUESTION =
-  'Erase your progress, solutions, code, drafts, saved sessions and settings from this browser?\n\n' +
+  'Erase your progress, solutions, code, drafts, keys, saved sessions and settings from this browser?\n\n' +
   'Other copies of Quorumscope on the same host share this work, so they lose it too.\n\n' +
   'This cannot be undone. Close any other tabs of Quorumscope first, because they may save your work again.';
 

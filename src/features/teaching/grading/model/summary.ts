@@ -124,7 +124,9 @@ function listOtherChallenges(rows: readonly GradeRow[]): readonly string[] {
 function warnAboutAssignment(rows: readonly GradeRow[]): readonly string[] {
   if (!areAllForOtherChallenges(rows)) return [];
   const titles = listSome(listOtherChallenges(rows));
-  return [`Warning: Check the assignment, because all submissions were made for another one: ${titles}.`];
+  return [
+    `Warning: Check the assignment and its link, because all submissions are for another one: ${titles}.`,
+  ];
 }
 
 /** What concerns the whole class is said once, instead of in a remark on every student. */
