@@ -2,7 +2,7 @@
 import { zipSync } from 'fflate';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { depose } from '../../../../test/support/class.ts';
-import { accept } from '../../../core/scenario/problem.ts';
+import { accept, refuse } from '../../../core/scenario/problem.ts';
 import { handInHash } from '../../course/challenges/model/hand-in-link.ts';
 import { customId, forStudents } from '../../course/path/model/custom-file.ts';
 import { allDrafts, deleteDraft, draftHash } from '../../course/path/ui/drafts.ts';
@@ -75,6 +75,10 @@ it('on the page, a draft that was edited since is offered until it is the assign
     return withFiles(NO_INPUTS, [{ path: 'a.json', file }], null);
   };
   const inputs = await drop(title);
+  const graded = inputs.found.map((each) => ({ ...each, grade: refuse('no challenge') }));
+  expect(buildRows(graded, { list: null, assignment: inputs.assignment })).toMatchObject([
+    { lacksFile: true },
+  ]);
   const challenges = findEditedDrafts(inputs);
   expect(challenges.map(({ text }) => text)).toEqual([edited]);
   expect(findEditedDrafts(addSource(inputs, { name: '', assignment: { challenges, isSet: true } }))).toEqual(

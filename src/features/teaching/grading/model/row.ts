@@ -55,6 +55,8 @@ export interface GradeRow {
   readonly hasUnknownRules?: true | undefined;
   /** It is personal homework whose link the grader lacks. */
   readonly lacksLink?: true | undefined;
+  /** It was played on a teacher's own challenge, whose file the grader lacks. */
+  readonly lacksFile?: true | undefined;
   /** It is personal homework, and nothing but the typed name says that the bank is its author's. */
   readonly isBankUnchecked?: true | undefined;
   /** The challenge that it was made for, if that is not the assignment. */

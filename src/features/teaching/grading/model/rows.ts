@@ -7,6 +7,7 @@ import { type HandIn, hasTurns } from '../../../course/challenges/model/hand-in.
 import { compareScores } from '../../../course/challenges/model/score.ts';
 import { hasOwnSeed } from '../../../course/challenges/model/seed.ts';
 import { isSimilarTitle } from '../../../course/challenges/model/versions.ts';
+import { isCustomId } from '../../../course/path/model/custom-file.ts';
 import { isRound } from '../../../practice/model/assigned.ts';
 import { type Assignment, isMadeFor, isPlayedOn, needsLink, type Titled } from './assignment.ts';
 import type { ClassList, Student } from './class/class-list.ts';
@@ -119,6 +120,7 @@ function buildRow(
     isScorm: sender.isScorm || undefined,
     hasUnknownRules: rulesMismatch === 'unknown' || undefined,
     lacksLink: (file.ok && !challenge && needsLink(file.value)) || undefined,
+    lacksFile: (file.ok && !challenge && !task && isCustomId(file.value.handIn.challenge)) || undefined,
   };
   if (reason !== undefined) return markIgnored({ ...row, status: 'unreadable' }, reason);
   if (task !== undefined) return buildCodeRow(row, task, grade, list !== null);

@@ -17,13 +17,16 @@ export function formatSummary(all: readonly GradeRow[]): string {
   const count = (wanted: GradeRow['status']): number => rows.filter(({ status }) => status === wanted).length;
   const atPar = rows.filter((row) => row.atPar).length;
   const partly = rows.filter(({ solved, points }) => !solved && points > 0).length;
-  const waiting = rows.filter(({ status, lacksLink }) => status === 'unreadable' && lacksLink).length;
+  const unread = rows.filter(({ status }) => status === 'unreadable');
+  const withoutLink = unread.filter(({ lacksLink }) => lacksLink).length;
+  const withoutFile = unread.filter(({ lacksFile }) => lacksFile).length;
   const others = {
     'partly right': partly,
     'not solved': count('not solved') - partly,
     'not judged': count('not judged'),
-    'waiting for the assignment’s link': waiting,
-    unreadable: count('unreadable') - waiting,
+    'waiting for the assignment’s link': withoutLink,
+    'waiting for your challenge': withoutFile,
+    unreadable: unread.length - withoutLink - withoutFile,
   };
   const parts = [
     `${groupDigits(count('solved'))} solved${atPar > 0 ? ` (${groupDigits(atPar)} at par)` : ''}`,

@@ -90,7 +90,9 @@ function Choice({ row, decided, students, decide, undo }: ChoiceProps) {
   const isOpen = decided === undefined;
   const isReadable = row.status !== 'unreadable';
   const result = isReadable && !row.isGivenZero ? 'Counts for' : 'No point for';
-  const suggested = row.student ? [row.student] : row.candidates.slice(0, MAX_BUTTONS);
+  const owners = row.student ? [row.student] : row.candidates.slice(0, MAX_BUTTONS);
+  // It is no fault of the student's that the teacher has not added the assignment yet.
+  const suggested = !isReadable && (row.lacksLink || row.lacksFile) ? [] : owners;
   // Of several candidates, the first is the sender, and the others may be those whose work was copied.
   const [author] = suggested;
   const choose = (student: Student | undefined, isZero = false): void => {

@@ -15,6 +15,8 @@ export interface Source {
   readonly name: string;
   readonly found?: readonly Submission[];
   readonly assignment?: Assignment;
+  /** The hash of the key in a teacher's link. */
+  readonly keyHash?: string | undefined;
   readonly decisions?: readonly Decision[];
 }
 
@@ -23,8 +25,6 @@ export interface Inputs {
   readonly sources: readonly Source[];
   readonly found: readonly Submission[];
   readonly assignment: Assignment;
-  /** The hashes of the keys in the teacher's links that were opened or pasted here. */
-  readonly keyHashes: readonly string[];
   /** Without an assignment: the ids of the built-in challenges that the teacher has ticked. */
   readonly assigned?: readonly string[];
   readonly list: {
@@ -54,7 +54,6 @@ export const NO_INPUTS: Inputs = {
   sources: [],
   found: [],
   assignment: { challenges, isSet: false },
-  keyHashes: [],
   list: null,
   decisions: [],
   problems: [],
@@ -72,8 +71,8 @@ export function addSource(inputs: Inputs, source: Source): Inputs {
 }
 
 /** The browser that has assigned something needs no teacher's link for it. */
-export function listUnlocked({ keyHashes }: Pick<Inputs, 'keyHashes'>): readonly string[] {
-  return [...keyHashes, ...listKeptHashes()];
+export function listUnlocked({ sources }: Pick<Inputs, 'sources'>): readonly string[] {
+  return [...sources.flatMap(({ keyHash }) => keyHash ?? []), ...listKeptHashes()];
 }
 
 export function hasUnsavedDecisions({ decisions, isUnsaved = false, isExample }: Inputs): boolean {

@@ -25,10 +25,10 @@ function lacksKey({ personal, key }: PersonalLink, inputs: Inputs): boolean {
 
 function withLink(before: Inputs, { personal, key }: PersonalLink): Inputs {
   const inputs = before.isExample ? NO_INPUTS : before;
-  const keyHashes = key === undefined ? inputs.keyHashes : [...inputs.keyHashes, hashKey(key)];
+  const keyHash = key === undefined ? undefined : hashKey(key);
   return addSource(
-    { ...inputs, keyHashes, problems: [] },
-    { name: 'link', assignment: assignPersonal(personal) },
+    { ...inputs, problems: [] },
+    { name: 'link', assignment: assignPersonal(personal), keyHash },
   );
 }
 

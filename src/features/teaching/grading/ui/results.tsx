@@ -47,7 +47,7 @@ interface ResultsProps {
 }
 
 export function Results({ all, inputs, assignment, list, change }: ResultsProps) {
-  const { decisions, due, points, keyHashes } = inputs;
+  const { decisions, due, points, sources } = inputs;
   const { columns, missing } = inputs.list ?? {};
   const resolved = useMemo(
     () => resolveDecisions(decisions, all, list?.students ?? []),
@@ -62,7 +62,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
     [rows, list, assignment, points, columns, missing],
   );
   const { reports, hidesRules } = useMemo(() => {
-    const unlocked = listUnlocked({ keyHashes });
+    const unlocked = listUnlocked({ sources });
     const locked = assignment.challenges.filter(
       (exercise) => isBank(exercise) && !hasKey(exercise, unlocked),
     );
@@ -72,7 +72,7 @@ export function Results({ all, inputs, assignment, list, change }: ResultsProps)
       return graded && !isLockedBank(graded, unlocked) && !locked.some(({ id }) => id === row.challenge);
     });
     return { reports: buildRuleReports(tallied, assignment.challenges), hidesRules: locked.length > 0 };
-  }, [all, rows, assignment, keyHashes]);
+  }, [all, rows, assignment, sources]);
   // A form above asks for a missing link.
   const isLinkMissing = listWithoutLink(inputs.found, inputs.assignment).length > 0;
   const unknown = isLinkMissing ? null : unknownChallengeWords(all);

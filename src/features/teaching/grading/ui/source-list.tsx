@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { IconButton } from '../../../../app/widgets/button.tsx';
 import { formatCount } from '../../../../core/text/names.ts';
-import { isMadeFor } from '../model/assignment.ts';
+import { isMadeFor, isPlayedOn, needsLink } from '../model/assignment.ts';
 import { onOneLine } from '../model/reports.ts';
 import { typedName } from '../model/sources/submission.ts';
 import { hasUnsavedDecisions, type Inputs, type Source } from './inputs.ts';
@@ -63,8 +63,11 @@ function describeSource({ name, assignment, found = [] }: Source, inputs: Inputs
   const { challenges } = assignment;
   const title =
     challenges.length === 1 ? `“${challenges[0]?.title}”` : formatCount(challenges.length, 'challenge');
-  const isPlayed = inputs.found.some(
-    ({ file }) => file.ok && challenges.some((challenge) => isMadeFor(file.value, challenge)),
-  );
+  const isPlayed = inputs.found.some(({ file }) => {
+    if (!file.ok) return false;
+    // Last week's link may have the same title.
+    const fits = needsLink(file.value) ? isPlayedOn : isMadeFor;
+    return challenges.some((challenge) => fits(file.value, challenge));
+  });
   return `Assignment: ${title}${isPlayed || inputs.found.length === 0 ? '' : ' (no submissions)'}`;
 }

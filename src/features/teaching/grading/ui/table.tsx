@@ -5,7 +5,6 @@ import { Button, LinkButton } from '../../../../app/widgets/button.tsx';
 import { TableHead } from '../../../../app/widgets/table-head.tsx';
 import { formatCount, sentenceCase } from '../../../../core/text/names.ts';
 import type { Student } from '../model/class/class-list.ts';
-import { PUBLISHED } from '../model/remarks.ts';
 import { onOneLine } from '../model/reports.ts';
 import type { Graded, GradeRow } from '../model/row.ts';
 import { replayableGame } from '../model/spread.ts';
@@ -55,7 +54,7 @@ export function Table({ all, rows, decide, hasSeveral }: TableProps) {
               <td>
                 {hasSeveral && row.title ? `${row.title}: ${row.because}` : sentenceCase(row.because)}.{' '}
                 <strong>{formatRemarks(row)}</strong>{' '}
-                {row.student !== null && row.points > 0 && mayBeCopy(row) && (
+                {row.student !== null && row.points > 0 && row.remarks.length > 0 && (
                   <LinkButton
                     aria-label={`Give 0 to ${onOneLine(row.student.name)}`}
                     onClick={() => decide(at, row.student, true)}
@@ -71,10 +70,6 @@ export function Table({ all, rows, decide, hasSeveral }: TableProps) {
       {more}
     </section>
   );
-}
-
-function mayBeCopy({ outcome, equal, remarks }: GradeRow): boolean {
-  return outcome === 'graded' && ((equal !== null && remarks.length > 0) || remarks.includes(PUBLISHED));
 }
 
 function ownerName({ student, sender }: GradeRow): string {

@@ -78,16 +78,22 @@ describe('after an import into Canvas', () => {
   it.each([
     ['latin1', '', ','],
     ['utf16le', '\ufeff', '\t'],
-  ])('an export that was saved in %s comes back in UTF-8, with commas', async (encoding, mark, delimiter) => {
-    const original = exportFromCanvas({ 301: { Student: 'Müller, Jörg', [HOMEWORK]: '' } });
-    const book = Buffer.from(mark + papa.unparse(parseCsv(original), { delimiter }), encoding);
-    const { store } = await grade({ z: handIn('Jörg Müller'), book }, ...SAVE);
-    expect(Buffer.from(store.get('o.csv')).toString().split('\r\n')).toEqual([
-      `Student,ID,SIS User ID,SIS Login ID,Section,${HOMEWORK}`,
-      expect.stringContaining('Points Possible'),
-      '"Müller, Jörg",301,,login301,A,10',
-    ]);
-  });
+  ])(
+    'an export that was saved in %s comes back as CSV in UTF-8, with one kind of line ending',
+    async (encoding, mark, delimiter) => {
+      const original = exportFromCanvas({ 301: { Student: 'Müller, Jörg', [HOMEWORK]: '' } });
+      const text = papa
+        .unparse(parseCsv(original), { delimiter })
+        .replace('(read only)\r\n', '(read only)\n');
+      const book = Buffer.from(mark + text, encoding);
+      const { store } = await grade({ z: handIn('Jörg Müller'), book }, ...SAVE);
+      expect(Buffer.from(store.get('o.csv')).toString().split('\r\n')).toEqual([
+        `Student,ID,SIS User ID,SIS Login ID,Section,${HOMEWORK}`,
+        expect.stringContaining('Points Possible'),
+        '"Müller, Jörg",301,,login301,A,10',
+      ]);
+    },
+  );
 
   it('lateness is no new assignment, even if a student has left the course', async () => {
     const canvas = createClass();

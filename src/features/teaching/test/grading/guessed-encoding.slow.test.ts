@@ -28,11 +28,13 @@ function bookOf(guess: string, names: readonly Uint8Array[]): Buffer {
   return Buffer.concat([HEADER, ...names.map((name, at) => rowOf(guess, name, at))]);
 }
 
-/** Canvas gets only the rows with new points. */
+/** Canvas gets only the rows with new points, in UTF-8. */
 function filledOf(guess: string, names: readonly Uint8Array[], ...points: string[]): Buffer {
   const rows = names.flatMap((name, at) => (points[at] ? rowOf(guess, name, at, points[at]) : []));
-  return Buffer.concat([HEADER, ...rows]);
+  return toUtf8(Buffer.concat([HEADER, ...rows]), guess);
 }
+
+const toUtf8 = (bytes: Uint8Array, encoding: string) => Buffer.from(new TextDecoder(encoding).decode(bytes));
 
 async function fill(book: Buffer, encoding: string, files: Files, ...args: string[]) {
   const all = { book, z: zipOf(files) };
@@ -56,10 +58,15 @@ it.each([
   ['windows-1250', western('Søren Peña')],
   // Shift JIS has two codes for the first letter, and an encoder would write the other.
   ['shift_jis', Uint8Array.of(0xee, 0xe0, 0x8b, 0xb4)],
-])('a gradebook that is taken for %s keeps its bytes', async (guess, name) => {
+])('a class list that is taken for %s keeps its bytes', async (guess, name) => {
   const names = [name, western('Ben Ito')];
-  const { written } = await fill(bookOf(guess, names), guess, { 'a.json': handIn('s0') });
-  expect(written).toEqual(filledOf(guess, names, '1', '0'));
+  const listOf = (...points: string[]) =>
+    Buffer.concat([
+      western(`Name,ID,Login,Course,${TITLE}\r\n`),
+      ...names.map((each, at) => rowOf(guess, each, at, points[at])),
+    ]);
+  const { written } = await fill(listOf(), guess, { 'a.json': handIn('s0') });
+  expect(written).toEqual(listOf('1', '0'));
 });
 
 it('a new heading is written in the encoding of the gradebook', async () => {
@@ -95,14 +102,17 @@ it('a name that matches nobody leads to the choice of another encoding', async (
   expect(guessed.written).toEqual(filledOf('windows-1252', names));
   expect(guessed.said).toMatch(/Jan Dvorak.*windows-1252.*--encoding/);
   const chosen = await fill(book, 'windows-1250', files, '--encoding', 'windows-1250');
-  expect(chosen.written).toEqual(filledOf('windows-1252', names, '1'));
+  expect(chosen.written).toEqual(
+    toUtf8(Buffer.concat([HEADER, rowOf('windows-1252', names[0], 0, '1')]), 'windows-1250'),
+  );
   expect(chosen.said).not.toContain('--encoding');
 });
 
 it('a typed name corrects the guess, and counts for its own student', async () => {
   const names = ['Ana Peña', 'Ana Pena'].map(western);
   const { written } = await fill(bookOf('windows-1250', names), 'windows-1252', { a: handIn('Ana Peña') });
-  expect(written).toEqual(filledOf('windows-1250', names, '1', '0'));
+  const rows = ['1', '0'].map((points, at) => rowOf('windows-1250', names[at], at, points));
+  expect(written).toEqual(toUtf8(Buffer.concat([HEADER, ...rows]), 'windows-1252'));
 });
 
 const WESTERN = ['Jörg Müller', 'José García', 'Ben Ito', 'Søren Holm'];
@@ -127,10 +137,10 @@ it.each([
   ['a code fence', 'windows-1252', WESTERN, western(`\`\`\`csv\n${shortList(WESTERN)}\`\`\`\n`)],
   ['a column of remarks', 'gb18030', CHINESE, chinese(REMARKS)],
   ['the columns of Canvas', 'windows-1252', WESTERN.slice(0, 3), western(CANVAS.replaceAll('\n', '\r'))],
-])('a short list with %s gives each student the right points', async (_, encoding, names, book) => {
+])('a short list with %s gives each student the right points', async (kind, encoding, names, book) => {
   const files = Object.fromEntries(names.map((name, at) => [`${at}.json`, handIn(name, at % 2 === 0)]));
   const { written } = await fill(Buffer.from(book), encoding, files);
-  const lines = new TextDecoder(encoding).decode(written).split(/[\r\n]/);
+  const lines = new TextDecoder(kind.includes('Canvas') ? 'utf-8' : encoding).decode(written).split(/[\r\n]/);
   const points = names.map((name) => lines.find((line) => line.startsWith(name))?.at(-1));
   expect(points).toEqual(names.map((_name, at) => (at % 2 === 0 ? '1' : '0')));
 });

@@ -13,7 +13,8 @@ import { type Sheet, studentCells } from './sheet.ts';
 
 type KeepReason =
   'locked' | 'excused' | 'unread' | 'open' | 'doubt' | 'kept' | 'same' | 'higher' | 'off scale';
-export type ChangeReason = KeepReason | 'solved' | 'partly right' | 'not solved' | 'missing' | 'replayed';
+type GradeReason = 'solved' | 'partly right' | 'not solved' | 'given zero' | 'missing' | 'replayed';
+export type ChangeReason = KeepReason | GradeReason;
 
 export interface GradeChange {
   readonly student: Student;
@@ -84,11 +85,13 @@ export function planChanges(
     if (after === undefined) return change('off scale');
     // The browser rounds its score to a whole percent, which is no difference worth reporting.
     const differs = old.kind === 'value' && Math.abs(old.value - earned) > scale.points / 200;
-    const result = isMissing ? 'missing' : describeResult(row?.points ?? 0);
+    const result = isMissing ? 'missing' : describeResult(row);
     return { ...change(differs && replayed.has(student) ? 'replayed' : result, after), isMissing };
   });
 }
 
-function describeResult(points: number): ChangeReason {
+function describeResult(row: GradeRow | undefined): ChangeReason {
+  if (row?.isGivenZero) return 'given zero';
+  const points = row?.points ?? 0;
   return points === 1 ? 'solved' : points > 0 ? 'partly right' : 'not solved';
 }

@@ -46,7 +46,7 @@ function writeChanges(sheet: Sheet, columns: readonly ColumnPreview[]): Uint8Arr
   });
 }
 
-const KEY_HEADING = /^(Username|OrgDefinedId|Email address|End-of-Line Indicator)$/i;
+const KEY_HEADING = /^(Username|OrgDefinedId|Email address|End-of-Line Indicator|Last downloaded .*)$/i;
 /** Moodle's export ends with the Unix time of its download, by which the import notices newer grades. */
 const DOWNLOAD_TIME = /^1\d{9}$/;
 

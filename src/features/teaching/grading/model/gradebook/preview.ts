@@ -21,6 +21,7 @@ const REASONS: Readonly<Record<ChangeReason, string>> = {
   solved: 'Solved',
   'partly right': 'Partly right',
   'not solved': 'Not solved',
+  'given zero': 'You gave it 0',
   missing: 'No submission to grade',
   replayed: 'The replay replaces the browser’s score',
   same: 'The grade is already right',

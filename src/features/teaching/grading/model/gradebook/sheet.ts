@@ -181,9 +181,12 @@ export function writeSheet(
     const student = students.get(record.line);
     return student !== undefined && excerpt.students.has(student);
   };
+  // Canvas refuses a file whose lines end in different ways.
+  const endingOf = ({ lineEnding }: CsvRecord): string =>
+    list.site === 'Canvas' && lineEnding !== '' ? header.lineEnding : lineEnding;
   const lines = [...records.values()]
     .filter(isWritten)
-    .map((record) => editRecord(record).join(separator) + record.lineEnding);
+    .map((record) => editRecord(record).join(separator) + endingOf(record));
   return new Uint8Array(toBytes(lines.join(''), sheet));
 }
 
