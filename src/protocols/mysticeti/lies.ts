@@ -5,10 +5,12 @@ import {
   defineEdits,
   type Effect,
   fixedField,
+  keepWaiting,
   type LieOutcome,
   type LieTurn,
   type Message,
   perCopy,
+  type Request,
   replicasIn,
   rivalClient,
   sendTo,
@@ -21,6 +23,9 @@ import { BLOCK, type Block, type History, type MysticetiMessage, messages } from
 import type { MysticetiState } from './state.ts';
 
 type Turn = LieTurn<MysticetiState>;
+
+/** A round so early that every replica's turn to carry a request has come. */
+const LONG_AGO = -1_000;
 
 /**
  * A liar can leave references out. It cannot change one, because author, round and digest belong together.
@@ -43,6 +48,19 @@ export const behaviours: Readonly<Record<string, Behaviour<MysticetiState>>> = {
       ...rivalClient(
         'The client whose request its first twin waits for. It then makes no twins of empty blocks.',
       ),
+      client: {
+        kind: 'client',
+        optional: true,
+        inFilesOnly: true,
+        says: 'The client whose requests it carries at once, without waiting for its turn.',
+      },
+    },
+    // A replica carries a request only after it has waited for its turn, so the liar backdates the arrival.
+    inbound({ input, state }, { parameters }) {
+      const request = findHurried(input, parameters);
+      const turn = { state };
+      if (request !== null) keepWaiting(turn, request, LONG_AGO);
+      return { input, state: turn.state };
     },
     outbound: equivocate,
   },
@@ -92,6 +110,12 @@ export const behaviours: Readonly<Record<string, Behaviour<MysticetiState>>> = {
   },
 };
 
+function findHurried(input: Turn['input'], parameters: Turn['parameters']): Request | null {
+  if (input.kind !== 'message' || input.from !== parameters.client) return null;
+  const request = input.message as Request | null; // a client sends only well-formed messages
+  return request?.type === 'REQUEST' ? request : null;
+}
+
 /** The block that side `b` has not got yet. Null before the wait for a rival, and "over" after it. */
 type Wait = Block | 'over' | null;
 
@@ -108,7 +132,10 @@ function equivocate(turn: Turn): LieOutcome {
     effects.push(...sendTo(b, [createRival(wait, turn) ?? wait]));
     wait = 'over';
   }
+  const isHurried = findHurried(turn.input, parameters) !== null;
   for (const effect of turn.effects) {
+    // The request waits already, so the protocol takes it for a repeat.
+    if (isHurried && effect.kind === 'refuse') continue;
     const block = effect.kind === 'broadcast' && isBlock(effect.message) ? effect.message : null;
     const rival = block && createRival(block, turn);
     if (block === null || rival === null) {

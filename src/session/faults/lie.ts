@@ -65,7 +65,10 @@ export function planLies(
   const direct = liars.length === 1 && isUnknownLeader(run, frame, liar) && { to: liar };
   const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];
   const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar, payers) : [];
-  const laterLies = ownFor(freeClients(run, frame)[1]);
+  const [first, second] = freeClients(run, frame);
+  // Where replicas take turns to carry payments, the liar must not wait for its own.
+  const hurries = equivocate?.parameters?.client && { client: `c${first}` };
+  const laterLies = ownFor(second).map((lie) => ({ ...lie, ...hurries }));
   return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...laterLies, ...payments])];
 }
 
