@@ -21,6 +21,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, withInterventions } from '../run/page-session.ts';
+import { isVaried } from './model/lies.ts';
 
 export async function addLiar(
   session: OpenSession,
@@ -48,8 +49,8 @@ export async function addLiar(
   const { session: changed, sideEffects } = whole;
 
   const trial = await session.openCopy(changed, null);
-  const proposal = await findProposal(trial.run, liar, start, cursor + limits.lieTrial);
-  if (proposal === null) return { problem: `R${liar} makes no proposal if R${added} lies too` };
+  const proposal = await findProposal(trial.run, start, cursor + limits.lieTrial);
+  if (proposal === null) return { problem: `If R${added} lies too, there is no proposal to vary` };
   const next = await forkRun(session, forkedAt(changed, start), start);
   await next.extend(() => next.length >= proposal);
   const act = {
@@ -81,16 +82,15 @@ function splitAtLie(acts: readonly ScenarioCommand[], liar: ReplicaId): ActsArou
   return { before: acts.slice(0, start), first, after };
 }
 
-/** The cursor at which the liar's first proposal between two cursors is open. */
-async function findProposal(run: PageRun, liar: ReplicaId, from: number, to: number): Promise<number | null> {
+/** The cursor at which the first proposal of any liar is open. Null if none comes before a violation. */
+async function findProposal(run: PageRun, from: number, to: number): Promise<number | null> {
   const { index: times } = run.recording.log;
   for (let index = from; index < to; index++) {
     await run.extend(() => run.length > index);
-    if (!listSpokenIn(run, run.recording.glance(index)).some((spoken) => spoken.liar === liar)) continue;
+    if (listSpokenIn(run, run.recording.glance(index)).length === 0) continue;
     // The user's later acts in this instant come before the playhead, or an answer would discard them.
     const end = times.cursorAt(times.timeOf((await endOfInstant(run, index)) - 1));
-    const open = listOpenChoices(run, end);
-    if (open.some(({ kind, spoken }) => kind === 'proposal' && spoken.liar === liar)) return end;
+    if (listOpenChoices(run, end).some(isVaried)) return run.frame(end).broken === undefined ? end : null;
   }
   return null;
 }

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { ChoiceAnswer } from '../frames/liar-choice.ts';
 import { defineCall, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
-import type { LieResult } from './model/lies.ts';
+import type { LieResult } from './model/groups.ts';
 
 const NO_FUTURE: Problem = { problem: 'A replica cannot know what another lie would lead to' };
 
@@ -14,7 +14,7 @@ export const everyLieService = (session: OpenSession) => ({
       (await import('./try-lie.ts')).tryLie(session, session.within(cursor), answer),
     local: () => NO_FUTURE,
   }),
-  /** Lets a further replica join the lie from its beginning, and returns to the liar's proposal. */
+  /** Lets a further replica join the lie from its beginning, and returns to the liars' first proposal. */
   addLiar: defineCall({
     full: async (cursor: number, liar: ReplicaId, added: ReplicaId): Promise<Moved | Problem> =>
       (await import('./add-liar.ts')).addLiar(session, session.within(cursor), liar, added),

@@ -1,19 +1,16 @@
 /** "Try every lie": the groups of the table, and that each tile opens a run with its outcome. */
 import { expect, it } from 'vitest';
-import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
-import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
 import {
   countFewestHearers,
   groupLies,
   isLateForFewHearers,
 } from '../../../src/session/every-lie/model/groups.ts';
-import { listLies, nameWinners } from '../../../src/session/every-lie/model/lies.ts';
+import { listLies } from '../../../src/session/every-lie/model/lies.ts';
 import { findHarm, hasKnownEnd } from '../../../src/session/frames/outcome.ts';
 import { listDifferences } from '../../../src/session/outcome/model/aspects.ts';
-import { listChoices, playToChoice, readWinners, takeLiar } from '../../support/app/liar.ts';
+import { listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
+import { findTable, tryLies } from '../../support/app/lie-table.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
-import { good } from '../../support/pages.ts';
-import { isSoak } from '../../support/suite.ts';
 
 const cursorOf = (page: Sandbox) => page.now().frame.cursor;
 
@@ -26,10 +23,8 @@ async function lieAsLeader(id: string, leader: number, changes?: object): Promis
 }
 
 async function tryAll(page: Sandbox) {
-  const tried = [];
-  for (const answer of listLies(listChoices(page)[0], 1).answers)
-    tried.push({ ...good(await page.engine.tryLie(cursorOf(page), answer)), answer });
-  const groups = groupLies(tried, page.now().info.delayMs.max * 1000);
+  const tried = await tryLies(page, findTable(page, { cover: 'lies' }));
+  const groups = groupLies(tried);
   const sizes = Object.fromEntries(groups.map(({ kind, value, lies }) => [value ?? kind, lies.length]));
   return { tried, groups, sizes };
 }
@@ -37,14 +32,11 @@ async function tryAll(page: Sandbox) {
 /** Opens each tile, delivers until Play stops, and takes the tile back with one undo. */
 async function expectSameRuns(page: Sandbox, tried): Promise<void> {
   const { frame, info } = page.now();
-  for (const lie of tried) {
-    const { answer, outcome } = lie;
+  for (const { answer, outcome } of tried) {
     await page.press(page.engine.choose(frame.cursor, answer));
     expect(listChoices(page)).toEqual([]);
     if (outcome.ending !== 'unanswered') await page.play();
     expect(page.now().frame.broken?.kind === 'always').toBe(findHarm(outcome)?.kind === 'always');
-    if (outcome.did === null && hasKnownEnd(outcome))
-      expect(nameWinners(lie), JSON.stringify(answer.hears)).toEqual(readWinners(page, frame));
     expect(listDifferences(outcome, (await page.engine.outcome()).outcome)).toEqual(
       hasKnownEnd(outcome) ? [] : ['unknown-end'],
     );
@@ -64,24 +56,25 @@ it('finds no fork with one liar among four PBFT replicas, and two with a second 
   const { interventions } = page.now().info;
   const one = await tryAll(page);
   expect(one.sizes).toEqual({ 'on-time': 8, convicted: 6, late: 13, violated: 0 });
-  expect(countFewestHearers(one.tried, LETTERS, 20_000)).toBe(2);
+  expect(countFewestHearers(one.tried, LETTERS)).toBe(2);
   expect([1, 2].map((needed) => isLateForFewHearers(one.groups, needed))).toEqual([false, true]);
   await expectSameRuns(page, one.tried);
 
   await page.press(page.engine.addLiar(cursorOf(page), 0, 1));
   const two = await tryAll(page);
-  expect(two.groups[0].lies.map((lie) => [lie.answer.hears, nameWinners(lie)])).toEqual([
+  expect(two.groups[0].lies.map((lie) => [lie.answer.hears, lie.winners])).toEqual([
     [{ 2: 'a', 3: 'b' }, ['A', 'B']],
     [{ 2: 'b', 3: 'a' }, ['B', 'A']],
   ]);
-  expect(countFewestHearers(two.tried, LETTERS, 20_000)).toBe(1);
+  expect(two.sizes).toEqual({ violated: 2, invariant: 6, unanswered: 1 });
+  expect(countFewestHearers(two.tried, LETTERS)).toBe(1);
   await expectSameRuns(page, two.tried);
   await page.press(page.engine.undo());
   expect(page.now().info.interventions).toEqual(interventions);
 });
 
 it.each([
-  ['tendermint-payment', 0, { late: 17, violated: 0 }],
+  ['tendermint-payment', 0, { leader: 4, late: 13, violated: 0 }],
   ['raft-first', 2, { violated: 5 }],
   ['generals-honest', 0, { attack: 7, retreat: 20, violated: 0 }],
 ])('groups the lies in %s, and opens the runs that it has tried', async (id, leader, sizes) => {
@@ -100,40 +93,34 @@ it('names the rivals of the lie while an earlier payment is under way', async ()
   await takeLiar(page, 0);
   await playToChoice(page, 'PRE-PREPARE');
   const { tried, sizes } = await tryAll(page);
-  expect(new Set(tried.flatMap(nameWinners))).toEqual(new Set(['B', 'C']));
+  expect(new Set(tried.flatMap(({ winners }) => winners))).toEqual(new Set(['B', 'C']));
   expect(sizes.late).toBe(13);
 });
 
-const SEEDS = Array.from({ length: isSoak ? 40 : 4 }, (_, seed) => seed);
+it.each([1, 2])(
+  'tells its own slot if the rival is an old payment: Lie after %i deliveries',
+  async (deliveries) => {
+    const page = await sandbox('pbft-log');
+    await page.play(deliveries);
+    await takeLiar(page, 0);
+    if (deliveries > 1) await page.play();
+    await page.act([{ do: 'pay' }]);
+    const { about, options } = await playToChoice(page, 'PRE-PREPARE');
+    const letters = new Map(options.map(({ id, value }) => [id, page.now().frame.letters[value] ?? null]));
+    expect([about.slot, letters.get('b')]).toEqual([2, 'A']);
+    const { tried } = await tryAll(page);
+    const findTile = (id: string) =>
+      tried.find(({ answer }) => Object.values(answer.hears).every((one) => one === id));
+    expect(findTile('a')).toMatchObject({ winners: [letters.get('a')], group: 'on-time' });
+    expect(findTile('b')).toMatchObject({ winners: ['A'], group: 'late' });
+    expect(tried.filter(({ outcome, isLate }) => outcome.leaderChanges > 0 && !isLate)).toEqual([]);
+    expect(countFewestHearers(tried, letters)).toBe(2);
 
-it.each(SEEDS)('opens the run of each tile if the lie begins at a random moment: seed %i', async (seed) => {
-  const rng = createRng(seed);
-  const [id, leader, proposal] = [
-    ['first-light', 0, 'PRE-PREPARE'],
-    ['raft-first', 2, 'APPEND-ENTRIES'],
-  ][seed % 2];
-  const page = await sandbox(id);
-  // Alice's payment is under way once the leader has proposed it.
-  while (
-    !page
-      .now()
-      .frame.inFlight.some(({ summary }) => summary.type === proposal && summary.digest && !summary.hollow)
-  )
-    await page.play(1);
-  await page.press(
-    page.engine.move(cursorOf(page), {
-      kind: 'event',
-      target: cursorOf(page) + rng.pick('events', [0, 1, 2, 3, 5, 8, 13]),
-    }),
-  );
-  await takeLiar(page, leader);
-  // The tool brings no rival payments while the liar can still lie in a vote.
-  if (!page.session.run.session.interventions.some((act) => act.do === 'submit'))
-    await page.act(await page.engine.rivalPayments(cursorOf(page)));
-  await playToChoice(page, proposal);
-  const { tried } = await tryAll(page);
-  await expectSameRuns(page, tried);
-});
+    await page.press(page.engine.addLiar(cursorOf(page), 0, 1));
+    expect(findTable(page, { cover: 'lies' }).about).toEqual(about);
+    expect((await tryAll(page)).sizes.violated).toBe(2);
+  },
+);
 
 it('tries fewer lies in a large cluster, and none in a hopeless one', async () => {
   const [choice] = listChoices(await lieAsLeader('first-light', 0));
@@ -169,8 +156,7 @@ it('takes a seeded sample of more than 81 lies, and keeps other faults when a li
 
 it('is offered only for a proposal, in the sandbox, and where the protocol says so', async () => {
   const page = await lieAsLeader('first-light', 0);
-  const shown = { offersChoices: true, beside: null, choosing: { index: 0 } };
-  const isOffered = (more = {}) => selectVariedChoice({ ...shown, ...page.now(), ...more }) !== null;
+  const isOffered = (more = {}) => findTable(page, more) !== null;
   expect(isOffered()).toBe(true);
   const afterHarm = { frame: { ...page.now().frame, broken: { property: 'agreement' } } };
   for (const more of [{ offersChoices: false }, { info: { protocol: {} } }, afterHarm])

@@ -1,7 +1,5 @@
 /** Plays a liar by hand, with the calls that the sandbox makes. */
 import { isSameStatement, statementOf } from '../../../src/core/kernel/choice.ts';
-import { commitsIn } from '../../../src/core/kernel/verdicts/facts.ts';
-import { isSide } from '../../../src/session/frames/liar-choice.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** Uses the Lie tool as the sandbox does, which gives the user control of the liar. */
@@ -63,24 +61,4 @@ export function heardFrom(page: Sandbox, liar: number, type: string): Record<num
     if (from === liar && summary.type === type)
       heard[to] = (heard[to] ?? '') + (letters[summary.digest ?? summary.carried?.[0]] ?? '-');
   return heard;
-}
-
-/** From the trace of the open run: which of the two offered values each honest replica executes first. */
-export function readWinners(page: Sandbox, { choices: [choice], letters, cursor }): string[] {
-  const offered = choice.options.filter(isSide).map(({ value }) => letters[value]);
-  const { run } = page.session;
-  const firsts = choice.receivers.flatMap(({ replica }) => {
-    const steps = run.recording
-      .slice(0, page.now().frame.cursor)
-      .filter((event) => event.kind === 'replica' && event.replica === replica);
-    // A snapshot hides what came first.
-    const skip = steps.findIndex(
-      ({ index, effects }) => index > cursor && effects.some(({ kind }) => kind === 'restore'),
-    );
-    const seen = skip < 0 ? steps : steps.slice(0, skip);
-    const executed = seen.flatMap(commitsIn).flatMap(({ execute }) => execute);
-    const names = executed.map(({ client, timestamp }) => run.letterOfRequest(client, timestamp, run.length));
-    return names.find((name) => offered.includes(name)) ?? [];
-  });
-  return [...new Set(firsts)];
 }

@@ -7,7 +7,6 @@ import { workloadRows } from '../../../src/assembly/workload.ts';
 import { describeResult, readRecords } from '../../../src/cli/run/result.ts';
 import type { Scenario } from '../../../src/core/scenario/types.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
-import { nameWinners } from '../../../src/session/every-lie/model/lies.ts';
 import { describeLie } from '../../../src/session/every-lie/text/table.ts';
 import { hasKnownEnd } from '../../../src/session/frames/outcome.ts';
 import { withoutMarks } from '../../../src/session/narration/text/values.ts';
@@ -110,7 +109,7 @@ export async function checkSummaries(drawn: DrawnRun, audit: Audit): Promise<voi
   }
 
   for await (const tile of openTiles(drawn)) {
-    const opened = await readTruth(tile.scenario);
+    const opened = tile.truth;
     const text = describeLie(tile.lie);
     const claims = await judge('tile', text, createSubject(tile.scenario, opened, opened));
     audit.count(tile.isUnderWay ? 'tiles while a payment is under way' : 'tiles at rest');
@@ -120,7 +119,7 @@ export async function checkSummaries(drawn: DrawnRun, audit: Audit): Promise<voi
     const [main] = listHappened(opened);
     const isNamed = claims.some(({ topic }) => topic === main);
     if (main !== undefined) audit.claim(`tile mentions ${main}`, isNamed, text);
-    const winners = `${nameWinners(tile.lie)}`;
+    const winners = `${tile.lie.winners.toSorted()}`;
     if (opened.takesRequests)
       audit.claim('tile: winners', winners === `${tile.winners}`, `${winners} against ${tile.winners}`);
   }

@@ -1,20 +1,23 @@
 /** Lets the leader of a drawn run begin to lie at a random moment, and opens a few tiles of its table. */
 import { actsAsLeader } from '../../../src/app/stage/glyphs/roles.ts';
-import { selectVariedChoice } from '../../../src/app/tools/every-lie/offer.ts';
 import type { Scenario } from '../../../src/core/scenario/types.ts';
-import { type LieResult, listLies } from '../../../src/session/every-lie/model/lies.ts';
+import type { LieResult } from '../../../src/session/every-lie/model/groups.ts';
+import { listLies } from '../../../src/session/every-lie/model/lies.ts';
 import { isSide } from '../../../src/session/frames/liar-choice.ts';
 import { findHarm } from '../../../src/session/frames/outcome.ts';
-import { readWinners, takeLiar } from '../app/liar.ts';
+import { takeLiar } from '../app/liar.ts';
+import { findTable, readScenario, readWinners } from '../app/lie-table.ts';
 import { type Sandbox, sandbox } from '../app/sandbox.ts';
 import { good } from '../pages.ts';
 import type { DrawnRun } from './draw.ts';
+import { readTruth, type Truth } from './truth.ts';
 
 export interface OpenedTile {
   readonly lie: LieResult;
   /** The run that the tile has opened, with all its commands. */
   readonly scenario: Scenario;
-  /** The letters of the proposals that honest replicas execute first in that run. */
+  readonly truth: Truth;
+  /** What that run decides in the slot of the lie, sorted. */
   readonly winners: readonly string[];
   /** For each proposal: its letter in the table, and in that run. Null if that run never names it. */
   readonly letters: readonly (readonly (string | null)[])[];
@@ -51,25 +54,23 @@ export async function* openTiles({ rng, scenario, with: withFaults }: DrawnRun):
     const lie = good(await page.engine.tryLie(frame.cursor, answers[index]));
     await page.press(page.engine.choose(frame.cursor, answers[index]));
     await playOut(page, lie);
-    const { scenario: calm, interventions } = page.session.run.session;
-    // A planned fault may turn a receiver into a liar.
-    const receivers = choice.receivers.filter(({ replica }) => lie.outcome.replicas[replica].isHonest);
-    const winners = readWinners(page, { ...frame, choices: [{ ...choice, receivers }] });
+    const scenario = readScenario(page);
+    const truth = await readTruth(scenario);
+    const winners = await readWinners(page, choice, truth);
     const { recording, length } = page.session.run;
     const offered = choice.options.filter(isSide).flatMap(({ value }) => (frame.letters[value] ? value : []));
     const letters = offered.map((value) => [
       frame.letters[value],
       recording.log.values.letterAt(value, length),
     ]);
-    yield { lie, scenario: { ...calm, commands: interventions }, winners, letters, isUnderWay };
+    yield { lie, scenario, truth, winners, letters, isUnderWay };
     await page.press(page.engine.undo());
   }
 }
 
 async function playToTable(page: Sandbox) {
-  const shown = { offersChoices: true, beside: null, choosing: { index: 0 } };
   for (let left = DELIVERIES.toChoice; left > 0; left--) {
-    const choice = selectVariedChoice({ ...shown, ...page.now() });
+    const choice = findTable(page);
     if (choice !== null) return choice;
     await page.play(1);
   }

@@ -45,6 +45,7 @@ export async function readTruth(scenario: Scenario, maxEvents = MAX_EVENTS) {
     results: results.map(({ at }) => at).sort((a, b) => a - b),
     harms: violations.filter((violation) => violation.isHarm),
     invariants: violations.filter((violation) => !violation.isHarm),
+    commits: readCommits(events, replicas),
     leaders,
     lastLeader,
     /** True if a leader is still elected in the second half of the time after the last answer. */
@@ -89,7 +90,7 @@ async function play(scenario: Scenario, maxEvents: number) {
 }
 
 /** Includes the requests that were never sent, because their client still waits for an earlier answer. */
-function readRequests(scenario: Scenario, { manifest, application }: Assembly, events) {
+function readRequests(scenario: Scenario, { manifest, application, plan }: Assembly, events) {
   const requests = [];
   for (const { client, action, at } of events.filter(({ kind }) => kind === 'client')) {
     if (action.kind === 'submitted')
@@ -100,7 +101,8 @@ function readRequests(scenario: Scenario, { manifest, application }: Assembly, e
     Object.assign(request, { at, wait: at - request.sentAt, isPaid });
   }
   const submitted = scenario.commands.filter((command) => command.do === 'submit').length;
-  const count = manifest.spec?.values ? 0 : scenario.workload.count + submitted;
+  const planned = plan.clients.flatMap(({ operations }) => operations).length;
+  const count = manifest.spec?.values ? 0 : planned + submitted;
   return Array.from({ length: count }, (_, index) => requests[index] ?? { key: null, at: null, wait: null });
 }
 
@@ -155,6 +157,17 @@ function readReplicas({ manifest, plan, host, application }: Assembly, events) {
       order: [...new Set(commitsOf(id).flatMap(({ execute }) => execute.map(keyOf)))],
     };
   });
+}
+
+/** What honest replicas have committed, in the order of the trace. */
+function readCommits(events, replicas) {
+  return events
+    .filter(({ kind, replica }) => kind === 'replica' && !replicas[replica].lied)
+    .flatMap(({ index, effects }) =>
+      effects
+        .filter(({ kind }) => kind === 'commit')
+        .map(({ slot, digest, commands }) => ({ event: index, slot, digest, requests: commands.map(keyOf) })),
+    );
 }
 
 function keyOf({ client, timestamp }): string {

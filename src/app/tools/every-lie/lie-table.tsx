@@ -7,7 +7,7 @@ import {
   isLateForFewHearers,
   type LieGroup,
 } from '../../../session/every-lie/model/groups.ts';
-import { listLies, nameWinners } from '../../../session/every-lie/model/lies.ts';
+import { listLies } from '../../../session/every-lie/model/lies.ts';
 import {
   describeGroup,
   explainCount,
@@ -49,7 +49,6 @@ interface TableProps {
 function Table({ choice, frame }: TableProps): ReactNode {
   const named = useNamed();
   const seed = useUi(({ info }) => info?.seed ?? 0);
-  const delayMs = useUi(({ info }) => info?.delayMs.max ?? 0);
   const { answers, isSample } = useMemo(() => listLies(choice, seed), [choice, seed]);
   const letters = useMemo(() => findLetters(choice, frame), [choice, frame]);
   const { tried, problem } = useTriedLies(frame.cursor, answers);
@@ -59,9 +58,9 @@ function Table({ choice, frame }: TableProps): ReactNode {
   useEffect(() => heading.current?.focus(), [choice.receivers.length]);
 
   const isDone = problem === null && tried.length === answers.length;
-  const groups = groupLies(tried, delayMs * 1000).filter(({ lies }) => isDone || lies.length > 0);
-  const needed = isDone ? countFewestHearers(tried, letters, delayMs * 1000) : null;
-  const hasFork = tried.some((lie) => nameWinners(lie).length > 1);
+  const groups = groupLies(tried).filter(({ lies }) => isDone || lies.length > 0);
+  const needed = isDone ? countFewestHearers(tried, letters) : null;
+  const hasFork = tried.some(({ winners }) => winners.length > 1);
   const count = needed === null ? null : explainCount(needed, choice.receivers.length, hasFork);
   const explainsLate = count !== null && isLateForFewHearers(groups, needed ?? 0);
   const reason = explainsLate ? `${count} ${tableNotes.late}` : count;
@@ -70,7 +69,7 @@ function Table({ choice, frame }: TableProps): ReactNode {
     <section className="lie-table flex-column flex-fill" aria-label="Every lie">
       <div className="lie-head">
         <h2 ref={heading} tabIndex={-1} aria-live="polite">
-          {named(isDone ? summariseLies(choice.liar, groups, isSample) : pending)}
+          {named(isDone ? summariseLies(choice, groups, isSample) : pending)}
         </h2>
         <BackToStage />
       </div>

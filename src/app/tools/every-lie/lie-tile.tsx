@@ -3,10 +3,8 @@ import { ArrowRight, VolumeX } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { TriedLie } from '../../../session/every-lie/model/groups.ts';
-import { nameWinners } from '../../../session/every-lie/model/lies.ts';
 import { describeLie } from '../../../session/every-lie/text/table.ts';
 import type { OptionId } from '../../../session/frames/liar-choice.ts';
-import { findHarm } from '../../../session/frames/outcome.ts';
 import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
 import { ValueChip } from '../../parts/value-chip.tsx';
 import { useActions } from '../../store/hooks/use-store.ts';
@@ -22,10 +20,7 @@ interface TileProps {
 export const LieTile = memo(function LieTile({ lie, letters, showsDecision }: TileProps): ReactNode {
   const named = useNamed();
   const { choose, coverStage } = useActions();
-  const { answer } = lie;
-  const winners = nameWinners(lie);
-  // In a fork of one payment and a no-op, the payment has not won.
-  const decided = findHarm(lie.outcome)?.property === 'agreement' && winners.length < 2 ? [] : winners;
+  const { answer, winners } = lie;
   const heard = Object.entries(answer.hears).map(([id, option]) => ({
     name: named(`R${id}`),
     letter: letters.get(option) ?? null,
@@ -45,13 +40,13 @@ export const LieTile = memo(function LieTile({ lie, letters, showsDecision }: Ti
           {letter === null ? <VolumeX size="1.2em" /> : <ValueChip name={letter} />}
         </span>
       ))}
-      {showsDecision && decided.length > 0 && (
+      {showsDecision && winners.length > 0 && (
         <>
           <ArrowRight className="lie-arrow" size={14} />
           <span className="lie-cell">
-            <small>{decided.length > 1 ? 'fork' : 'wins'}</small>
+            <small>{winners.length > 1 ? 'fork' : 'wins'}</small>
             <span className="lie-decided">
-              {decided.map((name) => (
+              {winners.map((name) => (
                 <ValueChip key={name} name={name} />
               ))}
             </span>

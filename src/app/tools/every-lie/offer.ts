@@ -1,5 +1,6 @@
 /** Decides for which choice "Try every lie" is offered. */
-import { isSide, type LiarChoice } from '../../../session/frames/liar-choice.ts';
+import { isVaried } from '../../../session/every-lie/model/lies.ts';
+import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import { selectCanChoose } from '../../store/state/choosing.ts';
 import type { UiState } from '../../store/state/state.ts';
 
@@ -9,7 +10,8 @@ export function selectVariedChoice(state: UiState): LiarChoice | null {
   // After a violation, every lie would be blamed for it.
   if (state.frame?.broken !== undefined) return null;
   const choices = state.frame?.choices ?? [];
-  const choice = choices[Math.min(state.choosing.index, choices.length - 1)];
-  if (choice?.kind !== 'proposal') return null;
-  return choice.options.filter((option) => isSide(option) && !option.cannot).length === 2 ? choice : null;
+  const shown = choices[Math.min(state.choosing.index, choices.length - 1)];
+  if (shown !== undefined && isVaried(shown)) return shown;
+  // A further liar changes the choices behind the open table, and a vote may then come before the proposal.
+  return state.cover === 'lies' ? (choices.find(isVaried) ?? null) : null;
 }

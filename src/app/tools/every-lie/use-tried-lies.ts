@@ -25,8 +25,6 @@ export function useTriedLies(cursor: number, answers: readonly ChoiceAnswer[]): 
         const result = await engine.tryLie(cursor, answer).catch(() => ({ problem: FAILED }));
         if (isStale) return;
         if ('problem' in result) return setTrial({ answers, tried: [], problem: result.problem });
-        if (tried.length === 0 && result.outcome.ending === 'limit')
-          return setTrial({ answers, tried, problem: tableNotes.tooLong });
         tried = [...tried, { ...result, answer }];
         setTrial({ answers, tried, problem: null });
       }

@@ -1,13 +1,20 @@
-/**
- * Sorts the lies that have been tried into groups, by the main way in which each differs from a plain one.
- */
+/** Sorts the tried lies into groups, by the main way in which each differs from an honest run. */
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { ChoiceAnswer, OptionId } from '../../frames/liar-choice.ts';
-import { findHarm, listDecided, type Outcome } from '../../frames/outcome.ts';
+import { findHarm, type Outcome } from '../../frames/outcome.ts';
 import { listConsequences, listDifferences } from '../../outcome/model/aspects.ts';
-import { type LieResult, listWinners, nameWinners } from './lies.ts';
-import { lieLimits } from './limits.ts';
+
+export interface LieResult {
+  readonly outcome: Outcome;
+  /** The names of what honest replicas decide in the slot of the lie, in their order. Several are a fork. */
+  readonly winners: readonly string[];
+  /** How long the first of the proposed payments waits for its answer. Null if none gets one. */
+  readonly wait: TimeUs | null;
+  /** True if that answer comes later than it would without the lie. */
+  readonly isLate: boolean;
+  readonly group: GroupKind;
+}
 
 export interface TriedLie extends LieResult {
   readonly answer: ChoiceAnswer;
@@ -36,51 +43,31 @@ export interface LieGroup {
   readonly lies: readonly TriedLie[];
 }
 
-/**
- * The violations come first. If there are none, their empty group comes last.
- * @param tried begins with a lie that tells everybody the same
- * @param delay the longest delay of the network
- */
-export function groupLies(tried: readonly TriedLie[], delay: TimeUs): readonly LieGroup[] {
-  const plain = findPlain(tried)?.outcome;
-  const byKind = groupBy(tried, ({ outcome }) => chooseGroup(outcome, plain ?? outcome, delay));
+/** The violations come first. If there are none, their empty group comes last. */
+export function groupLies(tried: readonly TriedLie[]): readonly LieGroup[] {
+  const byKind = groupBy(tried, ({ group }) => group);
   const groups = KINDS.flatMap((kind) => {
-    const byValue = groupBy(byKind.get(kind) ?? [], ({ outcome }) =>
-      kind === 'decided' ? (listDecided(outcome)[0] ?? null) : null,
+    const byValue = groupBy(byKind.get(kind) ?? [], ({ winners }) =>
+      kind === 'decided' ? (winners[0] ?? null) : null,
     );
     return [...byValue].map(([value, lies]): LieGroup => ({ kind, value, lies }));
   });
   return groups[0]?.kind === 'violated' ? groups : [...groups, { kind: 'violated', value: null, lies: [] }];
 }
 
-/** The run by which the others are measured. Its answers are on time by definition. */
-function findPlain(tried: readonly TriedLie[]): TriedLie | undefined {
-  return tried.find(({ outcome }) => outcome.ending === 'finished');
-}
-
-/** What the plain run has too, such as an earlier change of leader, is not the doing of this lie. */
-function chooseGroup(outcome: Outcome, plain: Outcome, delay: TimeUs): GroupKind {
+/** What the honest run has too, such as an earlier change of leader, is not the doing of this lie. */
+export function chooseGroup(outcome: Outcome, honest: Outcome, isLate: boolean): GroupKind {
   if (findHarm(outcome)?.kind === 'always') return 'violated';
   if (outcome.ending === 'limit') return 'limit';
   if (outcome.ending !== 'finished') return 'unanswered';
   if (outcome.did !== null) return 'decided';
-  const differences = listDifferences(outcome, plain);
-  const caused = listConsequences(outcome).filter((aspect) => differences.includes(aspect));
-  const worse = caused.find((aspect) => aspect === 'invariant' || aspect === 'behind');
-  if (worse !== undefined) return worse;
-  if (isLate(outcome, plain, delay)) return 'late';
+  const consequences = listConsequences(outcome);
+  if (consequences.includes('invariant')) return 'invariant';
+  const differences = listDifferences(outcome, honest);
+  const caused = consequences.filter((aspect) => differences.includes(aspect));
+  if (caused.includes('behind')) return 'behind';
+  if (isLate) return 'late';
   return caused.find((aspect) => aspect === 'leader' || aspect === 'convicted') ?? 'on-time';
-}
-
-/** Two rival payments only swap their waits if the other one wins, so the waits are compared by size. */
-function isLate(outcome: Outcome, plain: Outcome, delay: TimeUs): boolean {
-  const sortWaits = ({ requests }: Outcome) => requests.map(({ wait }) => wait ?? 0).sort((a, b) => a - b);
-  const usual = sortWaits(plain);
-  return sortWaits(outcome).some((wait, rank) => wait > findDeadline(usual[rank], delay));
-}
-
-function findDeadline(usual: TimeUs | null | undefined, delay: TimeUs): TimeUs {
-  return (usual ?? Number.POSITIVE_INFINITY) + lieLimits.slackInDelays * delay;
 }
 
 /**
@@ -91,17 +78,15 @@ function findDeadline(usual: TimeUs | null | undefined, delay: TimeUs): TimeUs {
 export function countFewestHearers(
   tried: readonly TriedLie[],
   letters: ReadonlyMap<OptionId, string | null>,
-  delay: TimeUs,
 ): number | null {
-  const plain = findPlain(tried);
-  const deadline = findDeadline(plain && listWinners(plain)[0]?.wait, delay);
-  const isPrompt = (lie: TriedLie): boolean =>
-    listWinners(lie).some(({ wait }) => wait !== null && wait <= deadline);
+  const offered = new Set(letters.values());
+  const isPrompt = ({ wait, isLate }: TriedLie): boolean => wait !== null && !isLate;
   const counts = tried
-    .filter((lie) => lie.outcome.did === null && (lie.outcome.ending === 'violated' || isPrompt(lie)))
-    .flatMap((lie) => {
-      const heard = Object.values(lie.answer.hears).map((id) => letters.get(id));
-      return nameWinners(lie).map((name) => heard.filter((letter) => letter === name).length);
+    .filter((lie) => lie.outcome.did === null && (lie.group === 'violated' || isPrompt(lie)))
+    .flatMap(({ answer, winners }) => {
+      const heard = Object.values(answer.hears).map((id) => letters.get(id));
+      const proposed = winners.filter((name) => offered.has(name));
+      return proposed.map((name) => heard.filter((letter) => letter === name).length);
     });
   return counts.length === 0 ? null : Math.min(...counts);
 }

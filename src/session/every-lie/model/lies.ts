@@ -1,6 +1,5 @@
 /** Lists the ways in which a liar can share out its two proposals and its silence among the receivers. */
 import { type ChoiceAnswer, isSide, type LiarChoice, type OptionId } from '../../frames/liar-choice.ts';
-import { listDecided, type Outcome, type RequestOutcome } from '../../frames/outcome.ts';
 import { lieLimits } from './limits.ts';
 
 export interface LieList {
@@ -9,28 +8,9 @@ export interface LieList {
   readonly isSample: boolean;
 }
 
-export interface LieResult {
-  readonly outcome: Outcome;
-  /** The requests of the two proposals, as indexes into the outcome's. */
-  readonly contested: readonly number[];
-}
-
-/** The request that each honest replica has executed first, of those that the lie is about. */
-export function listWinners({
-  outcome: { replicas, requests },
-  contested,
-}: LieResult): readonly RequestOutcome[] {
-  const firsts = replicas.flatMap(({ isHonest, log }) =>
-    isHonest ? (log.find((index) => contested.includes(index)) ?? []) : [],
-  );
-  return [...new Set(firsts)].flatMap((index) => requests[index] ?? []);
-}
-
-/** The names of the values that have won, in the order of the replicas. */
-export function nameWinners(lie: LieResult): readonly string[] {
-  return lie.outcome.did === null
-    ? listWinners(lie).flatMap(({ name }) => name ?? [])
-    : listDecided(lie.outcome);
+/** True for a proposal with two values, which is what a table varies. */
+export function isVaried({ kind, options }: Pick<LiarChoice, 'kind' | 'options'>): boolean {
+  return kind === 'proposal' && options.filter((option) => isSide(option) && !option.cannot).length === 2;
 }
 
 /**

@@ -1,12 +1,10 @@
 /** The words of the table of lies. */
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { formatCount, plural } from '../../../core/text/names.ts';
-import { answerTime } from '../../frames/outcome.ts';
+import type { LiarChoice } from '../../frames/liar-choice.ts';
 import { markValue, withoutMarks } from '../../narration/text/values.ts';
 import { formatTime } from '../../outcome/text/outcome.ts';
 import { summariseOutcome } from '../../outcome/text/report.ts';
-import type { GroupKind, LieGroup } from '../model/groups.ts';
-import type { LieResult } from '../model/lies.ts';
+import type { GroupKind, LieGroup, LieResult } from '../model/groups.ts';
 import { lieLimits } from '../model/limits.ts';
 
 const TITLES: Readonly<Record<GroupKind, string>> = {
@@ -28,15 +26,13 @@ export function nameGroup({ kind, value, lies }: LieGroup): string {
   return value === null ? TITLES[kind] : `Everybody decides ${markValue(value)}`;
 }
 
-/** "13 runs, slowest answer after 540 ms to 820 ms" */
+/** "13 runs, first answer after 540 ms to 820 ms" */
 export function describeGroup({ lies }: LieGroup): string {
   const runs = formatCount(lies.length, 'run');
-  const outcomes = lies.map(({ outcome }) => outcome);
-  const isAnswered = outcomes.every(({ ending, did }) => ending === 'finished' && did === null);
-  if (lies.length === 0 || !isAnswered) return runs;
-  const waits = outcomes.map(answerTime);
+  const waits = lies.flatMap(({ outcome, wait }) => (outcome.ending === 'finished' ? (wait ?? []) : []));
+  if (lies.length === 0 || waits.length < lies.length) return runs;
   const times = new Set([Math.min(...waits), Math.max(...waits)].map(formatTime));
-  return `${runs}, slowest answer after ${[...times].join(' to ')}`;
+  return `${runs}, first answer after ${[...times].join(' to ')}`;
 }
 
 /** The whole outcome of one tile, as "How does it end?" would tell it. */
@@ -46,11 +42,14 @@ export function describeLie({ outcome }: LieResult): string {
 }
 
 /** The headline of a complete table. */
-export function summariseLies(liar: ReplicaId, groups: readonly LieGroup[], isSample: boolean): string {
+export function summariseLies(choice: LiarChoice, groups: readonly LieGroup[], isSample: boolean): string {
+  const { liar } = choice;
+  const { slot = 1 } = choice.about;
   const count = (kind: GroupKind): number => groups.find((group) => group.kind === kind)?.lies.length ?? 0;
   const total = groups.reduce((sum, { lies }) => sum + lies.length, 0);
   const unsafe = count('violated');
-  const all = isSample ? `these ${total} proposals of R${liar}` : `R${liar}’s ${total} possible proposals`;
+  const tried = isSample ? `these ${total} proposals of R${liar}` : `R${liar}’s ${total} possible proposals`;
+  const all = slot > 1 ? `${tried} for slot ${slot}` : tried;
   if (unsafe > 0) return `${unsafe} of ${all} ${plural(unsafe, 'violates', 'violate')} safety.`;
   return `None of ${all} violates safety${count('limit') > 0 ? ' as far as it was tried' : ''}.`;
 }
@@ -70,7 +69,7 @@ export function explainCount(needed: number, receivers: number, hasFork: boolean
 
 export const tableNotes = {
   tooLarge: `The cluster is too large to try every lie. Choose at most ${lieLimits.receivers + 1} replicas`,
-  tooLong: 'This run is too long to try every lie, even if everybody hears the same',
+  tooLong: 'This run is too long to try every lie, even if the liar turns honest',
   sample: 'There are too many to try, so this is a random sample, which says nothing about the rest.',
   late: 'If no value gets a quorum, a new leader chooses.',
   tiles: 'Each tile is a real run. Choose one to watch it.',
