@@ -19,6 +19,13 @@ import {
   withNonce,
 } from './payments.ts';
 
+/** The accounts that are tried first for new payments. */
+interface Payers {
+  readonly rival?: number | undefined;
+  /** For those that only keep a chain busy until the liar's turn. */
+  readonly ordinary: readonly number[];
+}
+
 interface DoubleSpend {
   /** The client that sends the second payment. */
   readonly client: number;
@@ -28,20 +35,19 @@ interface DoubleSpend {
 /**
  * The two copies come first. The protocol's own equivocation follows, if it has one. The last plans are
  * for a liar whose turn to propose is still some way off.
- * @param payers the accounts that are tried first: one for the rival payments, and one for any others
  */
 export function planLies(
   run: PageRun,
   frame: Frame,
   added: readonly ReplicaId[],
-  payers: readonly number[] = [],
+  payers: Payers = { ordinary: [] },
 ): readonly (readonly Intervention[])[] {
   const { collude, equivocate } = run.assembly.manifest.behaviours;
   const liars = [...new Set([...added, ...listLiars(frame)])];
   const alone =
     equivocate?.parameters?.firstClient && planLieOfOne(run, frame, added, sidesAgainst(liars, frame));
   if (alone) return [alone];
-  const spend = frame.task ? null : planDoubleSpend(run, frame, payers[0]);
+  const spend = frame.task ? null : planDoubleSpend(run, frame, payers.rival);
   const own = liars.map((replica) => ({
     do: 'behave',
     replica,
@@ -123,12 +129,13 @@ function planForNextTurn(
   run: PageRun,
   frame: Frame,
   to: ReplicaId,
-  [payer, otherPayer]: readonly number[],
+  payers: Payers,
 ): readonly (readonly Intervention[])[] {
-  const first = immediatePayment(run, frame.cursor, payer);
+  const first = immediatePayment(run, frame.cursor, payers.rival);
   if (first === null) return [];
   // The rivals may overtake the ordinary payments. If all had one payer, both rivals would then be refused.
-  const ordinary = immediatePayment(run, frame.cursor, otherPayer ?? payer) ?? first;
+  const otherPayer = payers.ordinary.find((account) => account !== first.account);
+  const ordinary = immediatePayment(run, frame.cursor, otherPayer ?? payers.rival) ?? first;
   const [one, other, third] = freeClients(run, frame);
   return Array.from({ length: limits.paymentsBeforeLie + 1 }, (_, length) => {
     const nonce = Number(first.nonce) + (ordinary.account === first.account ? length : 0);

@@ -26,7 +26,7 @@ export function planFault(
 ): readonly (readonly Intervention[])[] | Problem {
   if ('commands' in fault)
     return fault.commands.length > 0 ? [fault.commands.flatMap((part) => healAll(run, cursor, part))] : [];
-  const { tool, target, fellows = [], byHand } = fault;
+  const { tool, target, fellows = [], byHand, isGraded } = fault;
   const frame = run.frame(cursor);
   const problem = whyNotTarget(tool, target, frame);
   if (problem !== null) return { problem };
@@ -40,7 +40,8 @@ export function planFault(
     case 'lie': {
       const added = [replica, ...fellows];
       const textbook = planTextbookLie(run, frame, added);
-      const payers = byHand ? listFreePayers(run, frame) : [];
+      const free = listFreePayers(run, frame);
+      const payers = { rival: byHand ? free[0] : undefined, ordinary: isGraded ? [] : free };
       const plans = textbook === null ? planLies(run, frame, added, payers) : [textbook];
       return byHand ? plans.map(withControl) : plans;
     }

@@ -26,6 +26,8 @@ export type Fault =
       readonly fellows?: readonly ReplicaId[];
       /** The user takes control of the liars. */
       readonly byHand?: true;
+      /** A move of a challenge, which must plan the commands with which it was released. */
+      readonly isGraded?: true;
     }
   | { readonly commands: readonly FaultCommand[] };
 

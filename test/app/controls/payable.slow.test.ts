@@ -6,11 +6,10 @@ import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
 import { listDifferences } from '../../../src/session/outcome/model/aspects.ts';
 import { readOutcome } from '../../../src/session/outcome/read-outcome.ts';
 import { playOpenRun, reportOutcome } from '../../../src/session/outcome/report.ts';
-import { takeLiar } from '../../support/app/liar.ts';
 import { drawFault } from '../../support/app/mixed-faults.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
-import { everyNth, isSoak } from '../../support/suite.ts';
+import { isSoak } from '../../support/suite.ts';
 
 const SEEDS = Number(process.env.RUNS ?? 6);
 const STEPS = 16;
@@ -125,16 +124,21 @@ it('spends no money that only a corrupted replica sees', async () => {
 
 const opening = runs.filter((id) => id.endsWith('-log'));
 
-it.each(everyNth(opening.toReversed(), 11))('pays one of the two rivals of a played liar: %s', async (id) => {
-  for (const liar of [0, 1, 2]) {
+it.each(opening.filter((id) => isSoak || id === 'simplex-log'))(
+  'refuses only one of a lie’s payments: %s',
+  async (id) => {
     const page = await sandbox(id);
     await pay(page);
     await page.play(2);
-    await takeLiar(page, liar);
+    await page.use('lie', 0);
+    await pay(page);
+    await pay(page);
+    await page.play(6);
+    await pay(page);
     const refused = ((await listRequests(page)) ?? []).filter(({ result }) => result === 'refused');
-    expect(refused.length, `R${liar}`).toBeLessThan(2);
-  }
-});
+    expect(refused.length).toBeLessThan(2);
+  },
+);
 
 it('does not compare the wait for a refusal with the wait for a payment', async () => {
   const { session } = await sandbox('pbft-log');

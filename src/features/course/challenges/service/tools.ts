@@ -84,7 +84,8 @@ export async function afterToolMove(
   const refused = whyOverBudget(game, liars);
   if (refused !== null) throw new NotNow(`expected an allowed action, found ${show(turn)} (${refused})`);
   const { planSession } = await import('../../../../session/faults/service.ts');
-  const planned = await planSession(scene.run, scene.cursor, fault, scene.now);
+  const graded: Fault = 'tool' in fault ? { ...fault, isGraded: true } : fault;
+  const planned = await planSession(scene.run, scene.cursor, graded, scene.now);
   if ('problem' in planned) throw new NotNow(planned.problem);
   // A fault at the very start is placed before the first event.
   const from = planned.changed.interventions.every(isBeforeStart) ? 0 : scene.cursor;
