@@ -86,7 +86,7 @@ export const limits = {
   /** The most events that a comparison simulates so that both branches reach the same time. */
   eventsToCompare: 20_000,
   /** After so many actions, another protocol gets the same payments instead of choosing its own. */
-  actionsToRepeat: 100,
+  actionsToRepeat: 30,
   /** The search for the first effect of a fault doubles its time this often, from one network delay. */
   looksForDifference: 8,
   /** Two runs side by side agree on the letters of this many values. */

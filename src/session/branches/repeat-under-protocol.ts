@@ -7,6 +7,7 @@ import { affects } from '../../core/kernel/commands/traits.ts';
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
+import { SMALL_AMOUNT } from '../faults/payments.ts';
 import { planSession } from '../faults/service.ts';
 import type { FaultCommand } from '../frames/frame.ts';
 import { limits } from '../limits.ts';
@@ -69,8 +70,7 @@ export async function repeatUnderProtocol(
 
   const repeater = new Repeater(open, steps.at(-1) ?? { session: base, cursor: 0, refused: 0 });
   for (const action of actions.slice(steps.length)) {
-    const isStream = steps.length >= limits.actionsToRepeat && action.commands[0].do === 'submit';
-    if (isStream) repeater.copy(action);
+    if (isCopied(action, steps)) repeater.copy(action);
     else await repeater.repeat(action);
     steps.push({ ...repeater.progress, action });
   }
@@ -78,6 +78,13 @@ export async function repeatUnderProtocol(
   const session = { ...(await repeater.finish()), unplayed: { ...unplayed, others } };
   repetitions.set(session, { original, base, steps });
   return session;
+}
+
+/** Planning takes too long for a stream of payments. But after a lie, other clients and payers are free. */
+function isCopied({ commands: [first] }: UserAction, earlier: readonly Step[]): boolean {
+  if (first.do !== 'submit') return false;
+  if (earlier.length >= limits.actionsToRepeat) return true;
+  return first.row.amount === SMALL_AMOUNT && !earlier.some(({ action }) => action.kind === 'lie');
 }
 
 function keepUnchanged(steps: readonly Step[], actions: readonly UserAction[]): Step[] {
@@ -99,10 +106,13 @@ class Repeater {
     this.progress = progress;
   }
 
-  /** Keeps the commands with their places. */
-  copy({ commands }: UserAction): void {
+  /** The command goes to the start of its instant, or behind the earlier actions in it. */
+  copy({ commands: [{ after: _after, ...command }] }: UserAction): void {
     const { session } = this.progress;
-    const checked = withInterventions(session, commands);
+    const last = session.interventions.at(-1);
+    const place = last?.atMs === command.atMs && last.after !== undefined && { after: last.after };
+    const checked = withInterventions(session, [{ ...command, ...place }]);
+    this.past = null;
     if ('problem' in checked) return this.refuse();
     const interventions = [...session.interventions, ...checked.interventions];
     this.progress = { ...this.progress, session: { ...session, interventions } };

@@ -2,7 +2,7 @@
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { independentPayment, planPayment, queuePayment } from '../faults/independent-payment.ts';
-import { AMOUNTS } from '../faults/payments.ts';
+import { SMALL_AMOUNT, USUAL_AMOUNT } from '../faults/payments.ts';
 import { planFault } from '../faults/plan.ts';
 import { kindAt, listRepairs } from '../faults/repairs.ts';
 import { type Fault, partitionOff } from '../frames/fault-tools.ts';
@@ -57,16 +57,14 @@ function findToolUse(command: ScenarioCommand, { run, cursor }: Moment): Fault |
 function findSamePayment(command: ScenarioCommand & { readonly do: 'submit' }, there: Moment): Intervention {
   const { run, cursor } = there;
   const { row, client, newClient, to } = command;
+  if (row.nonce !== undefined) return withoutPlace(command);
   const accounts = listAccounts(run);
   const next = accounts[accounts.indexOf(Number(row.account)) + 1] ?? accounts[0];
   const isPreset =
     row.kind === 'transfer' && client !== undefined && row.to === next && row.signer === undefined;
-  const [usualAmount, smallAmount = ''] = AMOUNTS;
-  if (isPreset && row.amount === usualAmount && row.nonce === undefined)
-    return planPayment(run, cursor, to).command;
-  if (row.nonce !== undefined) return withoutPlace(command);
+  if (isPreset && row.amount === USUAL_AMOUNT) return planPayment(run, cursor, to).command;
   const streamed =
-    isPreset && row.amount === smallAmount ? independentPayment(run, cursor, [smallAmount]) : null;
+    isPreset && row.amount === SMALL_AMOUNT ? independentPayment(run, cursor, [SMALL_AMOUNT]) : null;
   const isQueued = isPreset || !newClient;
   const payment = streamed ?? (isQueued ? queuePayment(run, cursor, row) : withoutPlace(command));
   return { ...payment, ...(to !== undefined && { to }) };

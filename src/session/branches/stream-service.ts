@@ -2,6 +2,7 @@
 
 import { independentPayment } from '../faults/independent-payment.ts';
 import { listWaitingPayers } from '../faults/payable.ts';
+import { SMALL_AMOUNT } from '../faults/payments.ts';
 import { limits } from '../limits.ts';
 import { defineCall, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -11,9 +12,6 @@ import { forkRun } from './fork.ts';
 import { cursorAfterAct, isBefore, placeCommand } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
 import { keepLaterActs } from './later-acts.ts';
-
-/** So small that the first payers last for thousands of payments. */
-const AMOUNT = '0.10';
 
 export interface Streamed {
   /** Where the run goes on: after the new request, or at the playhead if there is none. */
@@ -51,7 +49,7 @@ async function streamPayment(
   const { clients } = run.frame(cursor);
   const waiting = clients.filter(({ request }) => request?.state === 'waiting').length;
   if (waiting >= limits.streamedAtOnce) return { cursor };
-  const payment = independentPayment(run, cursor, [AMOUNT]);
+  const payment = independentPayment(run, cursor, [SMALL_AMOUNT]);
   if (payment === null) {
     const isBusy = listWaitingPayers(run, cursor).some((payers) => payers.length > 0);
     return isBusy ? { cursor } : { problem: 'Keep paying has stopped, because nobody can pay.' };

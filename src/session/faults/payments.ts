@@ -12,7 +12,10 @@ import { limits } from '../limits.ts';
 import { listAccounts } from '../open/run-info-of.ts';
 import type { PageRun } from '../run/page-run.ts';
 
-export const AMOUNTS = ['10.00', '0.10'];
+export const USUAL_AMOUNT = '10.00';
+/** So small that the first payers last for thousands of payments. */
+export const SMALL_AMOUNT = '0.10';
+export const AMOUNTS = [USUAL_AMOUNT, SMALL_AMOUNT];
 
 /** A payment that can be sent at once, ahead of the rest of the workload. `payer` is tried first. */
 export function immediatePayment(run: PageRun, cursor: number, payer?: number): OperationReading | null {

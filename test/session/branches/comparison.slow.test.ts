@@ -42,14 +42,18 @@ it.runIf(has('dolev-strong', 'bracha'))('two broadcasts differ in their decision
   expect(good(await page.engine.compare(id, 1_000_000)).differences).not.toEqual([]);
 });
 
-it.runIf(has('nakamoto', 'hotstuff'))('a request that only a liar got is given as the reason', async () => {
-  const page = await sandbox('nakamoto-payment');
-  await page.use('lie', 0);
+it.runIf(has('hotstuff'))('a request that only a liar got is given as the reason', async () => {
+  const page = await sandbox('pbft-log');
+  await page.choose(3, 'silent');
+  await page.act([{ do: 'pay', to: 3 }]);
   const { outcomes, summary } = await compareWith(page, 'hotstuff');
   const open = outcomes.there.requests.filter(({ wait }) => wait === null);
-  expect(open.map(({ onlyTo }) => onlyTo)).toEqual([0]);
-  const asked = outcomes.there.requests.map((request) => ({ ...request, onlyTo: null }));
-  const unexplained = compareOutcomes({ ...outcomes, there: { ...outcomes.there, requests: asked } }, SIDES);
+  expect(open.map(({ onlyTo }) => onlyTo)).toEqual([3]);
+  const askAll = (outcome) => ({
+    ...outcome,
+    requests: outcome.requests.map((one) => ({ ...one, onlyTo: null })),
+  });
+  const unexplained = compareOutcomes({ here: askAll(outcomes.here), there: askAll(outcomes.there) }, SIDES);
   expect(summary.result.length).toBeGreaterThan(unexplained.result.length);
 });
 
