@@ -8,7 +8,9 @@ import { HOLD_MS } from '../../../src/app/store/playback/caption-pause.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { textOf } from '../../support/app/render.ts';
 import { framesOf, tellingOf } from '../../support/app/ring-words.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
 import { good, openScenario } from '../../support/pages.ts';
+import forkAfterViewChange from './fork-after-view-change.json' with { type: 'json' };
 
 it.each(packs.map((pack) => [pack.definition.id, pack.scenarios[0].id]))(
   '%s seats only voters that were heard, and fills a row if it counts votes',
@@ -30,6 +32,17 @@ it.each(packs.map((pack) => [pack.definition.id, pack.scenarios[0].id]))(
     expect(new Set(full.map(({ label }) => label))).toEqual(new Set(rings.map(({ label }) => label)));
   },
 );
+
+it('seats and words count the same votes, also where a voter has since voted for the rival', async () => {
+  const { engine } = await sandbox(forkAfterViewChange, 115);
+  const frame = good(await engine.frame(115));
+  const shown = frame.replicas.flatMap(
+    (replica) => shownVotes(replica, { ...tellingOf(frame), slot: 1, keepsVotes: true }) ?? [],
+  );
+  const inWords = (votes) => votesLine(votes).forms.flatMap((form) => /: (\d+)/.exec(form)?.[1] ?? []);
+  expect(shown.map(({ ring }) => seatedVoters(ring).length)).toEqual([3, 3, 3]);
+  expect(new Set(shown.flatMap(inWords))).toEqual(new Set(['3']));
+});
 
 it('a seat names its voter, and weights or more than seven seats make a bar', () => {
   const drawn = (changes) => {

@@ -150,7 +150,8 @@ export function votesLine(votes: ShownVotes): LabelLine {
   const forms = count < threshold ? open : full.slice(rest === '' || saysQuorum ? 0 : 1);
   const named = [...forms.map((form) => `${form}${rest}`), ...(saysQuorum ? forms.slice(-1) : [])];
   if (earlierSlot === undefined) return { forms: named, tone: 'muted' };
-  const withSlot = [...named, `${held}${rest}`].map((form) => `slot ${earlierSlot}: ${form}`);
+  const seated = count < threshold ? held : needed;
+  const withSlot = [...named, `${seated}${rest}`].map((form) => `slot ${earlierSlot}: ${form}`);
   return { forms: [...withSlot, ...named], tone: 'muted' };
 }
 

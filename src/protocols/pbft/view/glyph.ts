@@ -106,7 +106,8 @@ function commitRing(state: PbftState, entry: SlotState, config: GlyphConfig): Ri
   const { commits, certificate } = entry;
   const segments = voteSegments(state, entry, commits, config);
   for (const { replica } of certificate?.commits ?? []) {
-    if (segments[replica] === 'none') segments[replica] = 'certified';
+    // The certificate counts, even if its signer has voted for another value since.
+    if (segments[replica] === 'none' || segments[replica] === 'other') segments[replica] = 'certified';
   }
   const value = slotValue(entry);
   const heard = value === null ? largestCount(commits) : countFor(commits, value);
