@@ -52,7 +52,7 @@ export function AsLink({ material }: { readonly material: Material }) {
         <a
           className="link"
           href={`data:text/plain;charset=utf-8,${encodeURIComponent(editable)}`}
-          download={`${id}.${kind}.txt`}
+          download={wholeFileName(material)}
         >
           {kind === 'homework' ? 'Download its file' : 'Download its file to edit it'}
         </a>
@@ -61,13 +61,21 @@ export function AsLink({ material }: { readonly material: Material }) {
         <a
           className="link"
           href={`data:text/plain;charset=utf-8,${encodeURIComponent(forStudents(text))}`}
-          download={`for-students.${kind}.txt`}
+          download={studentsFileName(material)}
         >
           Download the students’ copy, without solutions or notes
         </a>
       )}
     </ToolCard>
   );
+}
+
+function wholeFileName({ id, kind }: Material): string {
+  return `${id}.${kind}.txt`;
+}
+
+function studentsFileName({ kind }: Material): string {
+  return `for-students.${kind}.txt`;
 }
 
 /** The editor's link holds only the students' copy. A teacher who went on with that would lose the rest. */
@@ -87,11 +95,17 @@ function materialHash(
   return routes.challenge.hash({ id, seed, homework: 1 });
 }
 
-export function AsScorm({ material }: { readonly material: Material }) {
-  const { id, kind, title, isBuiltIn, personal } = material;
-  const file = isBuiltIn ? id : `mine.${kind}.txt`;
+/** A teacher's own material is named by the file that the page offers for it. */
+function nameForCommand(material: Material): string {
+  const { id, kind, isBuiltIn, personal } = material;
   // With its id alone, the command would make another key.
-  const argument = kind === 'round' && personal ? `"${studentsHash(personal)}"` : file;
+  if (kind === 'round' && personal) return `"${studentsHash(personal)}"`;
+  if (isBuiltIn) return id;
+  return findEditableText(material) === undefined ? studentsFileName(material) : wholeFileName(material);
+}
+
+export function AsScorm({ material }: { readonly material: Material }) {
+  const { id, kind, title, isBuiltIn } = material;
   return (
     <ToolCard figure="grades" title="For a course site">
       <p>
@@ -116,7 +130,7 @@ export function AsScorm({ material }: { readonly material: Material }) {
           the site’s data and <a href="#/teach/grade">grade the moves again</a>.
         </p>
       )}
-      <ToolCommand>scorm {argument}</ToolCommand>
+      <ToolCommand>scorm {nameForCommand(material)}</ToolCommand>
     </ToolCard>
   );
 }

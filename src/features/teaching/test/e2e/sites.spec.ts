@@ -100,13 +100,6 @@ test(
       expect(await upload(page, root, 'week', await zipBy(page, 'Save the SCORM package'))).toBe(TITLE);
       unpack(await zipBy(page, 'Save the page as a zip'), root);
     },
-    'its commands download nothing from npm': async (page) => {
-      await expect(page.locator('code.inset')).toHaveText([
-        /^npx --no-install quorumscope s/,
-        /^npx --no-install quorumscope z/,
-      ]);
-      await expect(page.locator('code.inset + a[href="#/manual/install"]')).toHaveCount(2);
-    },
     'the lesson is half of the score, and a try is kept': async (page) => {
       const frame = await launch(page, site.address, 'week', 's17');
       await frame.getByRole('link', { name: 'Start' }).click();

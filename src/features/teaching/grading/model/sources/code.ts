@@ -37,11 +37,18 @@ export function readStageId(path: string): string | undefined {
 export function formatCodeAdvice(found: readonly Submission[]): string {
   const paths = found.flatMap(({ source, code }) => (code === undefined ? [] : source));
   const stages = new Set(paths.flatMap((path) => readStageId(path) ?? []));
-  const stage = stages.size === 1 ? [...stages].join() : 'N';
+  const [stage, otherStage] = stages;
+  const forStage =
+    stage !== undefined && otherStage === undefined
+      ? `Grade them on the command line: ${formatGradeCommand(`--stage ${stage}`)}.`
+      : 'Choose their stage under Teach, Assign, to get the command that grades them.';
+  const demands = '--must agreement,validity --solves log --assumes none --tolerates crashes';
   return (
-    'These files are code, so nothing was graded here. Grade them on the command line: ' +
-    `“npx --no-install quorumscope grade submissions.zip --stage ${stage} --gradebook export.csv ` +
-    '--out graded.csv”. For the students’ own protocols, replace the stage by what they must guarantee, ' +
-    'such as “--must agreement,validity --solves log --assumes none --tolerates crashes”.'
+    `These files are code, so nothing was graded here. ${forStage} For the students’ own protocols, ` +
+    `say what they must guarantee, as in ${formatGradeCommand(demands)}.`
   );
+}
+
+function formatGradeCommand(flags: string): string {
+  return `“npx --no-install quorumscope grade submissions.zip ${flags} --gradebook export.csv --out graded.csv”`;
 }
