@@ -31,6 +31,8 @@ export interface Outcome {
   readonly next: NextRequest;
   /** The liars that the user plays. They were taken to send what the page offers. */
   readonly playedLiars: readonly ReplicaId[];
+  /** Present beside another protocol, whose run may have got other payments from the same tools. */
+  readonly hasOwnPayments?: true;
   /** True if a message is still held at the end. It was taken never to be released. */
   readonly isHolding: boolean;
   /** Null unless all requests come from one client. Only the page knows its name. */

@@ -1,5 +1,6 @@
 /** Plays the open run with all its faults, with none, and without each of a few. */
 import type { TimeUs } from '../../core/kernel/ids.ts';
+import { isSameProtocol } from '../branches/beside.ts';
 import { compareWithout } from '../branches/compare.ts';
 import { shareLetters } from '../branches/shared-letters.ts';
 import { listFaults, type RunFault } from '../branches/without/faults.ts';
@@ -87,7 +88,8 @@ async function playSound(
 export async function compareEnds(session: OpenSession, other: PageRun): Promise<OutcomePair> {
   const here = await playOpenRun(session);
   const there = await playBeside(session, here, other);
-  return { here: readOutcome(here), there: readOutcome(there) };
+  const mark = !isSameProtocol(session.run, other) && { hasOwnPayments: true as const };
+  return { here: { ...readOutcome(here), ...mark }, there: { ...readOutcome(there), ...mark } };
 }
 
 /** The main difference from the usual run that remains whichever single fault is left out. */

@@ -5,6 +5,7 @@ import { createRng } from '../../../src/explore/swarm/draw/rng.ts';
 import { isPreselection } from '../../../src/session/branches/intervention.ts';
 import { listCures } from '../../../src/session/frames/cures.ts';
 import { partitionOff } from '../../../src/session/frames/fault-tools.ts';
+import { listDifferences } from '../../../src/session/outcome/model/aspects.ts';
 import { takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
@@ -14,7 +15,7 @@ type Use = (page: Sandbox, replica: number) => Promise<void>;
 
 const apply = (page: Sandbox, commands) =>
   page.press(page.engine.applyFault(page.now().frame.cursor, { commands }));
-const useTool =
+const click =
   (tool: string): Use =>
   (page, replica) =>
     page.use(tool, replica);
@@ -24,15 +25,15 @@ const lieToo: Use = (page, replica) => takeLiar(page, (replica + 1) % 3);
 const cure: Use = (page) => apply(page, listCures(page.now().frame)[0].commands);
 
 const SCRIPTS: Readonly<Record<string, readonly Use[]>> = {
-  crash: [useTool('crash'), cure],
+  crash: [click('crash'), cure],
   partition: [partition, cure],
   'played lie': [takeLiar],
-  lie: [useTool('lie')],
+  lie: [click('lie')],
   'two liars': [takeLiar, lieToo],
-  drop: [useTool('drop')],
-  delay: [useTool('delay'), cure],
-  corrupt: [pay, useTool('corrupt')],
-  repair: [useTool('corrupt'), cure],
+  drop: [click('drop')],
+  delay: [click('delay'), cure],
+  corrupt: [pay, click('corrupt')],
+  repair: [click('corrupt'), cure],
   'payments around a lie': [pay, takeLiar, pay],
 };
 
@@ -124,4 +125,14 @@ it.each(
 )('PBFT beside %s: %s from the start', async (other, script, endings) => {
   const runs = await expectSameFromEitherSide('pbft', other, script, 0);
   expect(runs.map(({ ending }) => ending)).toEqual(endings);
+});
+
+it.runIf(findPack('hotstuff'))('does not count another payer as another result', async () => {
+  const page = await open('pbft', 0);
+  await page.play();
+  await pay(page, 0);
+  const { here, there } = good(await page.engine.outcomesBeside(await keep(page, 'hotstuff')));
+  // HotStuff has not answered the first payer yet.
+  expect([here, there].map(({ requests }) => requests[1].client)).toEqual(['c0', 'c1']);
+  expect(listDifferences(here, there)).toEqual(['delay']);
 });

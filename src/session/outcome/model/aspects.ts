@@ -130,7 +130,8 @@ export function listOwnPayments(own: Outcome, other: Outcome): readonly RequestO
   const theirs = new Map(other.requests.map((request) => [request.key, request]));
   return own.requests.filter(({ key, result }) => {
     const counterpart = theirs.get(key);
-    return result === 'done' && (counterpart === undefined || counterpart.result === 'refused');
+    if (result !== 'done') return false;
+    return counterpart === undefined ? !own.hasOwnPayments : counterpart.result === 'refused';
   });
 }
 

@@ -18,7 +18,8 @@ type Clauses = Partial<SideWords>;
 export function compareOutcomes(outcomes: OutcomePair, sides: SideWords): Summary {
   const differences = listDifferences(outcomes.here, outcomes.there);
   const results = { here: describeResult(outcomes.here, null), there: describeResult(outcomes.there, null) };
-  if (differences.length === 0)
+  const isSameResult = results.here === results.there;
+  if (differences.length === 0 && isSameResult)
     return { result: `No difference: in both runs, ${results.here}.`, told: [], rest: [] };
 
   const tell = (...all: readonly Clauses[]): string =>
@@ -29,7 +30,6 @@ export function compareOutcomes(outcomes: OutcomePair, sides: SideWords): Summar
   const further = differences
     .map((aspect) => describeDifference(aspect, outcomes))
     .filter(({ here, there }) => here ?? there);
-  const isSameResult = results.here === results.there;
   // Where each run has a sentence anyway, the main further difference joins it.
   const joined = isSameResult ? [] : further.slice(0, 1);
   const result = isSameResult ? `In both runs, ${results.here}.` : tell(results, ...joined);
