@@ -3,6 +3,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { pageOnFake } from '../../../../test/support/app/page-on-fake.ts';
 import { newStorage } from '../../../../test/support/app/storage.ts';
+import { ASSIGNED } from '../../../../test/support/assigned-round.ts';
 import { accept } from '../../../core/scenario/problem.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { parseLessonPlace } from '../../course/frame/ui/lesson-place.ts';
@@ -17,11 +18,17 @@ import { deckHash } from '../../deck/ui/link.ts';
 import { parseStage } from '../../workshop/model/parse-stage.ts';
 import { builtInStages, openLink, stageHash } from '../../workshop/ui/stages.ts';
 import { toStageRow } from '../grading/cli/code/stage.ts';
+import { studentsHash, teachersHash } from '../keys/model/links.ts';
 import { readEmbeddedHash } from '../pages/ui/embedded-hash.ts';
 import { readCustom } from '../sites/model/material.ts';
 import { scormZip } from '../sites/model/packages.ts';
 
 await loadLinkReader();
+
+it('a teacher’s key gets into no embed', () => {
+  expect(readEmbeddedHash(teachersHash(ASSIGNED, 'a'.repeat(32))).ok).toBe(false);
+  expect(readEmbeddedHash(studentsHash(ASSIGNED)).value).toBe(studentsHash(ASSIGNED));
+});
 
 describe('a teacher’s stage', () => {
   const [{ text }] = builtInStages;
