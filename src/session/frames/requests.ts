@@ -76,14 +76,17 @@ export type StateAtReplica =
 
 export type RequestState =
   | StateAtReplica
-  /** No replica that is up has it, and no copy is on its way. */
+  /** No replica has it, and no copy is on its way. */
   | { readonly kind: 'lost' }
   /** A liar has proposed it, but has not sent the proposal yet. `until` is absent if only a command will. */
   | { readonly kind: 'held-back'; readonly since: TimeUs; readonly until?: TimeUs }
   | { readonly kind: 'answered'; readonly since: TimeUs; readonly place?: RequestPlace };
 
 export interface RequestRow extends RequestLabel {
-  /** The furthest that it has come. In a local view, its state at the viewer. */
+  /**
+   * The furthest that it has come, or `down` if only crashed replicas have had it. In a local view, its state
+   * at the viewer.
+   */
   readonly state: RequestState;
   /** The replicas that are in that state. For `held-back`, the liar. Empty for `lost` and `answered`. */
   readonly replicas: readonly ReplicaId[];

@@ -2,10 +2,10 @@
  * Notes the turns in the life of each request that no state remembers: when it was sent, who has had it
  * since when, and what it met there. Of things that repeat, such as resends, only the first is noted.
  */
-import { isRequest } from '../../core/kernel/crypto/signed.ts';
+import { isRequest, requestDigest } from '../../core/kernel/crypto/signed.ts';
 import type { Effect } from '../../core/kernel/effect.ts';
 import type { Digest, Hex, ReplicaId, Slot, TimeUs } from '../../core/kernel/ids.ts';
-import type { Request } from '../../core/kernel/message.ts';
+import { type Request, sameRequest } from '../../core/kernel/message.ts';
 import { listMessageStyles } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { type ClientEvent, type Envelope, envelopeId, type ReplicaEvent } from '../../core/kernel/trace.ts';
@@ -61,11 +61,12 @@ export class RequestLog {
     const cursor = index + 1;
     if (action.kind === 'received') {
       if (action.accepted === null) return;
-      const request = this.findRequest({
+      const [first] = this.notesOf({
         client,
         timestamp: Reflect.get(action.envelope.message, 'timestamp'),
       });
-      if (request) this.push({ kind: 'answered', cursor, request, result: action.accepted.result });
+      if (first)
+        this.push({ kind: 'answered', cursor, request: first.request, result: action.accepted.result });
       return;
     }
     const request = sent[0]?.message;
@@ -107,6 +108,15 @@ export class RequestLog {
     return notes;
   }
 
+  /** The cursor just after the client first sent this request; 0 if it has not. */
+  sentAt(id: RequestId): number {
+    for (const position of this.positions.get(requestName(id)) ?? []) {
+      const note = this.notes.at(position);
+      if (note !== undefined && isSameRequest(note.request, id)) return note.cursor;
+    }
+    return 0;
+  }
+
   /** What the events `from` … `to` − 1 did to requests. */
   notesBetween(from: number, to: number): readonly RequestNote[] {
     return this.notes.slice(countUpTo(this.notes, from), countUpTo(this.notes, to));
@@ -141,10 +151,6 @@ export class RequestLog {
     return copy;
   }
 
-  private findRequest(id: RequestId): Request | undefined {
-    return this.notesOf(id)[0]?.request;
-  }
-
   private push(note: RequestNote): void {
     const name = requestName(note.request);
     const position = this.notes.length;
@@ -155,12 +161,14 @@ export class RequestLog {
   }
 
   private addHeld({ replica, index }: ReplicaEvent, before: ReplicaState | null, after: ReplicaState | null) {
+    if (before?.protocol === after?.protocol) return;
     const waiting = listWaiting(this.manifest, after?.protocol);
     const waited = listWaiting(this.manifest, before?.protocol);
     if (waiting === waited || waiting.every((entry, position) => entry === waited[position])) return;
-    const known = new Set(waited.map(({ request }) => request.signature));
+    const known = new Set(waited.map(({ request }) => requestDigest(request)));
     for (const { request } of waiting)
-      if (!known.has(request.signature)) this.push({ kind: 'held', cursor: index + 1, request, replica });
+      if (!known.has(requestDigest(request)))
+        this.push({ kind: 'held', cursor: index + 1, request, replica });
   }
 
   private addArrival(
@@ -169,29 +177,24 @@ export class RequestLog {
     before: ReplicaState | null,
     after: ReplicaState | null,
   ): void {
-    if (request.type !== 'REQUEST' || !isRequest(request)) return;
+    if (!isRequest(request)) return;
     const notes = this.notesOf(request);
     // A liar may pass on a request that no client has signed.
-    if (notes[0]?.request.signature !== request.signature) return;
-    if (notes[0].request.operation !== request.operation) return;
+    if (!sameRequest(request, notes[0]?.request) || notes[0]?.request.signature !== request.signature) return;
     const cursor = index + 1;
-    // A liar may keep a request in its memory, as a twin does for its second copy.
-    const isUnchanged =
-      before?.protocol === after?.protocol && before?.behaviour?.memory === after?.behaviour?.memory;
-    const last = notes.findLast(
-      (note) =>
-        ['held', 'received', 'ignored'].includes(note.kind) && Reflect.get(note, 'replica') === replica,
-    );
+    const last = findContact(notes, replica);
     const earlier = last && !this.isForgotten(last, replica) ? last.kind : null;
     const isExecuted = (lastReplyTo(before?.protocol, request.client)?.timestamp ?? 0) >= request.timestamp;
-    if (isExecuted || (earlier !== null && earlier !== 'ignored')) {
-      if (!(resend || duplicate) || !effects.every(changesNothing)) return;
+    const keepsState = before?.protocol === after?.protocol;
+    if (isExecuted || earlier === 'held' || earlier === 'received') {
+      const isIdleCopy = (resend || duplicate) && keepsState && effects.every(changesNothing);
       const isAnswered = effects.some(({ kind }) => kind === 'reply');
-      if (!notes.some((note) => note.kind === 'copy' && note.isAnswered === isAnswered))
+      if (isIdleCopy && !notes.some((note) => note.kind === 'copy' && note.isAnswered === isAnswered))
         this.push({ kind: 'copy', cursor, request, replica, isAnswered });
       return;
     }
-    const kind = isUnchanged && effects.length === 0 ? 'ignored' : 'received';
+    const isIgnored = keepsState && effects.length === 0 && hasSameMemory(before, after);
+    const kind = isIgnored ? 'ignored' : 'received';
     if (kind !== earlier) this.push({ kind, cursor, request, replica });
   }
 
@@ -214,6 +217,25 @@ export class RequestLog {
         this.push({ ...turn, cursor: index + 1, request: notes[0].request });
     }
   }
+}
+
+/** The last note that says whether this replica has had the request. */
+export function findContact(notes: readonly RequestNote[], replica: ReplicaId): RequestNote | undefined {
+  return notes.findLast(
+    (note) =>
+      (note.kind === 'held' || note.kind === 'received' || note.kind === 'ignored') &&
+      note.replica === replica,
+  );
+}
+
+/**
+ * A liar may keep a request in its memory, as a twin does for its second copy. One with several lies has a
+ * new list of their memories after every step.
+ */
+function hasSameMemory(before: ReplicaState | null, after: ReplicaState | null): boolean {
+  const earlier = [before?.behaviour?.memory].flat();
+  const later = [after?.behaviour?.memory].flat();
+  return later.every((memory, position) => (memory ?? null) === (earlier[position] ?? null));
 }
 
 function changesNothing(effect: Effect): boolean {

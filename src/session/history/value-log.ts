@@ -150,11 +150,14 @@ export class ValueLog {
     return named === undefined ? null : (this.inputs[named.number] ?? this.names.letterOf(named.number));
   }
 
-  /** The letter of the first recent value that holds this request. */
-  letterOfRequest(client: ClientId, timestamp: number, cursor: number): string | null {
+  /**
+   * The letter of the first recent value that holds this request.
+   * @param since a cursor at which no value can have held it
+   */
+  letterOfRequest(client: ClientId, timestamp: number, cursor: number, since?: number): string | null {
     const isMeant = (request: Request): boolean =>
       request.client === client && request.timestamp === timestamp;
-    const recent = this.names.recentAt(cursor).slice(-SLOTS_LISTED);
+    const recent = this.names.recentAt(cursor, SLOTS_LISTED, since);
     const value = recent.find(({ requests }) => requests?.some(isMeant));
     return value === undefined ? null : this.letterAt(value.digest, cursor);
   }
@@ -163,10 +166,9 @@ export class ValueLog {
    * The letter that may stand for this request beside a chain or a graph: that of a block which carries only
    * this request, or else that of a batch which begins with it, since a batch is called by its first request.
    */
-  tagOfRequest(client: ClientId, timestamp: number, cursor: number): string | null {
+  tagOfRequest(client: ClientId, timestamp: number, cursor: number, since?: number): string | null {
     const beginning = this.names
-      .recentAt(cursor)
-      .slice(-SLOTS_LISTED)
+      .recentAt(cursor, SLOTS_LISTED, since)
       .filter(({ requests }) => requests?.[0]?.client === client && requests[0].timestamp === timestamp);
     const value = beginning.find(({ requests }) => requests?.length === 1) ?? beginning[0];
     return value === undefined ? null : this.letterAt(value.digest, cursor);

@@ -112,10 +112,10 @@ export class ValueNames {
     return this.named.slice(0, count);
   }
 
-  /** The latest values that have a letter at this cursor. */
-  recentAt(cursor: number): readonly Named[] {
+  /** The latest values that have a letter at this cursor, without those that had one at `since`. */
+  recentAt(cursor: number, limit = RECENT, since = -1): readonly Named[] {
     const count = this.countAt(cursor);
-    const recent = this.named.slice(Math.max(0, count - RECENT), count);
+    const recent = this.named.slice(Math.max(this.countAt(since), count - limit), count);
     return recent.map((value) => (value.requests === null && this.findOwn(value.digest, cursor)) || value);
   }
 

@@ -238,10 +238,11 @@ export class PageRun {
   }
 
   letterOfRequest(client: ClientId, timestamp: number, cursor: number): string | null {
-    const { values } = this.recording.log;
+    const { values, requests } = this.recording.log;
+    const since = requests.sentAt({ client, timestamp }) - 1;
     return ['tree', 'graph'].includes(this.assembly.manifest.board?.kind ?? '')
-      ? values.tagOfRequest(client, timestamp, cursor)
-      : values.letterOfRequest(client, timestamp, cursor);
+      ? values.tagOfRequest(client, timestamp, cursor, since)
+      : values.letterOfRequest(client, timestamp, cursor, since);
   }
 
   /** The trace hash of the events before the cursor. The engine knows only the hash of all events. */

@@ -4,6 +4,7 @@ import type { Request } from '../../../core/kernel/message.ts';
 import { isRead, readAccount } from '../../../core/kernel/reads.ts';
 import type { RequestLabel } from '../../frames/requests.ts';
 import { valuesInWords } from '../../history/text/values.ts';
+import type { PageRun } from '../../run/page-run.ts';
 import type { BoardSource } from '../source.ts';
 
 /**
@@ -13,7 +14,7 @@ export function labelRequest({ run, frame }: BoardSource, request: Request): Req
   const { client, timestamp, operation } = request;
   const reading = run.assembly.application.readOperation(operation);
   const words = valuesInWords([{ digest: requestDigest(request), requests: [request] }], () => reading)[0];
-  const letter = frame.viewer === undefined && run.letterOfRequest(client, timestamp, frame.cursor);
+  const letter = frame.viewer === undefined && findLetter(run, request, frame.cursor);
   const label = { client, timestamp, words: words ?? '', ...(letter && { letter }) };
   if (isRead(operation)) return { ...label, kind: 'read', account: readAccount(operation) };
   if (reading === null) return { ...label, kind: 'other' };
@@ -21,4 +22,15 @@ export function labelRequest({ run, frame }: BoardSource, request: Request): Req
   if (row.kind !== 'transfer') return { ...label, kind: 'other', account };
   const amount = `${String(row.amount).replace(/\.0+$/, '')} ${String(row.asset)}`;
   return { ...label, kind: 'payment', account, payee: Number(row.to), amount };
+}
+
+/** The run looks only at its recent values, so an old request has the letter that it had when executed. */
+function findLetter(run: PageRun, request: Request, cursor: number): string | null {
+  const { client, timestamp } = request;
+  const letter = run.letterOfRequest(client, timestamp, cursor);
+  if (letter !== null) return letter;
+  const executed = run.recording.log.requests
+    .notesOf(request, cursor)
+    .find(({ kind }) => kind === 'executed');
+  return executed ? run.letterOfRequest(client, timestamp, executed.cursor) : null;
 }

@@ -1,7 +1,7 @@
 /** Finds the slots or blocks in which one replica has requests, for each kind of board. */
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
-import type { TreeView } from '../../../core/kernel/present.ts';
+import type { TreeNode, TreeView } from '../../../core/kernel/present.ts';
 import type { RequestPlace } from '../../frames/requests.ts';
 import { readEntries, readTree, slotsHeld, toBoardEntry } from '../reading.ts';
 import type { BoardSource, HeldState, Holder } from '../source.ts';
@@ -15,7 +15,10 @@ export interface Placed extends RequestPlace {
   readonly cursor?: number;
 }
 
-/** The oldest come first. Executed slots of a log are left out. */
+/**
+ * Of the places that hold a request, the first one counts. Abandoned places are in the order of their age.
+ * Executed slots of a log are left out.
+ */
 export function listPlaces(source: BoardSource, holder: Holder, held: HeldState): readonly Placed[] {
   const { manifest } = source.run.assembly;
   const { board } = manifest;
@@ -31,9 +34,13 @@ export function listPlaces(source: BoardSource, holder: Holder, held: HeldState)
 /** A block is still in the race if it is on the replica's chain, or could extend that chain. */
 function listBlocks({ nodes }: TreeView): readonly Placed[] {
   const tip = nodes.findLast(({ best }) => best);
-  return nodes.flatMap(({ id, place, requests, best, votes }) => {
+  const isAhead = ({ place }: TreeNode): boolean => tip === undefined || place > tip.place;
+  // Of the blocks that could extend the chain, the newest has the best chance.
+  const inOrder = [...nodes.filter((node) => !isAhead(node)), ...nodes.filter(isAhead).reverse()];
+  return inOrder.flatMap((node) => {
+    const { id, place, requests, best, votes } = node;
     if (!requests?.length) return [];
-    const isAbandoned = !best && tip !== undefined && place <= tip.place;
+    const isAbandoned = !best && !isAhead(node);
     return { number: place, value: id, requests, votes, isAbandoned };
   });
 }

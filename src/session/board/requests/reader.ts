@@ -5,7 +5,7 @@
 import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
 import type { Digest, Hex, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
-import type { Request } from '../../../core/kernel/message.ts';
+import { type Request, sameRequest } from '../../../core/kernel/message.ts';
 import {
   type BlockRequest,
   type HeldRequest,
@@ -14,7 +14,7 @@ import {
   type StateAtReplica,
 } from '../../frames/requests.ts';
 import { lastReplyTo, listWaiting } from '../../history/client-records.ts';
-import type { RequestNote } from '../../history/request-log.ts';
+import { findContact, type RequestNote } from '../../history/request-log.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
 import type { BoardSource, HeldState, Holder } from '../source.ts';
 import { labelRequest } from './label.ts';
@@ -62,8 +62,8 @@ export class RequestReader {
     const waiting = this.waitingAt(holder);
     if (held === null || waiting.length === 0) return { first: [], count: 0 };
     const standing = this.placesAt(holder).filter(({ isAbandoned }) => !isAbandoned);
-    const placed = new Set(standing.flatMap(({ requests }) => requests.map(({ signature }) => signature)));
-    const outside = waiting.filter(({ signature }) => !placed.has(signature));
+    const placed = new Set(standing.flatMap(({ requests }) => requests.map(requestDigest)));
+    const outside = waiting.filter((request) => !placed.has(requestDigest(request)));
     const first = outside.slice(0, limit).flatMap((request) => {
       const since = this.heldSince(id, this.notesOf(request));
       return since === undefined ? [] : { ...labelRequest(this.source, request), since };
@@ -103,7 +103,7 @@ export class RequestReader {
 
   private placesOf(holder: Holder, request: Request): readonly Placed[] {
     return this.placesAt(holder).filter(({ requests }) =>
-      requests.some((other) => isSameRequest(other, request)),
+      requests.some((other) => sameRequest(other, request)),
     );
   }
 
@@ -142,11 +142,13 @@ export class RequestReader {
     const standing = places.find(({ isAbandoned }) => !isAbandoned);
     if (standing !== undefined) {
       const { number, value, votes } = standing;
+      // A block that has only lost a race in the same place has handed nothing on.
+      const hasReturned = abandoned && (abandoned.cursor !== undefined || abandoned.number < number);
       return {
         kind: 'proposed',
         place: { number, value },
         ...(votes && { votes: { has: votes.has, needed: votes.needed } }),
-        ...(abandoned && abandoned.value !== value && { hasReturned: true }),
+        ...(hasReturned && { hasReturned }),
       };
     }
     const waiting = listWaiting(this.source.run.assembly.manifest, held.protocol);
@@ -220,16 +222,11 @@ export class RequestReader {
   /** The state of a request that the replica does not keep. */
   private readArrival(replica: ReplicaId, { request, notes }: History): StateAtReplica {
     const { run, frame } = this.source;
-    const arrival = notes.findLast(
-      (note) =>
-        (note.kind === 'held' || note.kind === 'received' || note.kind === 'ignored') &&
-        note.replica === replica,
-    );
+    const arrival = findContact(notes, replica);
     if (arrival && !run.recording.log.requests.isForgotten(arrival, replica, frame.cursor)) {
-      const since = this.timeOf(arrival);
-      if (arrival.kind !== 'ignored') return { kind: 'received', since };
-      // That the viewer has ignored a request would give a hidden liar away.
-      return frame.wayHidden ? { kind: 'unheard' } : { kind: 'ignored', since };
+      // An honest viewer would keep the request, so either state would give a hidden liar away.
+      if (frame.wayHidden) return { kind: 'unheard' };
+      return { kind: arrival.kind === 'ignored' ? 'ignored' : 'received', since: this.timeOf(arrival) };
     }
     const digest = requestDigest(request);
     const isComing = frame.inFlight.some(
