@@ -15,7 +15,7 @@ import type { Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { playToEnd, playUntil } from '../outcome/play-to-end.ts';
 import { openingCursor } from '../playback/moves.ts';
-import { PageRun } from '../run/page-run.ts';
+import type { PageRun } from '../run/page-run.ts';
 import { type PageSession, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
 import { isSameRun } from '../run/session-data.ts';
@@ -113,7 +113,10 @@ class Repeater {
     const place = last?.atMs === command.atMs && last.after !== undefined && { after: last.after };
     const checked = withInterventions(session, [{ ...command, ...place }]);
     this.past = null;
-    if ('problem' in checked) return this.refuse();
+    if ('problem' in checked) {
+      this.refuse();
+      return;
+    }
     const interventions = [...session.interventions, ...checked.interventions];
     this.progress = { ...this.progress, session: { ...session, interventions } };
   }
@@ -177,7 +180,7 @@ class Repeater {
   private async simulateOriginal(at: TimeUs): Promise<PageRun> {
     const { run } = this.open;
     if (run.assembly.engine.state.now > at) return run;
-    const copy = this.original ?? (await PageRun.begin(run.session, null, { run, cursor: run.length }));
+    const copy = this.original ?? (await this.open.openCopy(run.session, { run, cursor: run.length })).run;
     this.original = copy;
     await copy.extend(() => copy.assembly.engine.state.now > at);
     return copy;
