@@ -150,7 +150,7 @@ test(
         teachersLink.replace('=0', '=1'),
       ]) {
         await gradeWithLink(page, link);
-        await expect(page.locator('form').getByRole('alert')).toBeVisible();
+        await expect(page.locator('main').getByRole('alert')).toBeVisible();
         await expect(page.locator('[data-result=open]')).toBeVisible();
         await expect(page.locator('.grading-rules, a[href*="show="]')).toHaveCount(0);
       }

@@ -3,9 +3,7 @@
 import * as v from 'valibot';
 import { protocolsServedBy } from '../../../app/routes/protocols.ts';
 import { defineRoute, matching, wholeNumber } from '../../../app/routes/route.ts';
-import { KEY_HASH } from '../../course/challenges/model/key.ts';
 import { ROUND_VERSIONS } from '../migrations/model/round-versions.ts';
-import { NO_KEY } from '../model/assigned.ts';
 import { listAssignedRounds } from '../model/assigned-list.ts';
 
 export const practiceProtocols = protocolsServedBy('practice');
@@ -33,12 +31,8 @@ export const practiceRoute = defineRoute(
       chapter: v.optional(wholeNumber(2)),
       seed: v.optional(wholeNumber(9)),
       rules: v.optional(matching(ruleList, `up to ${MAX_RULES} names of rules with commas between them`)),
-      assigned: v.optional(
-        v.pipe(
-          v.string(),
-          v.check((text) => text === NO_KEY || KEY_HASH.test(text), WHOLE_LINK),
-        ),
-      ),
+      /** The hash of the teacher's key, or 1 in a link without one. */
+      assigned: v.optional(matching(/^(1|[0-9a-f]{16})$/, WHOLE_LINK)),
       review: v.optional(matching(/^([0-9a-f]{5})+$/, WHOLE_LINK)),
     },
     'only a protocol and a role',

@@ -97,7 +97,7 @@ export function unknownChallengeWords(all: readonly Graded[]): string | null {
     file.ok && !challenge && !task ? file.value : [],
   );
   if (unknown.some(needsLink))
-    return 'Some submissions are rounds or personal homework. To grade them, add the link that you gave the class.';
+    return 'Some submissions are rounds or personal homework, so add the link that you gave the class.';
   return unknown.length > 0
     ? 'Some submissions are for another challenge. If you assigned it, add its file or its course.'
     : null;

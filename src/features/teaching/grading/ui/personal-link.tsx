@@ -15,8 +15,7 @@ import { hasKey } from '../model/locked-banks.ts';
 import { addSource, type Inputs, listUnlocked, NO_INPUTS } from './inputs.ts';
 import type { ChangeInputs } from './use-grading.ts';
 
-const NEEDS_KEY =
-  'expected the teacher’s link, because a grade would show the answers, found the students’ link';
+const NEEDS_KEY = 'this is the students’ link, and only the teacher’s link may show the answers';
 
 function lacksKey({ personal, key }: PersonalLink, inputs: Inputs): boolean {
   const isLocked = isRound(personal) && personal.keyHash !== undefined;

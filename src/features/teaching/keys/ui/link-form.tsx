@@ -26,17 +26,17 @@ export function LinkForm({ label, action, isPrimary, initial = '', onLink }: Lin
   const [text, setText] = useState(initial);
   const [problem, setProblem] = useState<string | null>(null);
   return (
-    <form
-      className="flex-column"
-      onSubmit={(submit) => {
-        submit.preventDefault();
-        const link = readPastedLink(text);
-        const refusal = link.ok ? onLink(link.value) : link.problem;
-        setProblem(refusal);
-        if (refusal === null) setText('');
-      }}
-    >
-      <div className="actions">
+    <>
+      <form
+        className="actions"
+        onSubmit={(submit) => {
+          submit.preventDefault();
+          const link = readPastedLink(text);
+          const refusal = link.ok ? onLink(link.value) : link.problem;
+          setProblem(refusal);
+          if (refusal === null) setText('');
+        }}
+      >
         <label className="teach-field">
           {label}
           <input
@@ -50,8 +50,8 @@ export function LinkForm({ label, action, isPrimary, initial = '', onLink }: Lin
         <button type="submit" className={isPrimary ? 'button primary' : 'button'}>
           {action}
         </button>
-      </div>
+      </form>
       <Alert text={problem && wholeSentence(problem)} />
-    </form>
+    </>
   );
 }

@@ -42,8 +42,8 @@ export function WithKey({ personal, onEarlier, children }: WithKeyProps): ReactN
   };
   return children(
     keyed,
-    <section className="surface box">
-      <h2>Save your teacher’s link</h2>
+    <section className="teachers-link surface box">
+      <h2>Save the teacher’s link</h2>
       {hash ? (
         <p>
           <strong>Only this link shows the answers, so keep it to yourself.</strong> Open it when you grade.{' '}
@@ -55,7 +55,7 @@ export function WithKey({ personal, onEarlier, children }: WithKeyProps): ReactN
         <p>This was assigned in another browser. Paste your link from there, or make a new key.</p>
       )}
       <div className="actions">
-        {hash && <Button onClick={() => copy(hash)}>Copy your link</Button>}
+        {hash && <Button onClick={() => copy(hash)}>Copy the teacher’s link</Button>}
         {hash && (
           <a className="button" href={hash}>
             Grade with it

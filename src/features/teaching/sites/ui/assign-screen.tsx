@@ -148,8 +148,9 @@ function Ways({ material, problem, keyCard }: WaysProps) {
         {material && material.kind !== 'stage' && (
           <AsScorm key={`${material.id} ${material.personal?.keyHash}`} material={material} />
         )}
-        <WholePage />
+        {!keyCard && <WholePage />}
       </div>
+      {keyCard && <WholePage />}
       {material && material.kind !== 'stage' && <SiteSettings kind={material.kind} />}
     </>
   );
