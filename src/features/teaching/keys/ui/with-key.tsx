@@ -19,7 +19,8 @@ interface WithKeyProps {
 
 export function WithKey({ personal, onEarlier, children }: WithKeyProps): ReactNode {
   const [first] = useState(() => personal.keyHash ?? hashKey(findLastKey(personal) ?? makeKey(personal)));
-  const [keyHash, setKeyHash] = useEntryState(`key of ${keyUseOf(personal)} ${first}`, v.string(), first);
+  const stateName = `key of ${personal.keyHash ?? keyUseOf(personal)}`;
+  const [keyHash, setKeyHash] = useEntryState(stateName, v.string(), first);
   const [status, setStatus] = useState('');
   const keyed = withKeyHash(personal, keyHash);
   const key = findKey(keyHash);
