@@ -34,6 +34,7 @@ import {
 import { countReplies } from './glyphs/reply-seats.ts';
 import { describeRole, isLiar, listTroubles } from './glyphs/roles.ts';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
+import { RequestTable } from './request-table.tsx';
 import './table-twin.css';
 
 const MESSAGES_SHOWN = 200;
@@ -45,6 +46,7 @@ export function TableTwin() {
     <section className="table-twin flex-column" aria-label="The stage as tables">
       {frame.task === undefined && <ReplicaTable frame={frame} />}
       {frame.board && <BoardTable board={frame.board} />}
+      {frame.requests && <RequestTable requests={frame.requests} now={frame.at} />}
       <MessageTable frame={frame} />
       {frame.clients.some(({ request }) => request) && <ClientTable frame={frame} />}
       <AnnouncementChoice />
