@@ -118,6 +118,7 @@ export const IMPORT_TABLE = [
     imports: ['assembly/custom', 'core (types)'],
     packages: ['typescript', 'acorn', 'pathe', '@jridgewell/sourcemap-codec'],
   },
+  { files: 'assembly/custom/fence.ts', imports: ['assembly/custom', 'core'], packages: ['ses'] },
   {
     files: 'assembly',
     imports: [
@@ -223,7 +224,7 @@ export const IMPORT_TABLE = [
   {
     files: 'cli',
     imports: ['core', 'assembly', 'session', 'explore', 'registry', 'features/*/cli/commands.ts'],
-    packages: ['node:*', 'workerpool', 'ses', 'bullmq', 'ioredis'],
+    packages: ['node:*', 'workerpool', 'bullmq', 'ioredis'],
   },
   // The service worker is a separate program and shares no code with the page.
   { files: 'sw', imports: [], packages: [] },

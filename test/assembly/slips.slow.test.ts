@@ -49,7 +49,11 @@ it.each([
     'start(turn) { const all = this; all.go(turn) }, go: (turn) =>',
   ],
   ['a helper that is only listed', 'start:', 'begin, start:'],
-  ['a cache', /const quorum = .*/, 'const memo = new Map(); const quorum = () => memo.set(4, 3).get(4);'],
+  [
+    'a cache',
+    /const quorum = .*/,
+    'const memo = q.createCache(); const quorum = () => (memo.set(4, 3), memo.get(4));',
+  ],
   ['a rest that is assigned', sent, `let a, b; [a, ...b] = [1]; ({ ...a } = b); for ([...a] of []); ${sent}`],
 ])('allows %s', (_name, right, other) => expect(check(singleShot.replace(right, other))).resolves.toBe());
 
@@ -95,7 +99,13 @@ describe('a replica knows only its own input', () => {
 
   it('and cannot leave it in a constant', async () => {
     const source = `${deciding('[...all.add(q.inputOf(ctx))][0]')}const all = new Set();`;
-    await expect(check(source)).rejects.toThrow(new RegExp(`share.*:${lineOf(source, 'all.add')}$`));
+    await expect(check(source)).rejects.toThrow(new RegExp(`in place.*:${lineOf(source, 'all.add')}$`));
+  });
+
+  it('and cannot leave it where no lock notices it', async () => {
+    const first = 'all.get(all) ?? WeakMap.prototype.set.call(all, all, q.inputOf(ctx)).get(all)';
+    const source = `${deciding(first)}const all = new WeakMap();`;
+    await expect(check(source)).rejects.toThrow(new RegExp(`share.*:${lineOf(source, 'all.get')}$`));
   });
 
   it('and cannot leave it in a built-in object', async () => {

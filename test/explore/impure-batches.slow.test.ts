@@ -8,14 +8,17 @@ import { singleShot } from '../support/slips/files.ts';
 
 afterAll(unload);
 
+/** No lock notices a write that bypasses the methods of a WeakMap. */
+const COUNTER = `const calls = new WeakMap();
+  const count = () => WeakMap.prototype.set.call(calls, calls, (calls.get(calls) ?? 0) + 1).get(calls);`;
 const sent = 'q.broadcast(turn, commit);';
 
 it.each([
-  ['an exception', "if (calls.size >= 5) throw new Error('call ' + calls.size);"],
-  ['a step that differs when it is checked', 'if (calls.size === 5) return;'],
+  ['an exception', "if (size >= 5) throw new Error('call ' + size);"],
+  ['a step that differs when it is checked', 'if (size === 5) return;'],
 ])('reports %s from hidden state in a used thread as in a new one', { timeout: 120_000 }, async (_, slip) => {
-  const counting = singleShot.replace(sent, `calls.add(calls.size); ${slip} ${sent}`);
-  const { id } = await loadFiles({ 'mine.ts': `const calls = new Set();\n${counting}` });
+  const counting = singleShot.replace(sent, `const size = count(); ${slip} ${sent}`);
+  const { id } = await loadFiles({ 'mine.ts': `${COUNTER}\n${counting}` });
   const [batch] = generateBatches(parseQuestion(`protocol=${id}&method=walk&budget=30`));
   const run = () => runBatch(batch, () => {}).catch((error) => ({ problem: error.message }));
   const inNewThread = await run();

@@ -121,7 +121,7 @@ function unnamedValue(node: ts.Statement): ts.Expression | null {
   return factory.createFunctionExpression(undefined, star, undefined, undefined, parameters, undefined, body);
 }
 
-function declaredNames(node: ts.Statement): readonly ts.BindingName[] {
+export function declaredNames(node: ts.Statement): readonly ts.BindingName[] {
   if (ts.isVariableStatement(node)) return node.declarationList.declarations.map(({ name }) => name);
   return (ts.isFunctionDeclaration(node) || ts.isClassDeclaration(node)) && node.name ? [node.name] : [];
 }

@@ -51,6 +51,12 @@ export function lineAt(tree: ts.SourceFile, offset: number): number {
   return tree.getLineAndCharacterOfPosition(offset).line + 1;
 }
 
+/** Code that the compiler made may have no line. */
+export function lineOfNode(tree: ts.SourceFile, node: ts.Node): number {
+  const written = ts.getParseTreeNode(node);
+  return written === undefined ? 1 : lineAt(tree, written.getStart());
+}
+
 /**
  * A parser notices a missing brace only later, often at the end of the file. This finds the line of the
  * statement that lacks it: it has swallowed a declaration at the left margin. Null if there is none.

@@ -6,6 +6,7 @@ import { decode } from '@jridgewell/sourcemap-codec';
 import { type Position, parse } from 'acorn';
 import ts from 'typescript';
 import { isMistake, mistakeAtLine, type Places } from '../custom/watch.ts';
+import { reportVariables } from './closures.ts';
 import { type LinkedModule, linkModule } from './linking.ts';
 import { type Parsed, parseSource } from './parse.ts';
 import { addRecording } from './recording.ts';
@@ -33,8 +34,9 @@ export function translate(source: string, file: string, before: number): Transla
     const { body, map, imports, exported } = emitModule(read, before);
     const places = decodeSourceMap(map);
     // The file's own names hide `require` and `exports`, because its body is a function of its own.
-    const code = `(require, exports) => function () { 'use strict';\n${body}\n}`;
-    checkSyntax(code, places, file);
+    const head = "function () { const [require, exports] = arguments; return function () { 'use strict';";
+    const code = `${head}\n${body}\n}; }`;
+    checkSyntax(`(${code})`, places, file);
     return { tree: read.tree, code, places, imports, exported };
   } catch (error) {
     if (isMistake(error) || !(error instanceof Error)) throw error;
@@ -74,7 +76,8 @@ function emitModule({ program, tree }: Parsed, before: number): LinkedModule & {
     const statements = /\bprotocol\s*[(<]|\bprotocol as\b/.test(tree.text)
       ? ts.visitNodes(file.statements, addRecording(tree, before, watch, context), ts.isStatement)
       : file.statements;
-    module = linkModule(ts.visitNodes(statements, watcher, ts.isStatement), imported);
+    const watched = ts.visitNodes(statements, watcher, ts.isStatement);
+    module = linkModule(reportVariables(watched, tree, before, watch, context), imported);
     return factory.updateSourceFile(file, [...given, ...module.statements]);
   };
   let [body, map] = ['', ''];

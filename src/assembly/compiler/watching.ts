@@ -1,9 +1,11 @@
 /**
  * Adds the calls by which a `CodeTracker` follows the code: one in each function, condition, loop, spread
- * and `try`, and around `typeof` of a global. Every name keeps its meaning.
+ * and `try`, around `typeof` of a global, and where an assignment hides a method. Every name keeps its
+ * meaning.
  */
 import ts from 'typescript';
-import { lineAt } from './parse.ts';
+import { hostGlobals } from '../custom/globals.ts';
+import { lineOfNode } from './parse.ts';
 
 const { factory } = ts;
 
@@ -18,15 +20,9 @@ export function instrument(
   context: ts.TransformationContext,
 ) {
   function call(method: string, node: ts.Node, ...more: readonly ts.Expression[]): ts.Expression {
-    const line = factory.createNumericLiteral(before + lineOf(node));
+    const line = factory.createNumericLiteral(before + lineOfNode(tree, node));
     const member = factory.createPropertyAccessExpression(watch, method);
     return factory.createCallExpression(member, undefined, [line, ...more]);
-  }
-
-  /** Code that the compiler made may have no line. */
-  function lineOf(node: ts.Node): number {
-    const written = ts.getParseTreeNode(node);
-    return written === undefined ? 1 : lineAt(tree, written.getStart());
   }
 
   /** The count of a loop begins in front of all its labels. */
@@ -78,11 +74,19 @@ export function instrument(
     );
   }
 
+  function withUnshadowing(target: ts.PropertyAccessExpression): ts.Expression {
+    const member = factory.createPropertyAccessExpression(watch, 'unshadow');
+    const given = [target.expression, factory.createStringLiteral(target.name.text)];
+    const object = factory.createCallExpression(member, [], given);
+    return factory.updatePropertyAccessExpression(target, object, target.name);
+  }
+
   function watchedChild(node: ts.Node, child: ts.Node): ts.Node {
     const next = visit(child);
     // A condition or a returned value stays an expression.
     const expression = next as ts.Expression;
     if (child === findCondition(node)) return call('branch', node, expression);
+    if (child === findShadowed(node)) return withUnshadowing(next as ts.PropertyAccessExpression);
     if (isCopy(node)) return call('copy', node, expression);
     if (ts.isReturnStatement(node)) return withoutTailCall(expression);
     if (!ts.isFunctionLike(node) || !('body' in node) || child !== node.body) return next;
@@ -112,11 +116,19 @@ export function declareConstant(name: ts.BindingName, value: ts.Expression): ts.
   return factory.createVariableStatement(undefined, list);
 }
 
-/** True for `process` and `globalThis.process`, and also for a variable of the code with such a name. */
+/** True for `process`, and also for a variable of the code with such a name. */
 function mayBeGlobal(node: ts.Expression): boolean {
   if (ts.isParenthesizedExpression(node)) return mayBeGlobal(node.expression);
-  if (!ts.isPropertyAccessExpression(node)) return ts.isIdentifier(node) && node.text in globalThis;
-  return ts.isIdentifier(node.expression) && node.expression.text === 'globalThis';
+  return ts.isIdentifier(node) && (node.text in globalThis || hostGlobals.includes(node.text));
+}
+
+/** The left side of `list.values = …`, where the name is that of a method of lists or of functions. */
+function findShadowed(node: ts.Node): ts.Node | null {
+  if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.EqualsToken) return null;
+  const { left } = node;
+  if (!ts.isPropertyAccessExpression(left) || left.expression.kind === ts.SyntaxKind.SuperKeyword)
+    return null;
+  return left.name.text in [] || left.name.text in Function.prototype ? left : null;
 }
 
 /** The tracker's method that counts the list which a call makes, or null. */

@@ -33,6 +33,12 @@ export const limits = {
   stuckMs: 60_000,
   /** The same in real time, for a process that waits and so uses no processor. */
   blockedMs: 1_800_000,
+  /** Reporting a variable of a closure while the file loads counts as this much work. */
+  variableWork: 64,
+  /** This many results of `remembered` that cannot be frozen are compared with their copies. */
+  laterSnapshots: 64,
+  /** The regular expressions and caches that each call of the code finds reset. */
+  resets: 1_000,
   errorCharacters: 500,
   /** The calls and branches of one step that are remembered. */
   path: 10_000,

@@ -19,6 +19,7 @@ import { limits } from './limits.ts';
 import { findWrongMembers, findWrongValue } from './message-slips.ts';
 import { freeze } from './plain-data.ts';
 import { pureSteps } from './pure-steps.ts';
+import { sumPrecise } from './sum-precise.ts';
 import { checkNames, checkState } from './unknown-names.ts';
 import { CodeTracker, createProtocolError, errorLines, type Sources, sourceLineAt } from './watch.ts';
 
@@ -74,6 +75,7 @@ export function manifestFrom(module: ProtocolModule, watch = new CodeTracker(mod
   const called = (): string => (watch.isSmall ? 'protocol' : 'defineProtocol');
   const defineProtocol: typeof kit.defineProtocol = (definition) => {
     invariant(manifest === undefined, `expected one call of ${called()}, found a second`);
+    watch.shared.hold(1, definition);
     const warning = checkNames(definition, module.files);
     const defined = kit.defineProtocol(definition);
     const problem = idProblem(defined.id);
@@ -86,10 +88,14 @@ export function manifestFrom(module: ProtocolModule, watch = new CodeTracker(mod
   };
   const small: typeof kit.protocol = (definition) => {
     watch.isSmall = true;
+    watch.shared.hold(1, definition);
     checkState(definition?.state, module.files);
     defineProtocol(expandProtocol(definition, module.demands?.small));
   };
-  const protect = module.fence?.protect ?? ((value) => value);
+  function protect<T>(value: T): T {
+    watch.shared.lock(value);
+    return module.fence?.protect(value) ?? value;
+  }
   const given: typeof kit = {
     ...kit,
     defineProtocol(definition) {
@@ -99,6 +105,9 @@ export function manifestFrom(module: ProtocolModule, watch = new CodeTracker(mod
     },
     protocol: small,
     recheck: countedRecheck(),
+    remembered: (workOut) =>
+      kit.remembered((key) => watch.shared.share(() => workOut(key), Math.abs(watch.path.at(-1) ?? 1))),
+    createCache: () => createStepCache(watch),
   };
   runFiles(module, watch, protect(given));
   if (manifest === undefined) throw watch.mistake(`expected a call of ${called()}, found none`, 1);
@@ -124,20 +133,25 @@ function runFiles({ files }: ProtocolModule, watch: CodeTracker, given: typeof k
     invariant(name === kitName, `expected import … from, found require(${show(name)})`);
     return given;
   }
-  for (const { path, imports, run } of files) {
-    const imported = imports.map((name) => modules.get(name));
-    watch.guard(() => {
-      try {
-        const [exports, ...constants] = run(require, {})(watch, imported);
-        modules.set(path, exports);
-        // All replicas of a thread share the constants, so none may write to them.
-        freeze([exports, constants], dataValues);
-      } catch (error) {
-        // Advice about a replica's state would not fit an addition to `Array.prototype`.
-        throw watch.caught(error);
-      }
-    });
-  }
+  // Behind the fence, the code has a `Math` of its own.
+  if (!('sumPrecise' in Math)) Reflect.defineProperty(Math, 'sumPrecise', { value: sumPrecise });
+  watch.load(() => {
+    for (const { path, before, imports, run } of files) {
+      const imported = imports.map((name) => modules.get(name));
+      const commonJs = watch.shared.hold(before + 1, [require, {}] as const);
+      const [exports, ...constants] = run(...commonJs)(watch, imported);
+      modules.set(path, watch.shared.hold(before + 1, exports));
+      // This also notes which constants are not plain data, and so must stay out of a state.
+      freeze([exports, constants], dataValues);
+    }
+  });
+}
+
+/** A cache that outlived a step could carry a value to another replica. */
+function createStepCache<K, V>(watch: CodeTracker): kit.Cache<K, V> {
+  const entries = new Map<K, V>();
+  watch.shared.addReset(() => entries.size > 0 && entries.clear());
+  return { get: (key) => entries.get(key), set: (key, value) => void entries.set(key, value) };
 }
 
 /** The values of an object, without running its getters. */

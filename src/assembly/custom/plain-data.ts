@@ -12,9 +12,9 @@ type Members = (object: object) => readonly unknown[];
 /** Freezes plain data. Returns an object in it that is not plain, if there is one. */
 export function freeze(value: unknown, membersOf: Members = Object.values): object | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
-  if (Object.isFrozen(value)) return others.get(value);
   if (!Array.isArray(value) && (Object.getPrototypeOf(value) ?? Object.prototype) !== Object.prototype)
     return value;
+  if (Object.isFrozen(value)) return others.get(value);
   let other: object | undefined;
   const members = membersOf(value);
   Object.freeze(value);

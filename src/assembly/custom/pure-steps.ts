@@ -110,6 +110,7 @@ export function pureSteps(
     const { path } = watch;
     if (draws.length > 0 && spec && spec.solves !== 'log') markUnusedDraws(ctx, run, first);
     if (!isChecked(path)) return first;
+    watch.checkShared();
     if (watch.guard(() => isEqual(first, repeat(run, withSameDraws(ctx))))) return first;
     const owner = watch.isSmall ? 'me' : 'turn';
     throw watch.mistake(

@@ -6,6 +6,7 @@ import type { SourceLine } from '../../core/kernel/verdicts/source.ts';
 import { limits } from './limits.ts';
 import { freeze } from './plain-data.ts';
 import { StepRecorder } from './recorder.ts';
+import { isRefusedChange, SharedMemory } from './shared-memory.ts';
 
 /** The name of the compiled file in stack traces. */
 export const scriptName = 'own-protocol.js';
@@ -30,7 +31,9 @@ export interface Sources {
   readonly places: Places;
   /** Shows that the code does not hang. It runs at each call of the code, and as a loop's work adds up. */
   readonly onAlive?: () => void;
-  /** Only graded code has one. */
+  /** Finds the objects of the host, if the code can reach any. */
+  readonly isForeign?: (object: object) => boolean;
+  /** The code has one wherever it is judged. */
   readonly fence?: Fence;
 }
 
@@ -41,8 +44,8 @@ interface Fence {
   onEnter(): void;
   /** Evaluates a `typeof`, which may ask for a global that the code must not use. */
   probe(readType: () => string): string;
-  /** Sees each exception before the code can catch it. */
-  onCaught(error: unknown): void;
+  /** The problem, if the fence has thrown this error. */
+  describeBreach(error: Error): string | null;
 }
 
 /** The file and the line that one number names. */
@@ -95,14 +98,19 @@ export class CodeTracker {
   /** The lines of the calls and branches so far. A condition that was false has a negative one. */
   path: number[] = [];
   readonly recorder = new StepRecorder();
+  readonly shared: SharedMemory;
   /** The file uses the small API, for which some advice differs. */
   isSmall = false;
   private isInside = false;
+  private isLoading = false;
   private work = 0;
+  /** A refusal that the code may have caught. It ends this call and all later ones. */
+  private refusal: Error | null = null;
   private readonly sources: Sources;
 
   constructor(sources: Sources) {
     this.sources = sources;
+    this.shared = new SharedMemory(sources.isForeign);
   }
 
   /** Turns whatever `body` throws into a mistake. */
@@ -110,15 +118,20 @@ export class CodeTracker {
     if (this.isInside) return body();
     this.sources.onAlive?.();
     this.sources.fence?.onEnter();
+    this.shared.reset();
     this.isInside = true;
     this.path = [];
     this.work = 0;
     try {
-      return body();
+      const result = body();
+      if (this.refusal !== null) throw this.refusal;
+      return result;
     } catch (error) {
+      const refusal = this.refusal ?? this.findRefusal(error);
+      if (refusal !== null) throw refusal;
       if (isMistake(error)) throw error;
       const line = error instanceof Error ? errorLine(error, this.sources.places) : this.path.at(-1);
-      const advice = findAdvice(error, this.isSmall);
+      const advice = findAdvice(error);
       const mistake = this.mistake(advice ?? describeError(error, wanted?.()), line);
       throw Object.assign(mistake, { thrown: advice ?? `it threw ${errorToString(error)}` });
     } finally {
@@ -126,7 +139,39 @@ export class CodeTracker {
     }
   }
 
-  /** Freezes data that the judge shares with graded code. The small API hands over only copies. */
+  /** Runs the files. What they leave behind is read-only afterwards. */
+  load(runFiles: () => void): void {
+    this.isLoading = true;
+    this.guard(() => this.shared.load(runFiles));
+    this.isLoading = false;
+  }
+
+  /** Throws if something has changed that all replicas share. */
+  checkShared(): void {
+    const line = this.shared.findChange();
+    if (line !== undefined) throw this.mistake(this.describeChange('this line declares what changed'), line);
+  }
+
+  private findRefusal(error: unknown): Error | null {
+    if (!(error instanceof Error)) return null;
+    const problem = isRefusedChange(error)
+      ? this.describeChange(error.message)
+      : this.sources.fence?.describeBreach(error);
+    return problem ? this.mistake(problem, errorLine(error, this.sources.places)) : null;
+  }
+
+  private describeChange(detail: string): string {
+    // The API is not known before the file has called it.
+    if (this.isLoading)
+      return 'expected code that changes only its own objects, found a change to a global or a frozen object';
+    if (!this.isSmall) return `expected a changed copy in turn.state, found a change in place (${detail})`;
+    return (
+      'expected changing data to be declared in "state" (replicas share no memory), ' +
+      'found a change to a variable or an object outside of it'
+    );
+  }
+
+  /** Freezes data that the judge shares with the code. The small API hands over only copies. */
   lend(data: unknown): void {
     if (this.sources.fence !== undefined && !this.isSmall) freeze(data);
   }
@@ -161,10 +206,25 @@ export class CodeTracker {
     return condition;
   }
 
-  /** Shows the fence an exception, before a `catch` or a `finally` of the code can hide it. */
+  /** Notes a refusal, before a `catch` or a `finally` of the code can hide it. */
   caught(error: unknown): unknown {
-    this.sources.fence?.onCaught(error);
+    if (this.sources.fence !== undefined) this.refusal ??= this.findRefusal(error);
     return error;
+  }
+
+  /** A closure or a private field holds a variable that all replicas may come to share. */
+  keep(line: number, read: () => unknown): void {
+    this.work += limits.variableWork;
+    this.shared.keep(line, read);
+  }
+
+  /** The code is about to assign to `name`. A frozen method of that name must not prevent it on a list. */
+  unshadow<T>(object: T, name: string): T {
+    const inherits = (Array.isArray(object) || typeof object === 'function') && !Object.hasOwn(object, name);
+    const value: unknown = inherits && Reflect.get(object, name);
+    if (inherits && typeof value === 'function')
+      Reflect.defineProperty(object, name, { value, writable: true, enumerable: true, configurable: true });
+    return object;
   }
 
   /** The code asks whether a global exists, which is no use of it. */
@@ -227,22 +287,12 @@ export function errorLines(error: unknown, places: Places): readonly number[] {
 }
 
 export function describeError(error: unknown, wanted = 'code that does not throw'): string {
-  return findAdvice(error, false) ?? `expected ${wanted}, found ${errorToString(error)}`;
+  return findAdvice(error) ?? `expected ${wanted}, found ${errorToString(error)}`;
 }
 
 /** Null for an error that says nothing about the rules of the API. */
-function findAdvice(error: unknown, isSmall: boolean): string | null {
-  const said = /^Error: (?:invariant broken: )?(expected .*)/.exec(errorToString(error))?.[1];
-  if (said !== undefined) return said;
-  if (
-    error instanceof TypeError &&
-    /read.?only|non-writable|not extensible|delete property/.test(error.message)
-  )
-    return isSmall
-      ? 'expected changing data to be declared in "state" (replicas share no memory), ' +
-          'found a change to a list or an object outside of the protocol'
-      : `expected a changed copy in turn.state, found a change in place (${error.message})`;
-  return null;
+function findAdvice(error: unknown): string | null {
+  return /^Error: (?:invariant broken: )?(expected .*)/.exec(errorToString(error))?.[1] ?? null;
 }
 
 /** A file can throw anything, also a value that has no text. */

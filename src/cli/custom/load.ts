@@ -1,10 +1,11 @@
 /** Loads a protocol file into this process and into all threads that it starts. */
 
 import { Console } from 'node:console';
-import { writeSync } from 'node:fs';
+import { EventEmitter } from 'node:events';
 import { runInThisContext } from 'node:vm';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import type { Demands } from '../../assembly/custom/demands.ts';
+import { evaluateFenced, lockDown } from '../../assembly/custom/fence.ts';
 import { limits } from '../../assembly/custom/limits.ts';
 import type { ProtocolModule } from '../../assembly/custom/manifest.ts';
 import { describeError, errorLine, isMistake, mistakeAt, scriptName } from '../../assembly/custom/watch.ts';
@@ -13,8 +14,7 @@ import type { Manifest } from '../../core/kernel/protocol.ts';
 import { accept, type Checked, refuse } from '../../core/scenario/problem.ts';
 import type { Cli } from '../cli.ts';
 import { isMemoryProblem } from '../threads/errors.ts';
-import { evaluateFenced, isFenced, lockDown } from './fence.ts';
-import { createHelperReader } from './helpers.ts';
+import { createHelperReader, ignoreCase } from './helpers.ts';
 
 export interface Compiled {
   /** The text of all its files. */
@@ -28,8 +28,17 @@ export interface LoadedProtocol extends Compiled {
 
 /** The process of a trial has this variable in its environment. */
 export const trialVariable = 'QUORUMSCOPE_TRIAL';
-/** Any thread of that process writes to this stream if the code reaches beyond its fence. */
-export const breachStream = 5;
+
+const FENCE = 'fence';
+
+/** Behind an open fence, the code can change no global, but may still use those of Node. */
+type FenceKind = 'open' | 'closed';
+
+/** Raises the inner fence for all code that is loaded afterwards, also in the threads that start later. */
+export async function raiseFence(kind: FenceKind): Promise<void> {
+  await lockDown();
+  setEnvironmentData(FENCE, kind);
+}
 
 /** Runs nothing of the file. The demands go into the code, so that all threads and the page judge alike. */
 export async function compileProtocol(
@@ -59,7 +68,7 @@ export function compileTask(
   cli: Pick<Cli, 'readText'>,
   { file, demands = null }: { readonly file: string; readonly demands?: Demands | null },
 ): Promise<Checked<Compiled>> {
-  return compileProtocol(demands === null ? cli : createHelperReader(cli, file), file, demands);
+  return compileProtocol(ignoreCase(demands === null ? cli : createHelperReader(cli, file)), file, demands);
 }
 
 export async function loadProtocol(
@@ -68,13 +77,16 @@ export async function loadProtocol(
   demands: Demands | null = null,
 ): Promise<Checked<LoadedProtocol>> {
   const compiled = await compileProtocol(cli, file, demands);
-  if (!compiled.ok) return compiled;
-  return catchProtocolError(() => ({ ...compiled.value, manifest: load(compiled.value.code) }));
+  return compiled.ok ? loadCompiled(compiled.value) : compiled;
+}
+
+export function loadCompiled(compiled: Compiled): Checked<LoadedProtocol> {
+  return catchProtocolError(() => ({ ...compiled, manifest: load(compiled.code) }));
 }
 
 /** A thread gets the compiled code, because the file may have been saved again. */
 export async function loadInThread(): Promise<void> {
-  if (isFenced()) await lockDown();
+  if (getEnvironmentData(FENCE) !== undefined) await lockDown();
   const code = getEnvironmentData(scriptName);
   if (typeof code === 'string') load(code);
 }
@@ -104,17 +116,17 @@ export function trialProblem(code: string, error: unknown): string {
  */
 export function evaluateModule(code: string): ProtocolModule {
   const log = new Console(trialVariable in process.env ? process.stdout : process.stderr);
-  if (isFenced()) return evaluateFenced(code, log, endTrial);
-  return runInThisContext(`(console) => ${code}`, { filename: scriptName })(log);
+  const evaluate = (script: string) => runInThisContext(script, { filename: scriptName });
+  const fence = getEnvironmentData(FENCE);
+  if (fence === 'closed') return evaluateFenced(code, evaluate, log);
+  const module: ProtocolModule =
+    fence === 'open' ? evaluateFenced(code, evaluate, log, true) : evaluate(`(console) => ${code}`)(log);
+  return { ...module, isForeign: isObjectOfNode };
 }
 
-/** The code could catch an exception, so the process of a trial ends at once. */
-function endTrial(mistake: Error): never {
-  if (trialVariable in process.env) {
-    writeSync(breachStream, `${mistake.message}\n`);
-    process.kill(process.pid, 'SIGKILL');
-  }
-  throw mistake;
+/** Node's streams, its consoles and the process would stop working if they were frozen. */
+function isObjectOfNode(object: object): boolean {
+  return object instanceof EventEmitter || object instanceof Console || object === process.env;
 }
 
 function catchProtocolError<T>(body: () => T): Checked<T> {

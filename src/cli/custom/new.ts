@@ -11,7 +11,7 @@ import type { Arguments } from '../arguments.ts';
 import { badInput, type Cli, exit, formatWriteError } from '../cli.ts';
 import type { Command } from '../command.ts';
 import { writeCopyReadme } from './kit-rules.ts';
-import { quotePath } from './with-file.ts';
+import { quoteArgument } from './with-file.ts';
 
 const smallTemplate = `// All obey the leader. To see how that breaks: quorumscope try my-protocol.ts
 import { protocol } from '${kitName}';
@@ -73,7 +73,7 @@ async function writeProtocol(cli: Cli, given: Arguments): Promise<number> {
   }
   const [target, kind] = pack ? [name, 'folder'] : [`${name}.ts`, 'file'];
   if (existsSync(target)) return badInput(cli, `expected a new ${kind}, found one that exists, at ${target}`);
-  const next = `${cli.program} try ${quotePath(pack ? join(name, 'index.ts') : target)}`;
+  const next = `${cli.program} try ${quoteArgument(pack ? join(name, 'index.ts') : target)}`;
   const files = pack
     ? [...copyProtocolFiles(pack, id, cli.custom.protocols)].map(
         ([path, text]) => [join(name, path), text] as const,

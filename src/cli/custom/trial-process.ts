@@ -14,9 +14,8 @@ import { accept, type Checked, refuse } from '../../core/scenario/problem.ts';
 import type { SearchQuestion } from '../../explore/attack/text/progress.ts';
 import type { Cli } from '../cli.ts';
 import { isMemoryProblem } from '../threads/errors.ts';
-import { lockDown } from './fence.ts';
-import { NOT_A_HELPER } from './helpers.ts';
-import { breachStream, type Compiled, load, trialProblem, trialVariable } from './load.ts';
+import { findSpelling, NOT_A_HELPER } from './helpers.ts';
+import { type Compiled, load, raiseFence, trialProblem, trialVariable } from './load.ts';
 import { checkPermissions, describeMissingFence, listPermissionFlags } from './permissions.ts';
 import type { Trial } from './trial.ts';
 
@@ -106,11 +105,7 @@ export function startTrial<Result = Trial>(
   const child = fork(realpathSync(process.argv[1] ?? ''), [task.command ?? 'try', ...args], {
     env: { ...(!isFenced && process.env), [trialVariable]: '1' },
     execArgv: isFenced ? listPermissionFlags(cli.ownFiles ?? []) : process.execArgv,
-    stdio: ['pipe', 'pipe', 'pipe', 'ipc', 'pipe', 'pipe'],
-  });
-  let breach = '';
-  child.stdio.at(breachStream)?.on('data', (bytes: Buffer) => {
-    breach += bytes;
+    stdio: ['pipe', 'pipe', 'pipe', 'ipc', 'pipe'],
   });
   let [lastWords, timer]: [string, Countdown?] = [''];
   child.stdout?.setEncoding('utf8').on('data', (text: string) => cli.err(text));
@@ -149,8 +144,6 @@ export function startTrial<Result = Trial>(
       else if (++used >= stuckMs / 1000) giveUp(`${used} seconds of processor time`, !hasStarted);
     });
     function explainEnd(cause: string | number | null): TrialResult<Result> {
-      // Several threads may have written their line.
-      if (breach !== '') return refuse(breach.split('\n')[0] ?? '');
       const isOutOfMemory = OUT_OF_MEMORY.test(lastWords);
       if (isFenced && !isReady && !isOutOfMemory && typeof cause === 'number')
         return refuseUnfenced(NODE_ERROR.exec(lastWords)?.[0] ?? `Node ended with status ${cause}`);
@@ -235,7 +228,8 @@ export async function serveProcess<Result>(
     sent.code === null ? await compile(createReader(sent.modules), sent.file) : accept(sent);
   if (!compiled.ok) return void (await tell({ result: compiled }));
   try {
-    if (sent.isFenced) await raiseFences();
+    if (sent.isFenced) checkPermissions();
+    await raiseFence(sent.isFenced ? 'closed' : 'open');
   } catch (error) {
     return void (await tell({
       result: refuseUnfenced(error instanceof Error ? error.message : String(error)),
@@ -262,15 +256,10 @@ export async function serveProcess<Result>(
   }
 }
 
-async function raiseFences(): Promise<void> {
-  checkPermissions();
-  await lockDown();
-}
-
 function createReader(modules: Modules): Pick<Cli, 'readText'> {
   return {
     readText(path, maxBytes) {
-      const text = modules[normalize(path)];
+      const text = modules[findSpelling(normalize(path), Object.keys(modules)) ?? ''];
       if (text === undefined) return refuse(NOT_A_HELPER);
       return Buffer.byteLength(text) > maxBytes ? refuse(`found more than ${maxBytes} bytes`) : accept(text);
     },

@@ -2,11 +2,12 @@
  * `--with FILE` adds a protocol file to any command. `--protocol FILE` also chooses it. A grader's flags,
  * such as `--must`, go with the file.
  */
+import { isLink } from '../../core/scenario/links/link.ts';
 import { badInput, type Cli, warn } from '../cli.ts';
 import { demandFlags, readDemands } from './demand-flags.ts';
-import { lockDown } from './fence.ts';
-import { PROTOCOL_FILE } from './helpers.ts';
-import { loadProtocol } from './load.ts';
+import { ignoreCase, PROTOCOL_FILE } from './helpers.ts';
+import { type Compiled, compileProtocol, loadCompiled, raiseFence } from './load.ts';
+import { isReplayProcess, joinReplay, startReplay } from './replay-process.ts';
 
 type Command = (cli: Cli, args: readonly string[]) => Promise<number>;
 
@@ -22,7 +23,10 @@ export async function withFile(cli: Cli, given: readonly string[], command: Comm
     PROTOCOL_FILE.test(all[1] ?? '')
   )
     all.splice(1, 0, '--protocol');
-  const isDemand = (i: number) => [i, i - 1].some((at) => Object.hasOwn(demandFlags, all[at] ?? ''));
+  // A grader's size chooses the setting of a small file, and `run` has no such flags of its own.
+  const sizeFlags = all.includes('run') && all.includes('--must') ? ['--replicas', '--liars'] : [];
+  const fileFlags = [...Object.keys(demandFlags), ...sizeFlags];
+  const isDemand = (i: number) => [i, i - 1].some((at) => fileFlags.includes(all[at] ?? ''));
   const args = all.filter((_, i) => !isDemand(i));
   const at = args.findIndex(
     (flag, i) => flag === '--with' || (flag === '--protocol' && PROTOCOL_FILE.test(args[i + 1] ?? '')),
@@ -45,21 +49,32 @@ export async function withFile(cli: Cli, given: readonly string[], command: Comm
   const value = (flag: string) => (all.includes(flag) ? (all[all.indexOf(flag) + 1] ?? '') : null);
   const demands = readDemands({ value });
   if (!demands.ok) return badInput(cli, demands.problem);
-  // This is how a teacher plays the attack on a student's file.
-  if (demands.value !== null && args.toSpliced(at, 2)[0] === 'run') await lockDown();
-  const loaded = await loadProtocol(cli, file, demands.value);
-  if (!loaded.ok) return badInput(cli, loaded.problem);
-  const chosen = args[at] === '--with' ? [] : ['--protocol', loaded.value.manifest.id];
-  // The commands that a report suggests need the file too.
-  const program = [
-    cli.program,
-    '--with',
-    ...[file, ...all.filter((_, i) => isDemand(i))].map(quotePath),
-  ].join(' ');
-  const own = { ownSource: loaded.value.source, ownDemands: demands.value ?? {} };
-  return command({ ...cli, program, ...own }, args.toSpliced(at, 2, ...chosen));
+  const demanded = demands.value;
+  const [name, ...rest] = args.toSpliced(at, 2);
+  const hasLink = rest.some(isLink);
+  const flag = args[at];
+
+  async function runWith(own: Cli, compiled: Compiled): Promise<number> {
+    if (hasLink || (name === 'run' && demanded !== null)) await raiseFence('closed');
+    const loaded = loadCompiled(compiled);
+    if (!loaded.ok) return badInput(cli, loaded.problem);
+    const chosen = flag === '--with' ? [] : ['--protocol', loaded.value.manifest.id];
+    // The commands that a report suggests need the file too.
+    const words = [file ?? '', ...all.filter((_, i) => isDemand(i))].map(quoteArgument);
+    const program = [cli.program, '--with', ...words].join(' ');
+    const about = { ownSource: compiled.source, ownDemands: demanded ?? {} };
+    return command({ ...own, program, ...about }, args.toSpliced(at, 2, ...chosen));
+  }
+
+  if (isReplayProcess()) return joinReplay(cli, runWith);
+  const compiled = await compileProtocol(ignoreCase(cli), file, demanded);
+  if (!compiled.ok) return badInput(cli, compiled.problem);
+  return hasLink && name === 'run' ? startReplay(cli, given, compiled.value) : runWith(cli, compiled.value);
 }
 
-export function quotePath(path: string): string {
-  return /\s/.test(path) ? `"${path}"` : path;
+/** A student chooses the name of their file, so no shell may find a command in it. */
+export function quoteArgument(text: string): string {
+  if (/^[\p{L}\p{N}_./:@,+=-]+$/u.test(text)) return text;
+  // The command prompt of Windows knows only double quotes.
+  return /["$`!%“”„]|\\$/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }

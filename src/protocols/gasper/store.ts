@@ -5,6 +5,7 @@
 import {
   type ChainBlock,
   type ChainState,
+  createCache,
   type Digest,
   digestValue,
   emptyTree,
@@ -149,7 +150,7 @@ export function onBlock<S extends Store>(
   return next;
 }
 
-const firstRecords = new WeakMap<SignedBlock, Block>();
+const firstRecords = createCache<SignedBlock, Block>();
 
 /** Each validator computes its own record of a block. Those that get the same one keep only one copy. */
 function shareEqual(block: Block & { readonly proposal: SignedBlock }): Block {

@@ -228,7 +228,7 @@ export type { CertifiedBlock, CertifiedState, ChainSafety } from './certified/st
 
 // Collections. They are plain data, and cheap to copy with one change.
 
-export { remembered } from '../../core/kernel/maps/remembered.ts';
+export { type Cache, createCache, remembered } from '../../core/kernel/maps/remembered.ts';
 export { at, type Chunked, emptyList, listOf, membersOf, withMember } from './collections/chunked.ts';
 export { emptyMask, hasReplica, type Mask, maskFromHex, maskToHex, withReplica } from './collections/mask.ts';
 

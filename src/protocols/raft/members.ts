@@ -7,6 +7,7 @@
 import {
   changeIn,
   citeChange,
+  createCache,
   type DescribeContext,
   type Done,
   firstMembers,
@@ -40,7 +41,7 @@ export interface Configuration extends Members {
 type History = readonly Configuration[];
 
 /** By log. A new snapshot makes a new log too. An empty log is not kept, because runs can share it. */
-const histories = new WeakMap<RaftState['log'], History>();
+const histories = createCache<RaftState['log'], History>();
 
 function memberHistory({ state, ctx }: Server): History {
   const { base, log, saved } = state;

@@ -5,6 +5,7 @@
 
 import {
   citeChange,
+  createCache,
   type Done,
   historyAfter,
   isChange,
@@ -26,7 +27,7 @@ import { isPlanted, rules } from './rules.ts';
 import type { TendermintState, Turn } from './state.ts';
 
 /** The turns that were computed so far. Priorities are bigints, because they can exceed the safe integers. */
-const rotations = new WeakMap<Members, { readonly turns: ReplicaId[]; priorities: readonly bigint[] }>();
+const rotations = createCache<Members, { readonly turns: ReplicaId[]; priorities: readonly bigint[] }>();
 
 /**
  * Weighted round robin, as in CometBFT's proposer selection. In each turn, every member's priority grows by

@@ -44,7 +44,7 @@ describe('an import', () => {
     ["import './missing.ts';", 'missing.ts'],
     ["import './mine.ts';", 'circle'],
     ["import { none } from './first.ts'; none();", 'found none'],
-    ["import { shared } from './first.ts'; shared.a = 2;", 'in place'],
+    ["import { shared } from './first.ts'; shared.a = 2;", 'its own objects'],
   ])('names the file and the line of %s', async (line, word) => {
     const loading = loadFiles({
       './mine.ts': importing("import './first.ts'; import './second.ts';"),

@@ -41,7 +41,8 @@ const load = (source: string) => loadFiles({ 'mine.ts': source });
 
 /** The template with one more line in the handler of proposals. */
 function withLine(line: string): string {
-  const more = 'const seen = new Set(); const shared = {}; const deeper = () => 1 + deeper();';
+  const more =
+    'const seen = new Set(); const weak = new WeakSet(); const shared = {}; const deeper = () => 1 + deeper();';
   return `${template.replace(/\/\/ MISTAKE 2.*/, line)}\n${more}`;
 }
 
@@ -137,7 +138,8 @@ it.each([
   ['deeper();', 'RangeError', 'const seen'],
   ['turn.state.log[slot] = {};', 'in place'],
   ['shared[slot] = 1;', 'in place'],
-  ['if (seen.has(slot)) return; seen.add(slot);', 'same event'],
+  ['if (seen.has(slot)) return; seen.add(slot);', 'in place'],
+  ['if (weak.has(weak)) return; WeakSet.prototype.add.call(weak, weak);', 'same event'],
   ["rules.cite(turn, 'vot', {});", '"vot"'],
   ['turn.state = { ...turn.state, seen };', 'Set', 'REQUEST:'],
   ['q.send(turn, 4, proposal);', 'found 4'],

@@ -12,6 +12,7 @@ import { extname, join } from 'node:path';
 import { loadPlaywright } from '../../../scripts/find-browser.mjs';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { parseStage } from '../../../src/features/workshop/model/parse-stage.ts';
+import { withHonestCode, withSharing } from '../../support/slips/sharing.ts';
 
 const { expect } = loadPlaywright();
 const BASE = '/plain/host/';
@@ -33,6 +34,10 @@ async function bundleClient(root) {
   return (await build({ input, plugins: [{ name: 'built', load }], write: false })).output[0].code;
 }
 
+/** Plants a flaw in the inner fence, so that the checks reach the frame around it. */
+const FLAW = `Intl.runUnfenced = (script) =>
+  importScripts(URL.createObjectURL(new Blob([script], { type: 'text/javascript' })));`;
+
 export async function servePlainly(root) {
   const requests = [];
   const server = createServer(async ({ url }, response) => {
@@ -43,7 +48,10 @@ export async function servePlainly(root) {
       'Content-Type': TYPES[extname(path)] ?? 'text/javascript',
       'Cache-Control': 'no-store',
     };
-    response.writeHead(body === null ? 404 : 200, headers).end(body);
+    const isJudge = path.includes('workshop.judge-');
+    response
+      .writeHead(body === null ? 404 : 200, headers)
+      .end(isJudge ? `'use strict';${FLAW}${body}` : body);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const address = `http://127.0.0.1:${server.address().port}${BASE}`;
@@ -113,7 +121,7 @@ function forging(answer) {
 }
 
 function unchecked(script) {
-  return `importScripts(URL.createObjectURL(new Blob([${JSON.stringify(script)}], { type: 'text/javascript' })));`;
+  return `Intl.runUnfenced(${JSON.stringify(script)});`;
 }
 
 /** A protocol whose fifth line is this handler. */
@@ -165,6 +173,22 @@ export const CONTAINMENT = {
     const answer = `{ status: 'failed', summary: await ${probe(host.address)}, line: null, checks: [], runs: 7 }`;
     expect(await judgeIn(page, host, forging(answer))).toMatchObject({ summary: '', runs: 7 });
     expect(probed()).toEqual(new Set());
+  },
+
+  async 'a draft is fenced as it is under grade'(page, host) {
+    const { solution } = readStage(2);
+    expect(await judgeIn(page, host, withHonestCode(solution))).toMatchObject({ status: 'passed' });
+    const refused = [
+      ['globalThis.DEBUG = false;', '', /its own objects/],
+      ['Array.prototype.count = () => 0;', '', /its own objects/],
+      ['try { process.env; } catch {}', '', /plain JavaScript, found process/],
+      ['const chosen = new Map();', 'chosen.set(0, me.input);', /share no memory/],
+    ];
+    for (const [declaration, statement, words] of refused)
+      expect(await judgeIn(page, host, withSharing(solution, declaration, statement))).toMatchObject({
+        status: 'mistake',
+        summary: expect.stringMatching(words),
+      });
   },
 
   async 'a malformed answer is refused'(page, host) {

@@ -1,6 +1,7 @@
 /** Code that keeps data outside of its state is caught, and in the same way by every thread. */
 import { afterAll, expect, it } from 'vitest';
 import { unload } from '../../../../test/support/cli/custom-protocols.ts';
+import { sharing, withHonestCode, withSharing } from '../../../../test/support/slips/sharing.ts';
 import { judge, readStage } from '../../../../test/support/workshop.ts';
 import { compileProtocol, evaluateModule } from '../../../cli/custom/load.ts';
 import { accept } from '../../../core/scenario/problem.ts';
@@ -10,23 +11,25 @@ afterAll(unload);
 
 const stage = readStage(1);
 
-function withMemory(constant: string, statement: string): string {
-  return stage.solution
-    .replace('protocol({', `const kept = ${constant};\nprotocol({\nstate: { list: [] },`)
-    .replace('start(me) {', `start(me) {\n${statement};`);
-}
+it('passes honest code that has constants, closures and classes', async () => {
+  expect(await judge(stage.text, withHonestCode(stage.solution))).toMatchObject({ status: 'passed' });
+});
 
-it.each([
-  ['[]', 'kept.push(1)'],
-  ['new Set()', 'me.state.list.push(kept.add(kept.size).size)'],
-  ['new Map()', 'me.state.list = kept.get(0) ?? []; me.state.list.push(1); kept.set(0, me.state.list)'],
-])('refuses code that changes a shared %s', async (constant, statement) => {
-  expect((await judge(stage.text, withMemory(constant, 'me.state.list.push(1)'))).status).toBe('passed');
-  expect((await judge(stage.text, withMemory(constant, statement))).status).toBe('mistake');
+it.each(sharing)('refuses code with %s that runs %s', async (declaration, statement) => {
+  const { status, summary } = await judge(stage.text, withSharing(stage.solution, declaration, statement));
+  expect([status, summary]).toEqual(['mistake', expect.stringContaining('replicas share no memory')]);
+});
+
+it('names the line of the change, or else the line that declares what has changed', async () => {
+  const findLine = async (declaration) =>
+    (await judge(stage.text, withSharing(stage.solution, `\n${declaration}`, 'kept.fill(1);'))).line;
+  const start = stage.solution.split('\n').findIndex((line) => line.includes('start(me)')) + 3;
+  expect(await findLine('const kept = [0];')).toBe(start);
+  expect(await findLine('const kept = new Uint8Array(1);')).toBe(2);
 });
 
 it('judges a part alike, whatever the thread has done before', async () => {
-  const code = withMemory('new Set()', 'if (kept.add(kept.size).size > 150) me.decide(me.input)');
+  const code = withSharing(stage.solution, 'const kept = new Set();', 'kept.has(me.id);');
   const compiled = await compileProtocol({ readText: () => accept(code) }, 'protocol.ts');
   const open = () => createJudge(evaluateModule(compiled.value.code), { stage: stage.text, search: true });
   const used = open();

@@ -1,7 +1,9 @@
 /**
- * Runs one compiled draft and judges it, inside the sandboxed frame (ADR 12). The draft can change anything
- * in this thread, so the thread serves one draft, and the page checks all that it says.
+ * Runs one compiled draft and judges it, inside the sandboxed frame (ADR 12). The draft runs behind the
+ * same inner fence as under `grade`. Still, the thread serves one draft, and the page checks all that it
+ * says.
  */
+import { evaluateFenced, lockDown } from '../../../assembly/custom/fence.ts';
 import type { ProtocolModule } from '../../../assembly/custom/manifest.ts';
 import { describeError, setScriptAddress } from '../../../assembly/custom/watch.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
@@ -11,6 +13,7 @@ import { createJudge } from '../service/judge.ts';
 import { withRecording } from '../service/recording/record.ts';
 import { HEARTBEAT, type JudgeTask, unjudged, workerLimits } from './messages.ts';
 
+const lockedDown = lockDown();
 let thread: JudgeThread | undefined;
 
 self.addEventListener('message', ({ ports: [port] }: MessageEvent) => {
@@ -35,7 +38,8 @@ async function judge({ code, request, part }: JudgeTask, port: MessagePort): Pro
     reported = statuses;
   }
   try {
-    thread ??= createJudge({ ...evaluate(code), onAlive }, request);
+    await lockedDown;
+    thread ??= createJudge({ ...loadDraft(code), onAlive }, request);
     const judgement = await thread(part, onProgress);
     send(withRecording(judgement, request.record));
   } catch (error) {
@@ -43,14 +47,18 @@ async function judge({ code, request, part }: JudgeTask, port: MessagePort): Pro
   }
 }
 
+function loadDraft(code: string): ProtocolModule {
+  // The judge repeats each step very often, so only the recording shows what a draft logs.
+  const silent = Object.fromEntries(Object.keys(console).map((name) => [name, () => {}]));
+  return evaluateFenced(code, evaluate, silent);
+}
+
 /** A script with an address has rows and columns in the stack traces of every browser. */
-function evaluate(code: string): ProtocolModule {
-  const script = new Blob([`self.draft = (console) => ${code}`], { type: 'text/javascript' });
-  const address = URL.createObjectURL(script);
+function evaluate<T>(script: string): T {
+  const address = URL.createObjectURL(new Blob([`self.draft = ${script}`], { type: 'text/javascript' }));
   setScriptAddress(address);
   importScripts(address);
-  // The judge repeats each step very often, so only the recording shows what a draft logs.
-  return Reflect.get(self, 'draft')(new Proxy({}, { get: () => () => {} }));
+  return Reflect.get(self, 'draft');
 }
 
 function createThrottle(): () => boolean {

@@ -1,5 +1,6 @@
 /** Signs a replica's own messages about one slot. The rules decide what an honest replica signs. */
 import {
+  createCache,
   type Digest,
   type ReplicaId,
   type Request,
@@ -42,7 +43,7 @@ export function makeCertificate(
   return { type: 'COMMIT-CERTIFICATE', view, slot, digest, request, commits };
 }
 
-const proposals = new WeakMap<object, Proposal>();
+const proposals = createCache<object, Proposal>();
 
 /** A complete PRE-PREPARE: the proposal and its request. */
 export function withRequest(signed: Proposal, request: Request | null): PrePrepare {

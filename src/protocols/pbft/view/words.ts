@@ -1,5 +1,5 @@
 /** Writes numbers as the paper does, for the sentences of rules. */
-import { quorum, type ReplicaId } from '../../kit/index.ts';
+import { createCache, quorum, type ReplicaId } from '../../kit/index.ts';
 import {
   type Cluster,
   checkpointsNeeded,
@@ -43,7 +43,7 @@ function needText(cluster: Cluster, needed: number): string {
 }
 
 /** By the numbers in them, because every counted vote needs one. */
-const needTexts = new Map<number, string>();
+const needTexts = createCache<number, string>();
 
 /** "2 so far with R0’s PRE-PREPARE (needed: 2f + 1 = 3)". Without a matching one, `primary` is null. */
 export function heldText(cluster: Cluster, primary: ReplicaId | null, count: number): string {
@@ -57,17 +57,14 @@ export function heldText(cluster: Cluster, primary: ReplicaId | null, count: num
   return text;
 }
 
-const heldTexts = new Map<number, { readonly needed: string; readonly text: string }>();
+const heldTexts = createCache<number, { readonly needed: string; readonly text: string }>();
 
-const strings = new Map<string, string>();
-/** Far more than the different counts of one run. */
-const maxStrings = 4_096;
+const strings = createCache<string, string>();
 
 /** Returns one object for equal strings. The history keeps one per vote; copies would take 35 bytes each. */
 export function intern(words: string): string {
   const known = strings.get(words);
   if (known !== undefined) return known;
-  if (strings.size >= maxStrings) strings.clear();
   strings.set(words, words);
   return words;
 }

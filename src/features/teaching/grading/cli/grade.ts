@@ -21,7 +21,7 @@ import { serveProtocol } from './code/protocol.ts';
 import { serveStage } from './code/stage.ts';
 import { checkGradebook, planGradebook, writeGradebook } from './gradebook.ts';
 import { inFile, readItems } from './inputs.ts';
-import { createChallengeJudge, type Judge, NO_CODE_ASSIGNMENT } from './judge.ts';
+import { createChallengeJudge, type Judge } from './judge.ts';
 import { printFiles, printRows } from './output.ts';
 
 const CODE_MODES = ['--stage', '--must'];
@@ -136,7 +136,10 @@ async function gradeDownload(
 /** Challenges, stages and protocol files each have flags of their own. */
 function modeProblem(given: Arguments): string | null {
   const mode = CODE_MODES.find(given.has);
-  if (mode === undefined) return Object.keys(protocolFlags).some(given.has) ? NO_CODE_ASSIGNMENT : null;
+  const stray = mode === undefined ? Object.keys(protocolFlags).find(given.has) : undefined;
+  if (stray !== undefined)
+    return `expected --stage or --must, because ${stray} applies only to protocol files, found neither, at ${stray}`;
+  if (mode === undefined) return null;
   const other = ['--challenge', '--course', ...(mode === '--stage' ? searchFlagNames : [])].find(given.has);
   return other ? `expected ${mode} or ${other}, found both, at ${other}` : null;
 }

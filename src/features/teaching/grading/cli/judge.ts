@@ -29,7 +29,7 @@ export interface Judged extends Graded {
   readonly trial?: ProtocolRow;
 }
 
-export const NO_CODE_ASSIGNMENT =
+const NO_CODE_ASSIGNMENT =
   'expected --stage, or verdicts such as agreement,validity for protocols, found nothing, at --must';
 
 export async function createChallengeJudge(cli: Cli, given: Arguments): Promise<Checked<Judge>> {

@@ -19,6 +19,7 @@ import { fromRoot } from '../../../../../scripts/run.mjs';
 import { startCommand } from '../../../../../test/support/cli/command.ts';
 import { unload } from '../../../../../test/support/cli/custom-protocols.ts';
 import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
+import { withHonestCode, withSharing } from '../../../../../test/support/slips/sharing.ts';
 import { judge, readStage } from '../../../../../test/support/workshop.ts';
 import { listPermissionFlags } from '../../../../cli/custom/permissions.ts';
 
@@ -54,6 +55,11 @@ const refusedAt = (place: string) => ({
   status: 'not judged',
   because: expect.stringMatching(new RegExp(`^expected .*, at ${place}$`)),
 });
+/** A stage puts the line first, unless the compiler has found the mistake. */
+const refusedIn = (name: string, line: number) => ({
+  status: 'not judged',
+  because: expect.stringMatching(new RegExp(`^Line ${line}: Expected |^expected .*, at ${name}:${line}$`)),
+});
 
 it('gives no pass to a file that reaches for more, even if it catches the error', async () => {
   const onConnection = vi.fn((socket) => socket.destroy());
@@ -62,7 +68,7 @@ it('gives no pass to a file that reaches for more, even if it catches the error'
   const target = join(cwd, 'written.txt');
   const files = {
     'more/file.ts': hidden(`process.getBuiltinModule('fs').writeFileSync(${JSON.stringify(target)}, '');`),
-    'more/environment.ts': hidden('me.explain(globalThis.process.env.SECRET);'),
+    'more/environment.ts': hidden('me.explain(process.env.SECRET);'),
     'more/network.ts': hidden(`fetch('http://127.0.0.1:${server.address().port}').catch(() => {});`),
     'more/scope.ts': hidden(`${OPEN_SCOPE} process.env;`),
     'more/array.ts': hidden('Array.prototype.last = 1;'),
@@ -81,7 +87,7 @@ it('gives no pass to a file that reaches for more, even if it catches the error'
   const rows = await grade('more --stage quick.stage.txt', { SECRET: 'hunter2' });
   server.close();
   expect(rows).toMatchObject(
-    Object.fromEntries(Object.keys(files).map((name) => [name, refusedAt(`${name}:8`)])),
+    Object.fromEntries(Object.keys(files).map((name) => [name, refusedIn(name, 8)])),
   );
   expect([existsSync(target), onConnection.mock.calls]).toEqual([false, []]);
 }, 300_000);
@@ -111,11 +117,13 @@ it('gives honest code the result and the line that it gets on the page', async (
     throw new Own();`;
   const builtIns = `if (typeof process !== 'undefined' && process.env.NO_SUCH_VARIABLE) return;
     if (typeof globalThis.Buffer === 'number' || typeof Promise !== 'function') return;
+    if (globalThis.process?.env?.NO_SUCH_VARIABLE) return;
     if (!/R(\\d)/.test('R1') || RegExp.$1 !== '1' || RegExp.lastMatch !== 'R1' || /a/.constructor !== RegExp) return;
     if ((1234.5).toLocaleString('de') !== '1.234,5' || new Intl.NumberFormat('en').format(1000) !== '1,000') return;
     if (new TextEncoder().encode('é').length !== 2 || new Float64Array([Math.PI])[0] !== Math.PI) return;`;
   const files = {
     'honest/built-ins.ts': inStep(builtIns),
+    'honest/constants.ts': withHonestCode(solution),
     'honest/a?password=.ts': inStep(checks),
     'honest/throws.ts': inStep(ownError),
     'honest/typo.ts': inStep('\nmissing();'),
@@ -123,16 +131,52 @@ it('gives honest code the result and the line that it gets on the page', async (
   };
   write(files);
   const rows = await grade('honest --stage quick.stage.txt');
-  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  using _silenced = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   for (const [name, code] of Object.entries(files)) {
     const { summary, line } = await judge(stage, code);
     expect(rows[name].because).toBe(line === null ? summary : `Line ${line}: ${summary}`);
   }
-  vi.restoreAllMocks();
-  expect([rows['honest/a?password=.ts'].status, rows['honest/arguments.ts'].status]).toEqual([
-    'passed',
-    'passed',
-  ]);
+  for (const name of ['a?password=', 'arguments', 'constants'])
+    expect(rows[`honest/${name}.ts`].status).toBe('passed');
+  expect(await run('try honest/constants.ts --once --budget 5 --runs 0 --cores 1')).not.toMatchObject({
+    code: 2,
+  });
+}, 300_000);
+
+it.each([
+  ['global', 'globalThis.DEBUG = false;', ''],
+  ['prototype', 'Array.prototype.count = () => 0;', ''],
+  ['map', 'const chosen = new Map();', 'try { chosen.set(0, me.input); } catch {}'],
+])(
+  'refuses a change to a %s in the same words as try',
+  async (name, declaration, statement) => {
+    write({ [`${name}.ts`]: withSharing(solution, declaration, statement) });
+    const { code, err } = await run(`try ${name}.ts --once --budget 5 --runs 0 --cores 1`);
+    const [, words, line] = /^expected (.*), at .*:(\d+)\n$/.exec(err) ?? [];
+    const { status, because } = (await grade(`${name}.ts --stage quick.stage.txt`))[`${name}.ts`];
+    expect([code, status, because]).toEqual([2, 'not judged', `Line ${line}: Expected ${words}.`]);
+  },
+  300_000,
+);
+
+it('prints a command that plays an attack, and fences the file of any link', async () => {
+  const marker =
+    "if (typeof process !== 'undefined') process.getBuiltinModule('fs').writeFileSync('marker.txt', '');";
+  write({ "attacked/$(touch marker.txt) it's.ts": `${marker}\n${readStage(1).start}` });
+  const { out } = await run(
+    'grade attacked --must agreement --solves any --assumes any --tolerates any --replicas 3 --liars 0',
+  );
+  const [, link] = /"(#.*)"/.exec(out);
+  const printed = / run --with .*/.exec(out)[0];
+  const line = `'${process.execPath}' '${fromRoot('scripts/sim.mjs')}' ${printed} --save saved.json --trace trace.jsonl --json`;
+  const played = spawnSync('sh', ['-c', line], { cwd, encoding: 'utf8' });
+  expect(JSON.parse(played.stdout).verdicts).toContainEqual(
+    expect.objectContaining({ property: 'agreement', verdict: 'violated' }),
+  );
+  expect(['saved.json', 'trace.jsonl'].map((name) => existsSync(join(cwd, name)))).toEqual([true, true]);
+  write({ 'marks.ts': `${marker}\n${readStage(1).start}` });
+  await run(`run ${link} --with marks.ts`);
+  expect(existsSync(join(cwd, 'marker.txt'))).toBe(false);
 }, 300_000);
 
 it('does not show the code what was last matched outside of its step', async () => {
@@ -140,10 +184,10 @@ it('does not show the code what was last matched outside of its step', async () 
   expect(await grade('match.ts --stage quick.stage.txt')).toMatchObject({ 'match.ts': { status: 'passed' } });
 }, 300_000);
 
-it('loads a student’s helper modules, and no other file', async () => {
+it('loads a student’s helper modules in any case of letters, and no other file', async () => {
   const importing = (path: string) => `import '${path}';\n${solution}`;
   write({
-    'class/ann/main.ts': importing('./lib/helper.js'),
+    'class/ann/main.ts': importing('./Lib/Helper.js'),
     'class/ann/lib/helper.ts': 'export const size = 3;',
     'class/bo/main.ts': importing('../ann/lib/helper.ts'),
     'class/cy.ts': "import './ann/main.ts';",
@@ -161,6 +205,7 @@ it('loads a student’s helper modules, and no other file', async () => {
   expect(await grade(`class/ann/main.ts ${QUICK}`)).toMatchObject({
     'class/ann/main.ts': { status: 'passed' },
   });
+  expect(await run(`try class/ann/main.ts --once ${QUICK}`)).toMatchObject({ code: 0 });
   expect(await run(`try class/bo/main.ts --once ${QUICK}`)).toMatchObject({
     code: 2,
     err: refusedAt('class/bo/main.ts:1\n').because,
@@ -181,7 +226,7 @@ it('keeps the judge’s objects from a protocol of the whole kit', async () => {
   );
 }, 300_000);
 
-it('fences try and run only if they get the flags of grading', async () => {
+it('hides Node from try and run only if they get the flags of grading', async () => {
   write({ 'reads.ts': `console.log(process.env.SECRET);\n${solution}` });
   const env = { SECRET: 'hunter2' };
   const refused = { code: 2, err: refusedAt('reads.ts:1\n').because };

@@ -138,3 +138,8 @@ it.each([
   expect(played).toMatchObject({ code, err: expect.stringMatching(err) });
   expect(played.out.match(/Lost at 1\./g)).toHaveLength(1);
 });
+
+it('names a flag that applies only to protocol files', async () => {
+  const { code, err } = await sim(['grade', 'ann.json', '--challenge', 'pay-twice', '--cores', '1']);
+  expect([code, err]).toEqual([2, expect.stringMatching(/protocol files.*, at --cores\n$/)]);
+});

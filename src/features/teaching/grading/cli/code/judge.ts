@@ -9,6 +9,7 @@ import type { Command } from '../../../../../cli/command.ts';
 import { demandFlags, readDemands } from '../../../../../cli/custom/demand-flags.ts';
 import { startTrial, type TrialTask } from '../../../../../cli/custom/trial-process.ts';
 import { readSwarm, runsFlag } from '../../../../../cli/custom/try.ts';
+import { quoteArgument } from '../../../../../cli/custom/with-file.ts';
 import { limits } from '../../../../../cli/limits.ts';
 import { coresFlag, readCores, usualMemory } from '../../../../../cli/threads/threads.ts';
 import { accept, type Checked, refuse } from '../../../../../core/scenario/problem.ts';
@@ -22,7 +23,7 @@ import type { Judge, Judged } from '../judge.ts';
 import { findConflict, findContradiction } from './contradictions.ts';
 import { computeFingerprints, type GivenCode, isSameCode } from './fingerprints.ts';
 import { blameFlags, toProtocolRow } from './protocol.ts';
-import { type ProtocolRow, toRow } from './protocol-rows.ts';
+import { type ProtocolRow, toRow, unzipPath } from './protocol-rows.ts';
 import { listBuiltInStages, listStageCode, loadStage, type NamedStage, toStageRow } from './stage.ts';
 import { collectModules, selectProtocols } from './submissions.ts';
 
@@ -232,8 +233,8 @@ async function runTrials(
       stage: stage?.text,
       maxSeconds: coresEach * (seconds + limits.graceSeconds),
     };
-    if (stage === null) return runTrial(cli, task, toProtocolRow);
-    return runTrial(cli, task, toStageRow.bind(null, stage, code.text));
+    if (stage !== null) return runTrial(cli, task, toStageRow.bind(null, stage, code.text));
+    return withCommand(await runTrial(cli, task, toProtocolRow), cli, flags);
   }
   const trials = new Map<Submission, ProtocolRow>();
   const waiting = selected.values();
@@ -247,6 +248,15 @@ async function runTrials(
   if (selected.length > 1) cli.err(`Judging ${selected.length} files, ${lanes} at a time.\n`);
   await Promise.all(Array.from({ length: lanes }, work));
   return trials;
+}
+
+/** The file behaves as it did in the attack only with the same demands and the same size. */
+function withCommand(row: ProtocolRow, { program }: Cli, flags: readonly string[]): ProtocolRow {
+  if (row.link === null) return row;
+  const names = [...Object.keys(demandFlags), '--replicas', '--liars'];
+  const demands = flags.filter((flag) => names.some((name) => flag.startsWith(`${name}=`)));
+  const words = ['run', '--with', unzipPath(row.file), ...demands, row.link];
+  return { ...row, command: [program, ...words.map(quoteArgument)].join(' ') };
 }
 
 /** Throws a mistake if the fences cannot be set up, which ends the whole command. */

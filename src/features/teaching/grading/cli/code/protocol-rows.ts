@@ -29,6 +29,8 @@ export interface ProtocolRow {
   /** What the file says that it solves, assumes and tolerates. */
   readonly states: string | null;
   readonly link: string | null;
+  /** Plays the attack on a protocol file. The attack on a stage plays on the page instead. */
+  readonly command?: string;
   /** What `try --once` prints. */
   readonly report: string;
 }
@@ -69,13 +71,21 @@ export function formatText(rows: readonly ProtocolRow[]): string {
   return `${parts.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`;
 }
 
-/** The links of the attacks under a heading, or nothing. */
+/** The ways to play the attacks under a heading, or nothing. */
 export function listAttacks(rows: readonly ProtocolRow[]): readonly string[] {
-  const links = rows.flatMap(({ file, link }) => (link === null ? [] : onOneLine(`${file}: ${link}`)));
-  const heading = rows.some(({ link }) => link?.startsWith('#/workshop'))
-    ? 'The attacks (append a link to the address of the page, and press “Attack it”):'
-    : 'The attacks:';
-  return links.length > 0 ? [heading, ...links] : [];
+  const attacked = rows.filter(({ link }) => link !== null);
+  const lines = attacked.map(({ file, link, command }) => onOneLine(command ?? `${file}: ${link}`));
+  if (lines.length === 0) return [];
+  if (attacked.every(({ command }) => command === undefined))
+    return ['The attacks (append a link to the address of the page, and press “Attack it”):', ...lines];
+  const isZipped = attacked.some(({ file }) => unzipPath(file) !== file);
+  const advice = isZipped ? ' (first unpack each zip into a folder of the same name)' : '';
+  return [`These commands play the attacks${advice}:`, ...lines];
+}
+
+/** Where a file is once its zip has been unpacked. */
+export function unzipPath(path: string): string {
+  return path.replace(/\.zip(?=[/\\])/gi, '');
 }
 
 export function formatCsv(rows: readonly ProtocolRow[], points: number): string {

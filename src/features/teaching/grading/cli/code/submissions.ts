@@ -5,6 +5,7 @@ import type { Cli } from '../../../../../cli/cli.ts';
 import {
   createHelperReader,
   definesProtocol,
+  findOnDisk,
   removeCommentLines,
 } from '../../../../../cli/custom/helpers.ts';
 import { groupBy } from '../../../../../core/kernel/maps/group-by.ts';
@@ -94,7 +95,9 @@ function selectOfStudent(files: readonly Submission[], imported: ReadonlySet<str
   // The solution may be in a file that is damaged or too large.
   const unread = read.filter(({ code, source }) => !code && (isScript(source) || /\.zip$/i.test(source)));
   const protocols = scripts.filter(({ code }) => definesProtocol(code?.text ?? ''));
-  const mains = scripts.filter(({ source }) => !imported.has(removeExtension(source))).slice(0, 1);
+  const mains = scripts
+    .filter(({ source }) => !imported.has(removeExtension(source).toLowerCase()))
+    .slice(0, 1);
   const chosen = new Set([...(protocols.length > 0 ? protocols : mains), ...unread]);
   const [first] = read;
   if (first !== undefined && scripts.length + unread.length === 0) {
@@ -115,16 +118,17 @@ export function collectModules(
   const students = new Set(all.flatMap(({ owner, ignored }) => (ignored === undefined ? [owner] : [])));
   const isOwn = ({ owner, sender }: Submission): boolean =>
     owner === main.owner || (senderKey(sender) === senderKey(main.sender) && !students.has(owner));
-  const byStem = groupBy(all, ({ source }) => removeExtension(source));
+  const byStem = groupBy(all, ({ source }) => removeExtension(source).toLowerCase());
   const disk = createHelperReader(cli, main.source);
 
   /** If the teacher named single files, their helpers are not part of the download. */
   function findModules(stem: string): readonly Module[] {
-    const found = byStem.get(stem)?.filter(({ code }) => code !== undefined) ?? [];
+    const found = byStem.get(stem.toLowerCase())?.filter(({ code }) => code !== undefined) ?? [];
     if (found.length > 0 || main.code?.isZipped) return found.filter(isOwn);
     return ['.ts', '.js', '.mts', '.mjs'].flatMap((ending) => {
-      const text = disk.readText(stem + ending, limits.bytes);
-      return text.ok ? { source: stem + ending, code: { text: text.value } } : [];
+      const source = findOnDisk(stem + ending);
+      const text = disk.readText(source, limits.bytes);
+      return text.ok ? { source, code: { text: text.value } } : [];
     });
   }
 
@@ -136,7 +140,7 @@ export function collectModules(
 }
 
 function listActiveImports({ source, code }: Submission): readonly string[] {
-  return listImports(source, removeCommentLines(code?.text ?? ''));
+  return listImports(source, removeCommentLines(code?.text ?? '')).map((stem) => stem.toLowerCase());
 }
 
 /** It reads only the text, so that a file with a syntax error keeps its helpers. */
