@@ -26,13 +26,13 @@ export function nameGroup({ kind, value, lies }: LieGroup): string {
   return value === null ? TITLES[kind] : `Everybody decides ${markValue(value)}`;
 }
 
-/** "13 runs, first answer after 540 ms to 820 ms" */
+/** "13 runs, answered after 540 ms to 820 ms" */
 export function describeGroup({ lies }: LieGroup): string {
   const runs = formatCount(lies.length, 'run');
   const waits = lies.flatMap(({ outcome, wait }) => (outcome.ending === 'finished' ? (wait ?? []) : []));
   if (lies.length === 0 || waits.length < lies.length) return runs;
   const times = new Set([Math.min(...waits), Math.max(...waits)].map(formatTime));
-  return `${runs}, first answer after ${[...times].join(' to ')}`;
+  return `${runs}, answered after ${[...times].join(' to ')}`;
 }
 
 /** The whole outcome of one tile, as "How does it end?" would tell it. */
