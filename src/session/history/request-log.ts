@@ -8,7 +8,13 @@ import type { Digest, Hex, ReplicaId, Slot, TimeUs } from '../../core/kernel/ids
 import { type Request, sameRequest } from '../../core/kernel/message.ts';
 import { listMessageStyles } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import { type ClientEvent, type Envelope, envelopeId, type ReplicaEvent } from '../../core/kernel/trace.ts';
+import {
+  type ClientEvent,
+  type CommandEvent,
+  type Envelope,
+  envelopeId,
+  type ReplicaEvent,
+} from '../../core/kernel/trace.ts';
 import type { ReplicaState } from '../../core/replica/replica.ts';
 import { requestName } from '../../core/replica/say/seen.ts';
 import { isSameRequest, type RequestId } from '../frames/requests.ts';
@@ -78,12 +84,16 @@ export class RequestLog {
     } else if (action.attempt === 1) this.push({ kind: 'resent', cursor, request });
   }
 
+  addCommand({ command, refused, index }: CommandEvent): void {
+    if (command.do === 'recover' && refused === null)
+      this.resets.push({ cursor: index + 1, replica: command.replica, slot: null });
+  }
+
   /** `before` and `after` are the states of the event's replica. */
   addStep(event: ReplicaEvent, before: ReplicaState | null, after: ReplicaState | null): void {
     const { input, effects, replica } = event;
     const cursor = event.index + 1;
     const isRestart = input.kind === 'recover';
-    if (isRestart) this.resets.push({ cursor, replica, slot: null });
     this.addHeld(event, isRestart ? null : before, after);
     if (input.kind === 'message') this.addArrival(event, input.envelope, before, after);
     for (const effect of effects) {

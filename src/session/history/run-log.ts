@@ -117,6 +117,7 @@ export class RunLog {
     const step = this.clock.stepOf(event, this.index, this.manifest.idleTypes);
     this.index.add(event, step);
     if (event.kind === 'command') this.commands.push(event);
+    if (event.kind === 'command') this.requests.addCommand(event);
     if (event.kind === 'client') this.requests.addClientEvent(event);
     this.addChosen(event);
     const { work } = this.manifest.cluster;

@@ -1,5 +1,7 @@
 /** Says what a request asks for, in parts that the page puts together. */
+import type { Application } from '../../../core/kernel/application.ts';
 import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import { isRead, readAccount } from '../../../core/kernel/reads.ts';
 import type { RequestLabel } from '../../frames/requests.ts';
@@ -11,11 +13,19 @@ import type { BoardSource } from '../source.ts';
  * In a local view it has no letter, because the letters of the run count values that the viewer never saw.
  */
 export function labelRequest({ run, frame }: BoardSource, request: Request): RequestLabel {
-  const { client, timestamp, operation } = request;
-  const reading = run.assembly.application.readOperation(operation);
-  const words = valuesInWords([{ digest: requestDigest(request), requests: [request] }], () => reading)[0];
+  const content = getOrInsert(contents, request, () => readContent(run.assembly.application, request));
   const letter = frame.viewer === undefined && findLetter(run, request, frame.cursor);
-  const label = { client, timestamp, words: words ?? '', ...(letter && { letter }) };
+  return letter ? { ...content, letter } : content;
+}
+
+/** Decoding is the dearest part of a row, and a request is in many frames. */
+const contents = new WeakMap<Request, RequestLabel>();
+
+function readContent({ readOperation }: Application, request: Request): RequestLabel {
+  const { client, timestamp, operation } = request;
+  const reading = readOperation(operation);
+  const words = valuesInWords([{ digest: requestDigest(request), requests: [request] }], () => reading)[0];
+  const label = { client, timestamp, words: words ?? '' };
   if (isRead(operation)) return { ...label, kind: 'read', account: readAccount(operation) };
   if (reading === null) return { ...label, kind: 'other' };
   const { account, row } = reading;

@@ -1,7 +1,8 @@
 /** Finds the slots or blocks in which one replica has requests, for each kind of board. */
 import type { Digest } from '../../../core/kernel/ids.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Request } from '../../../core/kernel/message.ts';
-import type { TreeNode, TreeView } from '../../../core/kernel/present.ts';
+import type { TreeView } from '../../../core/kernel/present.ts';
 import type { RequestPlace } from '../../frames/requests.ts';
 import { readEntries, readTree, slotsHeld, toBoardEntry } from '../reading.ts';
 import type { BoardSource, HeldState, Holder } from '../source.ts';
@@ -15,9 +16,11 @@ export interface Placed extends RequestPlace {
   readonly cursor?: number;
 }
 
+const DECIDED = 3;
+
 /**
  * Of the places that hold a request, the first one counts. Abandoned places are in the order of their age.
- * Executed slots of a log are left out.
+ * The executed part of a log or a tree is left out.
  */
 export function listPlaces(source: BoardSource, holder: Holder, held: HeldState): readonly Placed[] {
   const { manifest } = source.run.assembly;
@@ -32,18 +35,19 @@ export function listPlaces(source: BoardSource, holder: Holder, held: HeldState)
 }
 
 /** A block is still in the race if it is on the replica's chain, or could extend that chain. */
-function listBlocks({ nodes }: TreeView): readonly Placed[] {
-  const tip = nodes.findLast(({ best }) => best);
-  const isAhead = ({ place }: TreeNode): boolean => tip === undefined || place > tip.place;
+const listBlocks = remembered(({ nodes }: TreeView): readonly Placed[] => {
+  const tipPlace = nodes.findLast(({ best }) => best)?.place ?? -1;
+  const behind: Placed[] = [];
+  const ahead: Placed[] = [];
+  for (const { id, place, requests, best, level, votes } of nodes) {
+    if (!requests?.length || level === DECIDED) continue;
+    const placed = { number: place, value: id, requests, votes };
+    if (place > tipPlace) ahead.push(placed);
+    else behind.push({ ...placed, isAbandoned: !best });
+  }
   // Of the blocks that could extend the chain, the newest has the best chance.
-  const inOrder = [...nodes.filter((node) => !isAhead(node)), ...nodes.filter(isAhead).reverse()];
-  return inOrder.flatMap((node) => {
-    const { id, place, requests, best, votes } = node;
-    if (!requests?.length) return [];
-    const isAbandoned = !best && !isAhead(node);
-    return { number: place, value: id, requests, votes, isAbandoned };
-  });
-}
+  return [...behind, ...ahead.reverse()];
+});
 
 function listSlots(
   { run, frame }: BoardSource,

@@ -28,6 +28,11 @@ interface History {
   readonly executions: readonly LoggedExecution[];
 }
 
+type Result = { readonly kind: 'executed' | 'refused'; readonly reason?: string };
+
+/** By request and receipt. Decoding is dear, and all replicas and frames ask for the same. */
+const results = new WeakMap<Request, Map<Hex, Result>>();
+
 export class RequestReader {
   readonly source: BoardSource;
   private readonly places = new Map<ReplicaId, readonly Placed[]>();
@@ -82,7 +87,7 @@ export class RequestReader {
     return histories.map((history, index) => {
       const isMeant = (other: RequestId): boolean => isSameRequest(other, history.request);
       const position = requests.findIndex(isMeant) === index ? execution?.commands.findIndex(isMeant) : -1;
-      const { reason } = this.readReceipt(execution?.receipts?.[position ?? -1]);
+      const { reason } = this.readResult(history.request, execution?.receipts?.[position ?? -1]);
       const left = honest.map((holder) => this.findLeftFor(block, holder, history)).find(Boolean);
       return {
         ...labelRequest(this.source, history.request),
@@ -96,9 +101,14 @@ export class RequestReader {
   /** The abandoned block from which a request has come into this one. */
   private findLeftFor(block: Digest, holder: Holder, history: History): Placed | undefined {
     const places = this.placesOf(holder, history.request);
+    const isExecuted = history.executions.some(
+      ({ replica, digest }) => replica === holder.id && digest === block,
+    );
     const own = places.find(({ value }) => value === block);
-    if (own === undefined || own.isAbandoned) return undefined;
-    return places.findLast(({ isAbandoned, number }) => isAbandoned && number < own.number);
+    if (own === undefined ? !isExecuted : own.isAbandoned) return undefined;
+    const { run, frame } = this.source;
+    const place = own?.number ?? run.recording.log.blocks.find(block, frame.cursor)?.place ?? 0;
+    return places.findLast(({ isAbandoned, number }) => isAbandoned && number < place);
   }
 
   private placesOf(holder: Holder, request: Request): readonly Placed[] {
@@ -185,23 +195,31 @@ export class RequestReader {
       own.findLast(({ slot }) => slot === last.slot) === last
     ) {
       const place = { number: last.slot, value: last.digest };
-      return { ...this.readReceipt(last.receipts?.[positionIn(last)]), place, since: this.timeOf(last) };
+      return {
+        ...this.readResult(request, last.receipts?.[positionIn(last)]),
+        place,
+        since: this.timeOf(last),
+      };
     }
     // A replica that copies a state executes nothing, but the state has the last reply to each client.
     const reply = lastReplyTo(held.protocol, request.client);
     if (reply === undefined || reply.timestamp < request.timestamp) return null;
-    if (reply.timestamp === request.timestamp) return this.readReceipt(reply.result);
+    if (reply.timestamp === request.timestamp) return this.readResult(request, reply.result);
     const isCopied = (execution: LoggedExecution): boolean =>
       positionIn(execution) >= 0 &&
       execution.slot <= executedSlot &&
       executions.every(({ slot, digest }) => slot !== execution.slot || digest === execution.digest);
     const copied = this.source.frame.viewer === undefined ? executions.find(isCopied) : undefined;
-    return copied ? this.readReceipt(copied.receipts?.[positionIn(copied)]) : null;
+    return copied ? this.readResult(request, copied.receipts?.[positionIn(copied)]) : null;
   }
 
-  private readReceipt(receipt: Hex | undefined): { kind: 'executed' | 'refused'; reason?: string } {
-    const reading = receipt === undefined ? null : this.source.run.assembly.application.readReceipt(receipt);
-    return reading?.code ? { kind: 'refused', reason: reading.reason } : { kind: 'executed' };
+  private readResult(request: Request, receipt: Hex | undefined): Result {
+    if (receipt === undefined) return { kind: 'executed' };
+    const known = getOrInsert(results, request, () => new Map());
+    return getOrInsert(known, receipt, (): Result => {
+      const reading = this.source.run.assembly.application.readReceipt(receipt);
+      return reading?.code ? { kind: 'refused', reason: reading.reason } : { kind: 'executed' };
+    });
   }
 
   /** The block in which the replica executed the request before it went back to an earlier state. */

@@ -1,4 +1,5 @@
 /** Chooses the few requests that a frame lists, and reads a row for each. */
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Request, sameRequest } from '../../../core/kernel/message.ts';
 import { requestName } from '../../../core/replica/say/seen.ts';
 import {
@@ -22,6 +23,9 @@ const ROWS = 6;
 
 /** A local view looks through this many of the last requests for those that the viewer knows. */
 const SEARCHED = 24;
+
+/** A receipt is decoded once, and not in every frame. */
+const answers = new WeakMap<RequestNote, RequestRow['answer']>();
 
 /** @param known rows of this moment that need not be read again */
 export function listRequests(source: BoardSource, known: readonly RequestRow[] = []): RequestList {
@@ -66,14 +70,16 @@ export function readRow(reader: RequestReader, id: RequestId): RequestRow | null
   }
   const resent = notes.find(({ kind }) => kind === 'resent');
   const answered = notes.find((note) => note.kind === 'answered');
-  const answer = answered && {
-    at: reader.timeOf(answered),
-    says: shortResult(answered.result, run.wording),
-    isRefusal: Boolean(run.assembly.application.readReceipt(answered.result)?.code),
-  };
+  const answer =
+    answered &&
+    getOrInsert(answers, answered, () => ({
+      at: reader.timeOf(answered),
+      says: shortResult(answered.result, run.wording),
+      isRefusal: Boolean(run.assembly.application.readReceipt(answered.result)?.code),
+    }));
   return withBlockName(source, {
     ...label,
-    ...summarise(reader, states, notes),
+    ...summarise(reader, sent.request, states, notes),
     states,
     sentAt: reader.timeOf(sent),
     ...(resent && { resentAt: reader.timeOf(resent) }),

@@ -1,12 +1,9 @@
 /** Sums up the states of a request at all replicas, and at its client, in one state. */
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
+import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { type Request, sameRequest } from '../../../core/kernel/message.ts';
 import type { Frame } from '../../frames/frame.ts';
-import {
-  isSameRequest,
-  type RequestRow,
-  type RequestState,
-  type StateAtReplica,
-} from '../../frames/requests.ts';
+import type { RequestRow, RequestState, StateAtReplica } from '../../frames/requests.ts';
 import { findContact, type RequestNote } from '../../history/request-log.ts';
 import type { RequestReader } from './reader.ts';
 
@@ -26,11 +23,12 @@ const PROGRESS: readonly StateAtReplica['kind'][] = [
 
 export function summarise(
   reader: RequestReader,
+  request: Request,
   states: RequestRow['states'],
   notes: readonly RequestNote[],
 ): Summary {
   const { run, frame } = reader.source;
-  const furthest = findFurthest(frame, states) ?? locateMissing(reader, states, notes);
+  const furthest = findFurthest(frame, states) ?? locateMissing(reader, request, states, notes);
   const { state } = furthest;
   const answered = notes.find(({ kind }) => kind === 'answered');
   // Where the longest chain wins, an answer is not the end. Elsewhere, such a replica only lags behind.
@@ -51,16 +49,17 @@ function isDone({ kind }: RequestState): boolean {
 
 /** What a liar has executed counts only if no other replica has the request. */
 function findFurthest({ replicas }: Frame, states: RequestRow['states']): Summary | undefined {
-  const all = states.flatMap((state, id) => (state === null ? [] : { state, id }));
-  const trusted = all.filter(({ state, id }) => !isDone(state) || replicas[id]?.behaviour === 'honest');
-  for (const candidates of [trusted, all]) {
-    for (const kind of PROGRESS) {
-      const found = candidates.filter(({ state }) => state.kind === kind);
-      const [first] = found.toSorted((a, b) => compareStates(a.state, b.state));
-      if (first) return { state: first.state, replicas: found.map(({ id }) => id) };
-    }
-  }
-  return undefined;
+  const rankOf = (state: StateAtReplica, id: ReplicaId): number =>
+    isDone(state) && replicas[id]?.behaviour !== 'honest' ? PROGRESS.length : PROGRESS.indexOf(state.kind);
+  const ranked = states
+    .flatMap((state, id) => (state === null ? [] : { state, id, rank: rankOf(state, id) }))
+    .filter(({ rank }) => rank >= 0);
+  const [first] = ranked.toSorted((a, b) => a.rank - b.rank || compareStates(a.state, b.state));
+  if (first === undefined) return undefined;
+  return {
+    state: first.state,
+    replicas: ranked.filter(({ rank }) => rank === first.rank).map(({ id }) => id),
+  };
 }
 
 /** Of two states of one kind, the one with more votes comes first, or else the older one. */
@@ -71,18 +70,19 @@ function compareStates(a: StateAtReplica, b: StateAtReplica): number {
   return votes(b) - votes(a) || since(a) - since(b);
 }
 
-/** No replica that is up has the request. It may still travel in a proposal, or lie with a crashed one. */
+/**
+ * No replica that is up has the request. It may travel in a proposal or to a crashed replica, or lie there.
+ */
 function locateMissing(
   { source: { run, frame } }: RequestReader,
+  request: Request,
   states: RequestRow['states'],
   notes: readonly RequestNote[],
 ): Summary {
-  const [sent] = notes;
-  const holdsIt = (digest: string | null): boolean => {
+  const holdsIt = (digest: Digest | null): boolean => {
+    if (digest === requestDigest(request)) return true;
     const value = digest === null ? undefined : run.recording.log.values.names.findOwn(digest, frame.cursor);
-    return (
-      value?.requests?.some((request) => sent !== undefined && isSameRequest(request, sent.request)) === true
-    );
+    return value?.requests?.some((other) => sameRequest(other, request)) === true;
   };
   const carriers = frame.inFlight.filter(({ summary }) =>
     [summary.digest, ...(summary.carried ?? [])].some(holdsIt),
