@@ -47,6 +47,11 @@ describe('the documents', () => {
     expect([...documents, ...READMES.map(readDocument)].flatMap(rule)).toEqual([]);
   });
 
+  test('the package is installed only from its packed file, which needs no script', () => {
+    const installs = readFileSync(fromRoot('docs/install.md'), 'utf8').match(/^npm install .*/gm);
+    expect(installs).toEqual([expect.stringMatching(/\.tgz$/)]);
+  });
+
   test('a protocol’s manual names functions where they are declared', () => {
     const manuals = filesBelow('src/protocols', ['.md']).map(readDocument);
     expect(manuals.flatMap(undeclaredNames)).toEqual([]);
