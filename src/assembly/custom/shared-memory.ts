@@ -25,11 +25,10 @@ const CHANGING_METHODS: readonly (readonly [tag: RegExp, methods: readonly strin
 
 const TOO_MANY_RESETS = `expected at most ${limits.resets} shared regular expressions and caches, found more`;
 
-/** The built-in objects count as locked, because only the fence may freeze them. */
-const locked = new WeakSet<object>([globalThis]);
-for (const { value } of Object.values(Object.getOwnPropertyDescriptors(globalThis)))
-  locked.add(Object(value)).add(Object(value?.prototype));
+/** Unlike the other built-in prototypes, it has no plain `constructor`. */
+const iteratorPrototype: object = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
 
+const locked = new WeakSet<object>();
 /** A prototype, such as that of `class Votes extends Map`, passes for a `Map` without being one. */
 const prototypes = new WeakSet<object>();
 
@@ -109,7 +108,8 @@ export class SharedMemory {
       const next = waiting.pop();
       if (!isObject(next) || locked.has(next)) continue;
       locked.add(next);
-      if (!this.isForeign(next)) for (const member of this.lockObject(next, line)) waiting.push(member);
+      if (isBuiltIn(next) || this.isForeign(next)) continue;
+      for (const member of this.lockObject(next, line)) waiting.push(member);
     }
     return value;
   }
@@ -146,7 +146,7 @@ export class SharedMemory {
     if (ArrayBuffer.isView(object)) return [Object.preventExtensions(object).buffer];
     const parent = Object.getPrototypeOf(object);
     // The parent of a generator function is no function, but it has a prototype too.
-    prototypes.add(Object(parent)).add(Object(Object.getOwnPropertyDescriptor(object, 'prototype')?.value));
+    prototypes.add(Object(parent)).add(Object(readOwn(object, 'prototype')));
     if (typeof object === 'function') this.lockedFunctions++;
     const members = Reflect.ownKeys(object).flatMap((key) => {
       const { value, get, set } = Object.getOwnPropertyDescriptor(object, key) ?? {};
@@ -188,6 +188,23 @@ function allowOverrides(prototype: object): void {
       },
     });
   }
+}
+
+/** True for a global such as `Map` or `Math`, and for its prototype. Only the fence may freeze these. */
+function isBuiltIn(object: object): boolean {
+  const owner = readOwn(object, 'constructor');
+  if (typeof owner === 'function' && owner.prototype === object) return isGlobal(owner);
+  return object === globalThis || object === iteratorPrototype || isGlobal(object);
+}
+
+function isGlobal(object: object): boolean {
+  const name = readOwn(object, typeof object === 'function' ? 'name' : Symbol.toStringTag);
+  return typeof name === 'string' && Reflect.get(globalThis, name) === object;
+}
+
+/** Runs no getter. */
+function readOwn(object: object, key: PropertyKey): unknown {
+  return Object.getOwnPropertyDescriptor(object, key)?.value;
 }
 
 function isObject(value: unknown): value is object {

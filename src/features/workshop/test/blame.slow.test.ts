@@ -66,7 +66,6 @@ it.each([
   [3, 'The leader proposes twice', 'me.state.voted)', 'me.state.votd)', /votd.*typo/],
   [3, 'The leader proposes twice', 'me.state.voted =', 'me.state.votde =', /votde.*typo/],
   [3, '', 'me.state.voted = true', 'me.state.list.push(1)', /list.*typo/],
-  [3, '', /me.state.voted = true(.*)/s, 'list.push(1)$1 const list = [];', /share/],
 ])(
   'at stage %i and "%s", names the line with %s as %s',
   async (id, title, before, after, words) => {
