@@ -189,6 +189,7 @@ function compileCommand(command: SingleCommand, signer: RowSigner): SimCommand {
         client: `c${body.client ?? 0}`,
         operation: encodeRead(body.account, body.asset),
         ...(body.newClient && { newClient: body.newClient }),
+        ...(body.to !== undefined && { to: body.to }),
       };
     case 'members':
       return { ...time, do: 'submit', client: `c${body.client ?? 0}`, operation: changeOperation(body.set) };

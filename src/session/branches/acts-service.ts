@@ -5,7 +5,7 @@ import { coversLink } from '../../core/kernel/commands/standing-rules.ts';
 import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
-import { type PlannedPayment, planPayment, queuePayment } from '../faults/independent-payment.ts';
+import { chooseReader, type PlannedPayment, planPayment, queuePayment } from '../faults/independent-payment.ts';
 import { nextPayment } from '../faults/payable.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { planRivalPayments } from '../faults/rival-payments.ts';
@@ -92,10 +92,12 @@ async function intervene(
   return withSideEffects(moved, `${remark ?? ''} ${whole.sideEffects}`.trim());
 }
 
-/** Chooses what a payment leaves open. Any other act stays as it is. */
+/** Chooses what a payment or an aimed read leaves open. Any other act stays as it is. */
 function completePayment(run: PageRun, cursor: number, asked: Intervention): PlannedPayment {
   if (asked.do === 'pay')
     return planPayment(run, cursor, typeof asked.to === 'number' ? asked.to : undefined);
+  if (asked.do === 'read' && asked.to !== undefined && asked.client === undefined)
+    return { command: { ...asked, ...chooseReader(run, cursor) } };
   if (asked.do !== 'submit') return { command: asked };
   const row = asked.row === undefined ? nextPayment(run, cursor) : asked.row;
   return { command: { ...queuePayment(run, cursor, row), ...asked } };

@@ -41,11 +41,21 @@ export function planPayment(run: PageRun, cursor: number, to?: ReplicaId): Plann
  * avoids the first client and the first account, which later payments use.
  */
 export function requestTo(run: PageRun, cursor: number, to: ReplicaId): Intervention {
-  const [first, second] = freeClients(run, run.frame(cursor));
-  const client = first > 0 ? first : second;
+  const client = findSpareClient(run, cursor);
   const payment = immediatePayment(run, cursor, listAccounts(run)[client]);
   const row = payment === null ? nextPayment(run, cursor) : withNonce(payment);
   return { ...submitBy(run, client, row), to };
+}
+
+/** The client for a read that goes to one replica alone. It may never be answered either. */
+export function chooseReader(run: PageRun, cursor: number): Pick<Intervention, 'client' | 'newClient'> {
+  const client = findSpareClient(run, cursor);
+  return { client, ...(client >= run.session.scenario.workload.clients && { newClient: true }) };
+}
+
+function findSpareClient(run: PageRun, cursor: number): number {
+  const [first, second] = freeClients(run, run.frame(cursor));
+  return first > 0 ? first : second;
 }
 
 /** It waits behind the payer's open payment, because it would be refused for its nonce if it overtook it. */
