@@ -108,6 +108,8 @@ export const limits = {
   eventsToEnd: 50_000,
   /** The editor of lies offers twice this many values besides those on the stage. */
   valuesOffStage: 3,
+  /** The editor of lies offers a leader this many of the requests that it holds. */
+  reusedRequests: 32,
   /** The most versions of a vote that fit on the ring. The editor also offers the older values. */
   votesOnRing: 7,
   /** How far the Lie tool tries each lie ahead, and the last cursor at which it does so, in events. */

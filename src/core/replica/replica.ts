@@ -18,7 +18,7 @@ import { drawAt, streamKey } from '../kernel/random.ts';
 import { ApplicationStep, type Inside } from './application-step.ts';
 import { behaviourWithChoices, type ChosenLie } from './behaviours/chosen.ts';
 import { isTwinTimer } from './behaviours/twin.ts';
-import { swapRequests } from './swap-requests.ts';
+import { alterMessage } from './swap-requests.ts';
 
 export interface ReplicaConfig extends PropertyConfig {
   readonly manifest: Manifest;
@@ -88,12 +88,9 @@ export function createReplica(config: ReplicaConfig): Replica {
       const state = createReplicaState(inside, before.behaviour, drawn());
       return { state, effects, applied, root: newRoot(before, inside) };
     },
-    alter(state, message, { withRequests, ...edits }, now) {
+    alter(state, message, edits, now) {
       begin(state.draws, now);
-      const draft = withRequests === undefined ? message : swapRequests(message, withRequests, state);
-      if ('refused' in draft) return draft;
-      const refused = `${message.type}: this protocol has no lies`;
-      return manifest.lies?.alter(draft, edits, state.protocol, ctx) ?? { refused };
+      return alterMessage(manifest.lies, message, edits, { state: state.protocol, memory: state, ctx });
     },
   };
 

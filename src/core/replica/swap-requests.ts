@@ -1,19 +1,35 @@
 /**
- * The edit `withRequests` of the command `alter`. A lie kit knows only the requests in the protocol's state,
- * but a lie may keep others aside, for example in a twin's second copy. This edit can use all of them.
+ * The edit `withRequests`. A lie kit offers each waiting request once. A liar also holds executed requests,
+ * and those that its lie keeps aside, as in a twin's second copy. This edit can use and repeat all of them.
  */
 import { isRecord, isRequest, requestDigest } from '../kernel/crypto/signed.ts';
-import type { LieRefusal } from '../kernel/lie.ts';
+import type { LieEdits, LieKit, LieRefusal, LieTurn } from '../kernel/lie.ts';
 import type { Message, Request } from '../kernel/message.ts';
 import { shown } from './lie-kit.ts';
 import { collectSeen, findRequests, requestName } from './say/seen.ts';
+
+/** What a liar has when it signs. Its requests may be anywhere in the state, the memory or the input. */
+type Signer = Pick<LieTurn, 'state' | 'memory' | 'ctx'> & Partial<Pick<LieTurn, 'input'>>;
+
+/** The message with `withRequests` and the edits of the lie kit, signed again. */
+export function alterMessage(
+  kit: LieKit | undefined,
+  message: Message,
+  { withRequests, ...edits }: LieEdits,
+  { state, memory, input, ctx }: Signer,
+): Message | LieRefusal {
+  const draft =
+    withRequests === undefined ? message : swapRequests(message, withRequests, [state, memory, input]);
+  if ('refused' in draft) return draft;
+  return kit?.alter(draft, edits, state, ctx) ?? { refused: `${message.type}: this protocol has no lies` };
+}
 
 /**
  * Puts the named requests in place of those of the message's value: a block's list, or else the last request
  * that the message carries. The result is not signed yet.
  * @param memory everything that the liar holds
  */
-export function swapRequests(message: Message, names: unknown, memory: object): Message | LieRefusal {
+function swapRequests(message: Message, names: unknown, memory: object): Message | LieRefusal {
   const held = findRequests(collectSeen([memory]));
   const wanted: readonly unknown[] = Array.isArray(names) ? names : [names];
   const requests: Request[] = [];

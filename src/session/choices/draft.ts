@@ -21,6 +21,7 @@ export interface Draft {
   readonly fields: readonly LieField[];
   /** The requests that the liar holds, by the names that edits use for them. */
   readonly requests: ReadonlyMap<unknown, Request>;
+  hasExecuted(request: Request): boolean;
   edit(edits: LieEdits): Message | LieRefusal;
 }
 
@@ -28,11 +29,14 @@ export function createDraft(run: PageRun, { liar, state, at }: Signer, message: 
   const { manifest, host, plan } = run.assembly;
   const ctx = { ...run.contextOf(liar), bugs: new Set(plan.bugs) };
   const requests = findRequests(collectSeen([state, message]));
+  // A protocol need not keep its last replies.
+  const { replies } = state.protocol as { readonly replies?: Record<string, { readonly timestamp: number }> };
   return {
     message,
     shape: manifest.grammar?.types.find(({ type }) => type === message.type),
     fields: manifest.lies?.fields(message, state.protocol, ctx) ?? [],
     requests: new Map(requests.map((request) => [requestName(request), request])),
+    hasExecuted: ({ client, timestamp }) => timestamp <= (replies?.[client]?.timestamp ?? 0),
     edit: (edits) => host.rehearseEdits(liar, state, at, message, edits),
   };
 }

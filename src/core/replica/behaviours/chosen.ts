@@ -18,6 +18,7 @@ import type { Behaviour, LieEdits, LieOutcome, LieTurn } from '../../kernel/lie.
 import { remembered } from '../../kernel/maps/remembered.ts';
 import type { Message } from '../../kernel/message.ts';
 import type { Manifest } from '../../kernel/protocol.ts';
+import { alterMessage } from '../swap-requests.ts';
 import { behaviourFor, type Lie, listLies } from './combined.ts';
 import { type OutgoingCopy, perCopy } from './outgoing.ts';
 import { replicasIn, type Sides, sidesOrHalves } from './parameters.ts';
@@ -183,12 +184,12 @@ function tell(choice: Choice, copy: OutgoingCopy, turn: LieTurn, manifest: Manif
 function edit(
   copy: OutgoingCopy & { kind: 'send' },
   edits: LieEdits,
-  { state, ctx }: LieTurn,
+  turn: LieTurn,
   { lies }: Manifest,
 ): Effect {
-  const message = lies?.alter(copy.message, edits, state, ctx) ?? { refused: 'this protocol has no lies' };
+  const message = alterMessage(lies, copy.message, edits, turn);
   if (!('refused' in message)) return { ...copy, message };
-  const because = { self: ctx.self, type: copy.message.type, to: [copy.to], why: message.refused };
+  const because = { self: turn.ctx.self, type: copy.message.type, to: [copy.to], why: message.refused };
   return { kind: 'cite', rule: 'lie/unsent', because };
 }
 

@@ -16,6 +16,7 @@ import {
 } from '../../kernel/lie.ts';
 import type { Message } from '../../kernel/message.ts';
 import type { Manifest } from '../../kernel/protocol.ts';
+import { alterMessage } from '../swap-requests.ts';
 import type { CombinedTurn } from './combined.ts';
 import { limits } from './limits.ts';
 import { expandBroadcast, hasType } from './outgoing.ts';
@@ -118,9 +119,8 @@ function said(
   turn: LieTurn,
   kit: LieKit,
 ): EditedVersion {
-  const { state, ctx } = turn;
-  const lie = kit.alter(message, edits ?? {}, state, ctx);
-  const heard = { to: replicasIn(to, ctx), clients: true };
+  const lie = alterMessage(kit, message, edits ?? {}, turn);
+  const heard = { to: replicasIn(to, turn.ctx), clients: true };
   return 'refused' in lie
     ? { ...heard, message: null, why: lie.refused }
     : { ...heard, message: lie, why: null };

@@ -20,6 +20,7 @@ import { findUnedited, listOpenChoices } from '../open-choices.ts';
 import { StageValues } from '../stage-values.ts';
 import { sortByLetter } from '../values.ts';
 import { findFieldOfValue, listVersions, tryVersion, type Version } from '../versions.ts';
+import { listReuses } from './reuses.ts';
 import { withBlocksOnStage, withLetters } from './fields.ts';
 
 /** What the editor of lies works on. It has either `about` or `message`. */
@@ -61,7 +62,7 @@ export interface LieSheet {
   readonly refused: string | null;
 }
 
-type SheetVersion = Version & Pick<ValueOption, 'option'>;
+type SheetVersion = Version & Pick<ValueOption, 'option'> & { readonly isReuse?: true };
 
 /** The message that is edited. */
 interface Original {
@@ -89,8 +90,8 @@ export function buildLieSheet(
     ...original.offered,
     { message: draft.message, edits: {} },
     ...listVersions(draft, manifest, stage.digests),
-    // Only `alter` can swap a request. A choice has the rival proposal among its options.
-    ...(about ? [] : listSwaps(run, draft, stage)),
+    ...listSwaps(run, draft, stage),
+    ...listReuses(run, draft).map((version) => ({ ...version, isReuse: true as const })),
   ];
   const byValue = groupBy(versions, (version) => manifest.summary(version.message).digest);
   const { digest } = manifest.summary(draft.message);
@@ -144,7 +145,10 @@ function describeValues(
   byValue: ReadonlyMap<Digest | null, readonly [SheetVersion, ...SheetVersion[]]>,
 ): readonly ValueOption[] {
   // A liar may know hundreds of old values. A kit lists the newest first, and those that it makes up last.
-  const offStage = [...byValue.keys()].filter((digest) => !stage.digests.includes(digest ?? ''));
+  const offStage = [...byValue]
+    .filter(([, versions]) => !versions.some(({ isReuse }) => isReuse))
+    .map(([digest]) => digest)
+    .filter((digest) => !stage.digests.includes(digest ?? ''));
   const leftOut = offStage.slice(limits.valuesOffStage, -limits.valuesOffStage);
   const kept = [...byValue].filter(([digest]) => !leftOut.includes(digest));
   const batches = kept.map(([digest, versions]) => {
@@ -157,7 +161,9 @@ function describeValues(
     const [{ edits, option }] = versions;
     const letter = digest === null ? null : stage.letterOf(digest);
     const kitText = versions.find(({ text }) => text !== undefined)?.text;
-    const words = payments[index] ?? kitText ?? (letter === null ? 'no value' : null);
+    // A value on the stage has its own words.
+    const reuse = letter === null ? versions.find(({ isReuse }) => isReuse)?.text : undefined;
+    const words = reuse ?? payments[index] ?? kitText ?? (letter === null ? 'no value' : null);
     return { digest, letter, words, edits, ...(option && { option }) };
   });
   return sortByLetter(values, ({ letter }) => letter);
