@@ -6,9 +6,18 @@ import { sandbox } from '../support/app/sandbox.ts';
 /** R0 is cut off and still leads term 1, while R1 has committed a payment. Returns the reader 2 s later. */
 async function readAt(to: number, { protocol, network, workload, commands, bugs }) {
   const cut = commands.slice(0, 1);
-  const file = { version: 1, id: 'deposed', protocol, network, workload, commands: cut, ...(bugs && { bugs }) };
+  const file = {
+    version: 1,
+    id: 'deposed',
+    protocol,
+    network,
+    workload,
+    commands: cut,
+    ...(bugs && { bugs }),
+  };
   const page = await sandbox(file);
-  const moveTo = (target: number) => page.press(page.engine.move(page.now().frame.cursor, { kind: 'time', target }));
+  const moveTo = (target: number) =>
+    page.press(page.engine.move(page.now().frame.cursor, { kind: 'time', target }));
   await moveTo(850_000);
   await page.act([{ do: 'read', account: 1, to }]);
   await moveTo(2_850_000);
@@ -25,8 +34,7 @@ it('a deposed Raft leader never answers, but the new one does', async () => {
 
 it('a deposed leader that skips the confirmation returns a stale balance', async () => {
   const { page } = await readAt(0, readUnconfirmed);
-  const violated = page.now().frame.verdicts.filter(({ status }) => status === 'violated');
-  expect(violated.map(({ id }) => id)).toContain('raft/linearizable');
+  expect(page.now().frame.broken?.property).toBe('raft/linearizable');
 });
 
 it('refuses a read for a replica that does not exist', async () => {

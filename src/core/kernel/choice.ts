@@ -29,6 +29,8 @@ export interface Choice extends Statement {
   readonly versions: readonly ChosenVersion[];
   /** The replicas that do not hear the statement. */
   readonly nothing?: readonly ReplicaId[];
+  /** The liar keeps these requests, such as `c0/1`, from its protocol until a later one has arrived. */
+  readonly putsOff?: readonly string[];
   /** The choice also holds for what the liar says later. */
   readonly stands?: boolean;
   /** The page has made this choice, so that both values are sent. The user has not changed it. */

@@ -17,6 +17,7 @@ import type { Manifest, PropertyConfig, Step, StepContext } from '../kernel/prot
 import { drawAt, streamKey } from '../kernel/random.ts';
 import { ApplicationStep, type Inside } from './application-step.ts';
 import { behaviourWithChoices, type ChosenLie } from './behaviours/chosen.ts';
+import { type KeptRequests, putOff } from './behaviours/put-off.ts';
 import { isTwinTimer } from './behaviours/twin.ts';
 import { alterMessage } from './swap-requests.ts';
 
@@ -32,7 +33,7 @@ export interface ReplicaConfig extends PropertyConfig {
 /** Everything that a crash loses. Immutable plain data, so an old version costs one reference. */
 export interface ReplicaState extends Inside {
   /** The current lie. Its memory starts empty in every new process. */
-  readonly behaviour: (ChosenLie & { readonly memory: unknown }) | null;
+  readonly behaviour: (ChosenLie & { readonly memory: unknown; readonly kept?: KeptRequests }) | null;
   /** The number of draws so far, by stream. */
   readonly draws: Readonly<Record<string, number>>;
 }
@@ -80,7 +81,7 @@ export function createReplica(config: ReplicaConfig): Replica {
     step(before, input, now, explains) {
       begin(before.draws, now, explains);
       const lie = before.behaviour === null ? undefined : behaviourWithChoices(before.behaviour, manifest);
-      if (lie !== undefined) return lieOutcome(before, input, lie);
+      if (lie !== undefined) return waitingOutcome(before, input, lie) ?? lieOutcome(before, input, lie);
       if (isTwinTimer(input)) return { state: before, root: null, ...unheard };
       const first = protocol.step(before.protocol, input, ctx);
       if (first.effects.every(needsNoApplication)) return plainOutcome(before, first, drawn());
@@ -123,6 +124,28 @@ export function createReplica(config: ReplicaConfig): Replica {
       }
     }
     return { inside: run.inside(state), effects, applied: run.applied };
+  }
+
+  /** The step of a liar that puts requests off. Null if it does not. */
+  function waitingOutcome(before: ReplicaState, input: Input, lie: Behaviour): ReplicaOutcome | null {
+    const { behaviour } = before;
+    const step =
+      behaviour?.postponement && putOff(behaviour.postponement, behaviour.kept, before.protocol, input);
+    if (!behaviour || !step) return null;
+    let state: ReplicaState = {
+      ...before,
+      protocol: step.state,
+      behaviour: { ...behaviour, kept: step.kept },
+    };
+    const effects: Effect[] = [];
+    const applied: Applied[] = [];
+    for (const next of step.inputs) {
+      const outcome = lieOutcome(state, next, lie);
+      state = outcome.state;
+      effects.push(...outcome.effects);
+      applied.push(...outcome.applied);
+    }
+    return { state, effects, applied, root: newRoot(before, state), usesLie: true };
   }
 
   function lieOutcome(before: ReplicaState, input: Input, lie: Behaviour): ReplicaOutcome {

@@ -14,6 +14,7 @@ import type { Message } from '../kernel/message.ts';
 import type { Manifest } from '../kernel/protocol.ts';
 import { addChoice, type ChosenLie, endStandingChoice } from '../replica/behaviours/chosen.ts';
 import { listLies } from '../replica/behaviours/combined.ts';
+import type { KeptRequests } from '../replica/behaviours/put-off.ts';
 import { effectsDigest } from '../replica/effects-digest.ts';
 import { createReplica, type Replica, type ReplicaOutcome, type ReplicaState } from '../replica/replica.ts';
 import type { signedAs } from '../replica/say/sign.ts';
@@ -231,15 +232,16 @@ export class ReplicaProcess {
     return done;
   }
 
-  /** The lie keeps its memory. */
+  /** The lie keeps its memory, and the requests that it has put off. */
   private changeLie(change: (lie: ChosenLie) => ChosenLie): ControlResult {
-    this.setLie(this.behaviour && change(this.behaviour), this.state?.behaviour?.memory ?? null);
+    const { memory = null, kept } = this.state?.behaviour ?? {};
+    this.setLie(this.behaviour && change(this.behaviour), memory, kept);
     return done;
   }
 
-  private setLie(lie: ChosenLie | null, memory: unknown): void {
+  private setLie(lie: ChosenLie | null, memory: unknown, kept?: KeptRequests): void {
     this.behaviour = lie;
-    this.state = this.state && { ...this.state, behaviour: lie && { ...lie, memory } };
+    this.state = this.state && { ...this.state, behaviour: lie && { ...lie, memory, ...(kept && { kept }) } };
   }
 
   private alter({ message, edits, at }: ProcessControl & { do: 'alter' }): ControlResult {

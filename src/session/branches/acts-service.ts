@@ -5,7 +5,12 @@ import { coversLink } from '../../core/kernel/commands/standing-rules.ts';
 import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
-import { chooseReader, type PlannedPayment, planPayment, queuePayment } from '../faults/independent-payment.ts';
+import {
+  chooseReader,
+  type PlannedPayment,
+  planPayment,
+  queuePayment,
+} from '../faults/independent-payment.ts';
 import { nextPayment } from '../faults/payable.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { planRivalPayments } from '../faults/rival-payments.ts';

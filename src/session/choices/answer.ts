@@ -5,7 +5,7 @@ import { limits } from '../../core/scenario/limits.ts';
 import { type ChoiceAnswer, isSide } from '../frames/liar-choice.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Problem } from '../run/problem.ts';
-import { createEditedOption, findUnedited, type OpenChoice } from './open-choices.ts';
+import { createEditedOption, findChosen, findUnedited, type OpenChoice } from './open-choices.ts';
 
 /** The selection of an open choice, with the changes of an answer. */
 export function toChoice(
@@ -32,8 +32,11 @@ export function toChoice(
   const versions = options.flatMap(({ id, version }) => (version ? { to: hearersOf(id), ...version } : []));
   const nothing = hearersOf('silence');
   const values = listKeptValues(run, open, hearersOf('edited').length > 0);
+  // The later request may have come in the instant in which the leader began to wait.
+  const putsOff = findChosen(run, open.spoken)?.putsOff;
   return {
     ...open.spoken.about,
+    ...(putsOff && { putsOff }),
     versions: versions.filter(({ to }) => to.length > 0),
     ...(nothing.length > 0 && { nothing }),
     ...(values.length > 0 && { values }),

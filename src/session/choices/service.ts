@@ -17,6 +17,7 @@ import { listControlled } from './control.ts';
 import { runWithCommands } from './insert.ts';
 import { listOpenChoices, type OpenChoice } from './open-choices.ts';
 import { preselect } from './preselect.ts';
+import { planWait } from './wait.ts';
 
 export const choiceService = (session: OpenSession) => ({
   choose: defineCall({
@@ -47,6 +48,11 @@ export function planAnswer(run: PageRun, cursor: number, answer: ChoiceAnswer): 
   const open = listOpenChoices(run, cursor).filter(({ spoken }) => spoken.liar === liar);
   const answered = open.find(({ spoken }) => isSameStatement(spoken.about, about));
   if (answered === undefined) return { problem: `expected a choice of R${liar}’s ${about.type}, found none` };
+  if (answer.waits) {
+    const parts = planWait(run, answered);
+    if (parts !== null) return { before: open[0] ?? answered, answered, parts };
+    return { problem: `expected a proposal that R${liar} can still put off, found its ${about.type}` };
+  }
   const choice = toChoice(run, answered, answer);
   if ('problem' in choice) return choice;
 
@@ -80,8 +86,10 @@ async function actBefore(
   const next = await runWithCommands(session, cursor, spoken.event.index, parts);
   if ('problem' in next) return next;
   const start = run.recording.log.index.instantStart(spoken.event.index);
+  // A wait is named after its last part, for which the others only prepare.
+  const named = next.first + (parts.at(-1)?.putsOff && parts[0]?.do === 'behave' ? parts.length - 1 : 0);
   const act = {
-    first: describeIntervention(next.run, next.first, start),
+    first: describeIntervention(next.run, named, start),
     parts: 1,
     kind: parts[0] && actionKind(parts[0]),
   };

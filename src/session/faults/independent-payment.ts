@@ -48,7 +48,7 @@ export function requestTo(run: PageRun, cursor: number, to: ReplicaId): Interven
 }
 
 /** The client for a read that goes to one replica alone. It may never be answered either. */
-export function chooseReader(run: PageRun, cursor: number): Pick<Intervention, 'client' | 'newClient'> {
+export function chooseReader(run: PageRun, cursor: number): { client: number; newClient?: boolean } {
   const client = findSpareClient(run, cursor);
   return { client, ...(client >= run.session.scenario.workload.clients && { newClient: true }) };
 }

@@ -66,6 +66,8 @@ export interface ChoiceAnswer extends Pick<LiarChoice, 'liar' | 'about' | 'edits
   readonly hears: Readonly<Record<ReplicaId, OptionId>>;
   /** The option whose message `edits` changes. Absent: the one that the liar's lie makes by itself. */
   readonly editOf?: OptionId;
+  /** The leader proposes nothing now. It waits for a later request, and puts that first. */
+  readonly waits?: true;
   /** The liar goes on like this, and the run does not stop for it again. */
   readonly stands?: true;
   /** The other liars that the user plays keep to this proposal too, and to its silences. */

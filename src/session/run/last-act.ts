@@ -25,7 +25,18 @@ import { isBeforeStart, startCursor } from './run-start.ts';
 const NAMED = 3;
 
 export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act' | 'rivals'> {
-  return { ...lastActAt(run, frame), ...rivalsAt(run, frame) };
+  return { ...lastActAt(run, frame), ...waitAt(run, frame), ...rivalsAt(run, frame) };
+}
+
+/** A leader that has just begun to wait sends nothing, so no event would tell of it. */
+function waitAt({ session, recording }: PageRun, { at, cursor }: Frame): Pick<Frame, 'act'> {
+  const last = session.interventions.at(-1);
+  if (last?.do !== 'choose' || toMicroseconds(last.atMs) !== at) return {};
+  const [request] = recording.stateAt(last.replica, cursor)?.behaviour?.kept?.requests ?? [];
+  if (request === undefined) return {};
+  return {
+    act: `R${last.replica} keeps the request of ${request.client} back. It will propose the next one first.`,
+  };
 }
 
 /** The act that has just ended, if it has several parts or took place before the start. */

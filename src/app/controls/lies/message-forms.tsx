@@ -14,6 +14,7 @@ import { endpointName } from '../../format/names.ts';
 import { ValueChip } from '../../parts/value-chip.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useActions, useCursor } from '../../store/hooks/use-store.ts';
+import { Button } from '../../widgets/button.tsx';
 import { SomeOf } from '../../widgets/fields/choices.tsx';
 import { useNamed } from '../../widgets/names.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
@@ -57,6 +58,7 @@ export function ChoiceForm({ choice }: { readonly choice: LiarChoice }): ReactNo
       target={{ liar, about }}
       missing={hearers.length === 0 ? 'Choose who hears it.' : null}
       onApply={apply}
+      onWait={() => choose({ liar, about, hears: {}, waits: true })}
     >
       <fieldset className="lie-subset flex-wrap">
         <legend className="field">Who hears this version?</legend>
@@ -77,10 +79,11 @@ interface EditFormProps {
   readonly missing?: string | null;
   /** `option` is the option of the open choice that has the chosen value. */
   readonly onApply: (edits: LieEdits, option?: OptionId) => Promise<boolean>;
+  readonly onWait?: () => Promise<boolean>;
   readonly children?: ReactNode;
 }
 
-function EditForm({ title, target, missing = null, onApply, children }: EditFormProps): ReactNode {
+function EditForm({ title, target, missing = null, onApply, onWait, children }: EditFormProps): ReactNode {
   const named = useNamed();
   const { showSide } = useActions();
   const cursor = useCursor();
@@ -103,6 +106,14 @@ function EditForm({ title, target, missing = null, onApply, children }: EditForm
   return (
     <form className="stack" aria-label={named(title)} onSubmit={onSubmit}>
       <h3>{named(title)}</h3>
+      {sheet.canWait && onWait && (
+        <div>
+          <Button onClick={() => void onWait().then((isDone) => isDone && showSide(null))}>
+            Wait for a later request
+          </Button>
+          <p className="hint">The leader keeps this request back, and proposes the next one first.</p>
+        </div>
+      )}
       {hasValues && (
         <ValueList
           values={sheet.values}

@@ -15,12 +15,18 @@ export function ReadForm({ onSent }: { readonly onSent: () => void }) {
   const replicas = useUi((state) => state.frame?.replicas.length ?? 0);
   const { intervene } = useActions();
   const id = useId();
-  const [asked, setAsked] = useState({ account: info?.accounts[0] ?? 1, to: AS_USUAL, client: (info?.clients ?? 1) - 1 });
+  const [asked, setAsked] = useState({
+    account: info?.accounts[0] ?? 1,
+    to: AS_USUAL,
+    client: (info?.clients ?? 1) - 1,
+  });
   // An aimed read may never be answered, so the engine gives it a client of its own.
-  const fields = asked.to === AS_USUAL ? (['account', 'to', 'client'] as const) : (['account', 'to'] as const);
+  const fields =
+    asked.to === AS_USUAL ? (['account', 'to', 'client'] as const) : (['account', 'to'] as const);
   const onSubmit = useSubmit(async () => {
     const { account, to, client } = asked;
-    if (await intervene({ do: 'read', account, ...(to === AS_USUAL ? { client } : { to }) }, 'transfer')) onSent();
+    if (await intervene({ do: 'read', account, ...(to === AS_USUAL ? { client } : { to }) }, 'transfer'))
+      onSent();
   });
   if (info === null || info.accounts.length === 0) return null;
   const choices = {

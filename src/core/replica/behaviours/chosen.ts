@@ -22,6 +22,7 @@ import { alterMessage } from '../swap-requests.ts';
 import { behaviourFor, type Lie, listLies } from './combined.ts';
 import { type OutgoingCopy, perCopy } from './outgoing.ts';
 import { replicasIn, type Sides, sidesOrHalves } from './parameters.ts';
+import type { Postponement } from './put-off.ts';
 
 export interface TimedChoice extends Choice {
   readonly at: TimeUs;
@@ -32,6 +33,8 @@ export interface ChosenLie extends Lie {
   readonly choices?: readonly TimedChoice[];
   /** The sides before the first of these choices. Absent: those of the lie's parameters. */
   readonly sides?: Sides;
+  /** From the latest choice that puts requests off. */
+  readonly postponement?: Postponement;
 }
 
 type Cluster = Pick<LieTurn['ctx'], 'self' | 'replicas'>;
@@ -42,7 +45,8 @@ const MAX_CHOICES = 64;
 export function addChoice(lie: ChosenLie, choice: TimedChoice, cluster: Cluster): ChosenLie {
   const all = [...endStandingChoice(lie).choices, choice];
   const forgotten = all.slice(0, -MAX_CHOICES);
-  return { ...lie, choices: all.slice(-MAX_CHOICES), sides: sidesAfter(lie, forgotten, cluster) };
+  const waits = choice.putsOff && { postponement: { at: choice.at, names: choice.putsOff } };
+  return { ...lie, ...waits, choices: all.slice(-MAX_CHOICES), sides: sidesAfter(lie, forgotten, cluster) };
 }
 
 /** The same lie, whose choices hold only for their own statements. */

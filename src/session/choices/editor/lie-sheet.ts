@@ -20,8 +20,9 @@ import { findUnedited, listOpenChoices } from '../open-choices.ts';
 import { StageValues } from '../stage-values.ts';
 import { sortByLetter } from '../values.ts';
 import { findFieldOfValue, listVersions, tryVersion, type Version } from '../versions.ts';
-import { listReuses } from './reuses.ts';
+import { planWait } from '../wait.ts';
 import { withBlocksOnStage, withLetters } from './fields.ts';
+import { listReuses } from './reuses.ts';
 
 /** What the editor of lies works on. It has either `about` or `message`. */
 export interface LieTarget {
@@ -58,6 +59,8 @@ export interface LieSheet {
   readonly original: Digest | null;
   /** The other fields of the message with the chosen value. */
   readonly fields: readonly LieField[];
+  /** True if the leader can wait for a later request instead. */
+  readonly canWait: boolean;
   /** Why the liar cannot make the entered edits; null if it can. */
   readonly refused: string | null;
 }
@@ -70,6 +73,7 @@ interface Original {
   readonly message: Message;
   /** The versions that an open choice offers anyway. */
   readonly offered: readonly SheetVersion[];
+  readonly canWait: boolean;
 }
 
 export function buildLieSheet(
@@ -108,6 +112,7 @@ export function buildLieSheet(
     values: byValue.size < 2 ? [] : describeValues(run, stage, byValue),
     original: digest,
     fields,
+    canWait: original.canWait,
     refused: 'refused' in edited ? edited.refused : null,
   };
 }
@@ -120,7 +125,7 @@ function findInFlight(run: PageRun, cursor: number, liar: ReplicaId, id: string)
   const state = recording.stateAt(liar, cursor);
   if (state === null) return { problem: `R${liar} is down, so it cannot sign anything.` };
   const signer = { liar, state, at: recording.pictureAt(cursor).at };
-  return { signer, message: envelope.message, offered: [] };
+  return { signer, message: envelope.message, offered: [], canWait: false };
 }
 
 function findAtChoice(run: PageRun, cursor: number, liar: ReplicaId, about: Statement): Original | Problem {
@@ -135,6 +140,7 @@ function findAtChoice(run: PageRun, cursor: number, liar: ReplicaId, about: Stat
     signer: { liar, state, at: spoken.event.at },
     message: findUnedited(options)?.message ?? spoken.message,
     offered: kind === 'report' ? [] : offered,
+    canWait: planWait(run, choice) !== null,
   };
 }
 
