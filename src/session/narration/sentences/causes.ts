@@ -217,8 +217,12 @@ export function leaderTrouble({ run, frame, earlier, ranked }: Telling): string 
   const mark = run.recording.log.marks.findLast((at) => at.cursor <= before && at.leaders?.length);
   const own = top?.kind === 'timeout' ? leadersAtTimeout(top, run) : null;
   const leader = replicas[Number((own ?? change?.who ?? mark?.leaders ?? run.firstView.leaders)[0])];
-  return leader && faultOf(leader, replicas)
-    ? `The leader, R${leader.id}, is ${faultOf(leader, replicas)}.`
+  if (leader === undefined) return '';
+  const fault = faultOf(leader, replicas);
+  if (fault) return `The leader, R${leader.id}, is ${fault}.`;
+  // Those who give up on a liar do not know that it lies. They know only how long they have waited.
+  return top?.kind === 'timeout' && leader.behaviour !== 'honest'
+    ? about(top.who, `The leader, R${leader.id}, has kept {it|them} waiting too long.`)
     : '';
 }
 
@@ -252,7 +256,7 @@ function successionWords({ others = [] }: Fact, { run, frame, ranked }: Telling)
 
 function faultOf({ status, away, behaviour }: ReplicaFrame, all: readonly ReplicaFrame[]): string {
   if (status !== 'up') return status === 'crashed' ? 'down' : 'paused';
-  if (behaviour !== 'honest') return behaviour === 'silent' ? 'silent' : 'a liar';
+  if (behaviour === 'silent') return 'silent';
   if (!away) return '';
   // An even split has no side that is cut off from the majority.
   return all.every((replica) => replica.away) ? 'cut off from most of the others' : 'cut off';
