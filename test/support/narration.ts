@@ -105,6 +105,19 @@ function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
       const isOnItsWay = (envelope) => envelope.lost === null && fact.others.includes(envelope.to);
       return past.some(({ sent }) => sent.some(isLost)) && own.some(({ sent }) => sent.some(isOnItsWay));
     }
+    case 'ignored':
+    case 'copy': {
+      const isMeant = ({ message }) =>
+        fact.request
+          ? message.client === fact.request.client && message.timestamp === fact.request.timestamp
+          : matches({ message });
+      const isIdle = ({ kind }) => ['cite', 'refuse', 'reply'].includes(kind);
+      return own.some((e) => e.input.envelope && isMeant(e.input.envelope) && e.effects.every(isIdle));
+    }
+    case 'held-back':
+      return effects.some(
+        ({ late, message }) => late > 0 && manifest.summary(message).digest === fact.values[0],
+      );
     case 'request':
     case 'retry':
       return own.some(({ action }) => action.kind === (fact.kind === 'retry' ? 'retried' : 'submitted'));

@@ -34,6 +34,8 @@ export interface MessageStyle {
   readonly says: string;
   /** The purpose of the message, for a first-time reader; absent when `says` is enough. */
   readonly why?: string;
+  /** Why a second copy of it changes nothing. */
+  readonly whyHarmless?: string;
   /** The question that this message answers, in a few words. */
   readonly asks?: string;
 }

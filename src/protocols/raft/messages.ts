@@ -122,6 +122,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     shape: 'triangle',
     hue: 'vote1',
     says: 'The sender’s log matches the leader’s up to this slot, or does not match yet.',
+    whyHarmless: 'An APPENDED names a slot, so hearing it twice does not raise matchIndex.',
     text: 'APPENDED term {term}, slot {slot}, {ok:equal}',
     card: appendedCard,
     isEmpty: ({ ok }) => !ok,

@@ -4,6 +4,7 @@ import type { Because } from '../../core/kernel/effect.ts';
 import type { ClientId, Digest, Endpoint, ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { ShownReason } from './reason.ts';
+import type { RequestId } from './requests.ts';
 
 /** The kinds of facts, the most important first. */
 export const FACT_KINDS = [
@@ -19,6 +20,8 @@ export const FACT_KINDS = [
   'restored',
   'timeout',
   'refusal',
+  'ignored',
+  'held-back',
   'quorum',
   'proposal',
   'stable',
@@ -29,6 +32,7 @@ export const FACT_KINDS = [
   'leader',
   'late',
   'spared',
+  'copy',
   'sent',
   'request',
   'received',
@@ -75,6 +79,8 @@ export interface Fact {
   readonly isKey?: true;
   /** For `replies`: the number of the client's request. */
   readonly timestamp?: number;
+  /** The request that is ignored, held back, sent again or received again. */
+  readonly request?: RequestId;
   readonly timer?: string;
   /** For `leader`: the view change is not complete yet. */
   readonly isPending?: boolean;

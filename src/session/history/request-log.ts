@@ -248,7 +248,7 @@ function hasSameMemory(before: ReplicaState | null, after: ReplicaState | null):
   return later.every((memory, position) => (memory ?? null) === (earlier[position] ?? null));
 }
 
-function changesNothing(effect: Effect): boolean {
+export function changesNothing(effect: Effect): boolean {
   return effect.kind === 'cite' || effect.kind === 'refuse' || (effect.kind === 'reply' && !!effect.resend);
 }
 

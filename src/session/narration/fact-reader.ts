@@ -23,6 +23,7 @@ import {
   styleOf,
   type Tallies,
 } from './replica-facts.ts';
+import { RequestFacts } from './request-facts.ts';
 import { RoutineSlots } from './routine-slots.ts';
 
 export class FactReader {
@@ -34,6 +35,7 @@ export class FactReader {
   private readonly seen = new Set<string>();
   private readonly refusedLies = new Set<string>();
   private readonly missed: MissedMessages;
+  private readonly requests: RequestFacts;
   private readonly slots: RoutineSlots | undefined;
   private view: FirstView;
   private decidedSlot = 0;
@@ -45,6 +47,7 @@ export class FactReader {
   constructor(run: PageRun, start: number) {
     this.run = run;
     this.missed = new MissedMessages(run);
+    this.requests = new RequestFacts(run);
     const { slotsPerEpoch } = run.assembly.manifest.board ?? {};
     if (slotsPerEpoch !== undefined) this.slots = new RoutineSlots(slotsPerEpoch, start === 0);
     const mark = run.recording.log.marks.findLast(
@@ -65,7 +68,8 @@ export class FactReader {
       const weight = fact.isKey && fact.kind !== 'decision' ? undefined : this.weigh(fact);
       return weight === undefined ? fact : { ...fact, weight };
     });
-    return [...(this.slots?.weigh(weighed) ?? weighed), ...this.missed.read(event, facts)];
+    const told = this.slots?.weigh(weighed) ?? weighed;
+    return [...told, ...this.requests.read(event), ...this.missed.read(event, facts)];
   }
 
   private ownFacts(event: TraceEvent): readonly Fact[] {

@@ -2,6 +2,7 @@
 import { isDigest } from '../../core/kernel/form.ts';
 import type { ClientId } from '../../core/kernel/ids.ts';
 import type { Fact, FactKind, Followed } from '../frames/narration.ts';
+import { isSameRequest } from '../frames/requests.ts';
 import type { PageRun } from '../run/page-run.ts';
 
 /** They are told whatever the user follows. */
@@ -21,7 +22,8 @@ export function concerns(fact: Fact, followed: Followed, run: PageRun): boolean 
 
 /** A payment is recognised by its request, so it is also found in a later slot and in another block. */
 function concernsPayment(fact: Fact, client: ClientId, timestamp: number, run: PageRun): boolean {
-  const { kind, who, event, values = [], message, because = {} } = fact;
+  const { kind, who, event, values = [], message, because = {}, request } = fact;
+  if (request !== undefined) return isSameRequest(request, { client, timestamp });
   if (kind === 'answer' || kind === 'request')
     return (
       who.includes(client) && run.recording.pictureAt(event + 1).clients.get(client)?.timestamp === timestamp
@@ -30,7 +32,7 @@ function concernsPayment(fact: Fact, client: ClientId, timestamp: number, run: P
   return [...values, message?.digest, ...Object.values(because)]
     .filter(isDigest)
     .flatMap((digest) => names.find(digest, event + 1)?.requests ?? [])
-    .some((request) => request.client === client && request.timestamp === timestamp);
+    .some((carried) => isSameRequest(carried, { client, timestamp }));
 }
 
 /**

@@ -7,7 +7,7 @@ import { isClient, type ReplicaId } from '../../core/kernel/ids.ts';
 import { PRETENCE_RULE } from '../../core/kernel/lie.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Frame } from '../frames/frame.ts';
-import type { Fact, Narration } from '../frames/narration.ts';
+import type { Fact, FactKind, Narration } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { withoutOpenChoices } from './before-choice.ts';
@@ -71,6 +71,7 @@ import {
   furtherReportWords,
   loneTimeoutWords,
   longerTimeoutWords,
+  startedTimerWords,
   unfollowedWords,
 } from './sentences/timeouts.ts';
 import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
@@ -84,6 +85,9 @@ type Candidate = Fact | string | false | undefined;
 
 /** A sentence that is not essential is added only while the caption stays within these limits. */
 const ROOM = { sentences: 3, characters: 200 };
+
+/** The headlines that say little without their cause. */
+const ALWAYS_EXPLAINED: readonly FactKind[] = ['replies', 'repair', 'gap', 'ignored', 'held-back', 'copy'];
 
 /**
  * @param frame the frame on display, with its board
@@ -132,13 +136,17 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const isOldCheckpoint = ({ kind, code, event, slot = 0 }: Fact): boolean =>
     kind === 'checkpoint' &&
     current.some((other) => other.code === code && other.event === event && (other.slot ?? 0) > slot);
+  // The caption of a repair says that a repeated request gets the stored reply.
+  const isToldByRepair = ({ kind, request }: Fact): boolean =>
+    kind === 'copy' && request !== undefined && current.some(({ repair }) => repair?.answers === 'REQUEST');
   const lasting = current.filter(
     (fact) =>
       !isOldCheckpoint(fact) &&
       !isClosedGap(fact) &&
       !isPastShortage(fact) &&
       !isPartOfPastAct(fact, run, frame) &&
-      !isPastRepair(fact),
+      !isPastRepair(fact) &&
+      !isToldByRepair(fact),
   );
   // Two balances show a wrong reply better than two receipts do.
   const isBalance = ({ kind, who }: Fact): boolean =>
@@ -228,7 +236,13 @@ function tell(top: Fact, telling: Telling): Narration {
   if (outcome === undefined || top.isKey || ending !== top) add(top, true);
   if (top.kind === 'decision') add(returnedPaymentWords(telling, top), true);
   add(refusedBlockWords(top, telling), true);
-  if (top.isKey || ['replies', 'repair', 'gap'].includes(top.kind)) add(factCause(top, telling), true);
+  if (top.isKey || ALWAYS_EXPLAINED.includes(top.kind)) add(factCause(top, telling), true);
+  // What goes on meanwhile, such as the proposal of another client's payment.
+  if (top.kind === 'ignored' || top.kind === 'copy')
+    add(
+      ranked.find(({ weight }) => weight === undefined),
+      true,
+    );
   // A false leader makes its claim with a proposal.
   if (top.code === PRETENCE_RULE)
     add(
@@ -241,11 +255,15 @@ function tell(top: Fact, telling: Telling): Narration {
   const headline = sentences.length;
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
   const isTold = ({ kind, who }: Fact): boolean =>
-    kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id));
+    (kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id))) ||
+    (kind === 'retry' && retryWords(top, telling) !== '');
   for (const fact of ranked)
     if (fact.isKey ? !isOvertaken(fact, telling) : fact.weight === 'essential' && !isTold(fact))
       add(fact, true);
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
+  // A copy that the user has made needs its explanation also beside greater news.
+  const doubled = facts.find((fact) => fact !== top && fact.kind === 'copy' && fact.message);
+  add(doubled && factCause(doubled, telling), true);
   add(repeatedPaymentWords(facts, telling), true);
   add(carriedPaymentWords(telling), true);
   add(top.kind === 'decision' && ranked.find(({ kind }) => kind === 'gap'), true);
@@ -282,6 +300,7 @@ function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
     forced && telling.ranked.find((fact) => fact.kind === 'timeout' && fact !== top),
     forced || longerTimeoutWords(top, telling),
     retryWords(top, telling),
+    ...startedTimerWords(top, telling),
     cutOffCandidateWords(top, telling),
     alreadyDecidedWords(top, telling),
     keptValueWords(top, telling),

@@ -73,6 +73,7 @@ export function sameKey(fact: Fact, manifest: Manifest): string {
     return `${kind} ${message?.type} ${fact.repair?.way === 'replaced'} ${fact.repair?.fault}`;
   if (kind === 'gap') return `${kind} ${slot} ${values} ${because.open}`;
   if (kind === 'replies') return `${code} ${fact.who} ${fact.timestamp}`;
+  if (kind === 'ignored' || kind === 'held-back') return `${kind} ${fact.who}`;
   if (kind === 'retry') return `${kind} ${fact.others}`;
   const view = because[manifest.viewWord ?? 'view'];
   const common = [kind, code, message && messageKey(message), messageId, timer, view];

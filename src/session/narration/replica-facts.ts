@@ -71,6 +71,15 @@ export function narrationOf(
   return words.cases?.[String(because.case)] ?? (words.says === undefined ? undefined : words);
 }
 
+/** The protocol's words for the timers that a step with this rule may start. */
+export function timerWordsOf(
+  { narration, id }: Manifest,
+  rule: string,
+): Readonly<Record<string, string>> | undefined {
+  const row = narration?.[rule.slice(id.length + 1)];
+  return row?.says === undefined ? row?.timers : undefined;
+}
+
 /** The protocol's words for a refusal. They stand in the row of the rule that refuses. */
 function refusalWords(narration: Manifest['narration'], code: string): RuleNarration | undefined {
   for (const row of Object.values(narration ?? {})) {

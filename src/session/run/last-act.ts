@@ -87,10 +87,13 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
   const { command } = first;
   if (command.do === 'submit' && command.to !== undefined && events.length === 1)
     return `Client ${command.client} has a request for R${command.to} alone. It will ask no other replica.`;
-  if (events.length === 1 && (command.do === 'drop' || command.do === 'delay')) {
+  if (
+    events.length === 1 &&
+    (command.do === 'drop' || command.do === 'delay' || command.do === 'duplicate')
+  ) {
     const { inFlight } = run.frame(first.index);
     const flight = inFlight.find(({ id }) => id === command.message);
-    return flight ? messageSentence(flight, inFlight, command.do === 'delay' ? command.by : null) : null;
+    return flight ? messageSentence(flight, inFlight, command) : null;
   }
   const commands = events.map((event) => event.command);
   const several = events.length > 1 && severalTargetsSentence(commands, run.frame(first.index).inFlight);

@@ -40,9 +40,14 @@ export interface RuleNarration {
   readonly refusals?: Readonly<Record<string, Pick<RuleNarration, 'says' | 'why' | 'isKey'>>>;
 }
 
-/** Words for only some cases or refusals of a rule. The narrator tells the others in its general words. */
+/**
+ * Words for only some cases, refusals or timers of a rule. The narrator tells the others in its general
+ * words.
+ */
 interface NarratedCases extends Pick<RuleNarration, 'cases' | 'refusals'> {
   readonly says?: undefined;
+  /** By timer: what it means if a message starts this timer and does nothing else. */
+  readonly timers?: Readonly<Record<string, string>>;
 }
 
 /** By the name of the rule. */

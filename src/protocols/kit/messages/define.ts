@@ -187,8 +187,8 @@ function isVote(statement: SignedStatement): statement is SignedStatement & Vote
 
 /** The part of the description that the page draws. */
 function messageStyle(type: string, looks: Looks<never>): MessageStyle {
-  const { shape, hue, says, double, hollow, small, forReads, why, asks } = looks;
-  const optional = Object.entries({ double, hollow, small, forReads, why, asks });
+  const { shape, hue, says, double, hollow, small, forReads, why, whyHarmless, asks } = looks;
+  const optional = Object.entries({ double, hollow, small, forReads, why, whyHarmless, asks });
   return {
     type,
     shape,

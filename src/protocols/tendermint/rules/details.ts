@@ -48,6 +48,13 @@ export const detailRules = {
         'values](first-vote-only). I keep two messages that conflict as evidence.',
     },
     sentence: 'R{signer} sent its {type} for {digest} in round {round}: {count:vote}, {needed} needed.',
+    caption: {
+      timers: {
+        timeoutPrevote:
+          '{It has|They have} now heard a quorum, which starts a timer even if the votes differ. ' +
+          'A missing vote would not start it.',
+      },
+    },
     bugs: {
       'first-vote-only': {
         title: 'TM9: one vote each',

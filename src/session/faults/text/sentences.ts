@@ -2,7 +2,6 @@
 
 import { HOLD_TIME } from '../../../core/kernel/commands/standing-rules.ts';
 import type { SimCommand } from '../../../core/kernel/commands/types.ts';
-import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { endpointName, endpointNames, formatCount, plural, pluralOf } from '../../../core/text/names.ts';
 import type { FaultCommand, Flight, Frame } from '../../frames/frame.ts';
@@ -87,21 +86,21 @@ export function partitionSentence(groups: readonly (readonly number[])[]): strin
 
 /**
  * Names the slot if messages of the same type are on their way for other slots.
- * @param delay null if the message is dropped
  */
-export function messageSentence(flight: Flight, inFlight: readonly Flight[], delay: TimeUs | null): string {
+export function messageSentence(flight: Flight, inFlight: readonly Flight[], command: SimCommand): string {
   const { type, slot } = flight.summary;
   const hasOtherSlots = inFlight.some(({ summary }) => summary.type === type && summary.slot !== slot);
   const message = slot !== null && hasOtherSlots ? `${type} for slot ${slot}` : type;
   const link = `from ${endpointName(flight.from)} to ${endpointName(flight.to)}`;
-  return `The ${message} ${link} is ${describeFate(delay)}.`;
+  return `The ${message} ${link} is ${describeFate(command)}.`;
 }
 
-function describeFate(delay: TimeUs | null, count = 1): string {
-  if (delay === null) return 'dropped';
-  return delay === HOLD_TIME
+function describeFate(command: SimCommand, count = 1): string {
+  if (command.do === 'duplicate') return 'duplicated, so it will arrive twice';
+  if (command.do !== 'delay') return 'dropped';
+  return command.by === HOLD_TIME
     ? `held until you release ${plural(count, 'it', 'them')}`
-    : `delayed by ${inMs(delay)}`;
+    : `delayed by ${inMs(command.by)}`;
 }
 
 /**
@@ -126,7 +125,7 @@ export function severalTargetsSentence(
   const to = receivers.length > NAMED ? '' : ` to ${endpointNames(receivers.sort())}`;
   const leave = plural(taken.length, `${noun}${to} never leaves`, `${nouns}${to} never leave`);
   if (crashed.length > 0) return `${crash} halfway through sending. Its ${leave}.`;
-  const fate = describeFate(first.do === 'delay' ? first.by : null, taken.length);
+  const fate = describeFate(first, taken.length);
   return `${formatCount(taken.length, noun, nouns)}${to} are ${fate}.`;
 }
 

@@ -23,6 +23,7 @@ import { carriedCertificateWords } from './blocks.ts';
 import { listConcurrent } from './concurrent.ts';
 import { fillFact, hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 import { replyWords } from './replies.ts';
+import { requestCause } from './requests.ts';
 
 /** A rule's own sentence serves as a cause only up to this many characters. */
 const LONGEST_CAUSE = 140;
@@ -71,7 +72,11 @@ export function factCause(fact: Fact, telling: Telling): string {
     case 'repair':
       return storedReplyWords(fact, telling) || repairCause(fact);
     case 'retry':
-      return fact.others ? loneRequestWords(fact.others, telling) : '';
+      return fact.others ? loneRequestWords(fact.others, telling) : requestCause(fact, telling);
+    case 'ignored':
+    case 'held-back':
+    case 'copy':
+      return requestCause(fact, telling);
     case 'received':
     case 'missed':
     case 'late':

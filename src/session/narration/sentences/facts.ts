@@ -4,7 +4,7 @@ import { type Digest, type Endpoint, isClient } from '../../../core/kernel/ids.t
 import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { fill } from '../../../core/text/fill.ts';
-import { joinWithAnd, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
+import { joinWithAnd, plural, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
 import { INVENTED } from '../../choices/invented.ts';
 import { lastSlot } from '../../frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
@@ -19,6 +19,7 @@ import { about, groupName } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
 import { listConcurrent, listSlots, nameSlots } from './concurrent.ts';
 import { replyWords } from './replies.ts';
+import { listJoined, requestNames, untilWords } from './requests.ts';
 
 /** What the sentences of one moment are made from. */
 export interface Telling {
@@ -239,6 +240,18 @@ function generalWords(fact: Fact, telling: Telling): string {
       return `The ${timerName(fact.timer ?? '')} runs out at {who}, so {it sends|they send} ${type}${value}.`;
     case 'refusal':
       return `{who} {refuses|refuse} ${arrivalWords(fact, telling)}.`;
+    case 'ignored':
+      return `{who} ignores ${requestNames(listJoined(fact, telling), telling)}.`;
+    case 'held-back': {
+      const joined = listJoined(fact, telling);
+      const values = [...new Set(joined.flatMap((one) => one.values ?? []))];
+      const proposal = plural(values.length, 'proposal', 'proposals');
+      return `{who} holds back its ${proposal} of ${valueNames(values, telling)}${untilWords(joined)}.`;
+    }
+    case 'copy': {
+      const what = message ? arrivalWords(fact, telling) : requestNames([fact], telling);
+      return `{who} {gets|get} a copy of ${what}, which changes nothing.`;
+    }
     case 'quorum':
       return `{who} {has|have} a quorum of ${pluralOf(type)}${value}.`;
     case 'proposal':

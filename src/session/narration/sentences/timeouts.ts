@@ -1,5 +1,5 @@
 /** What is special about a timeout: it was forced, it has grown, or the others do not follow. */
-import type { ReplicaId, TimerName, TimeUs } from '../../../core/kernel/ids.ts';
+import type { Endpoint, ReplicaId, TimerName, TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
@@ -9,7 +9,7 @@ import type { Fact } from '../../frames/narration.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { sameKey } from '../rank.ts';
 import { recordedParts } from '../reasons/recorded.ts';
-import { narrationOf } from '../replica-facts.ts';
+import { citesOf, narrationOf, timerWordsOf } from '../replica-facts.ts';
 import { about, isAbsent } from '../text/replicas.ts';
 import { hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 
@@ -103,6 +103,24 @@ export function cutOffCandidateWords({ kind, who }: Fact, { run, frame }: Tellin
     `{who} {is|are} cut off, so each attempt only raises {its|their} ${viewWord}, ` +
       `while the leader R${leader.id} stays in ${viewWord} ${led}.`,
   );
+}
+
+/** Empty unless the messages of the headline have started a timer for which the protocol has words. */
+export function startedTimerWords(top: Fact, { run, earlier, start }: Telling): readonly string[] {
+  if (top.kind !== 'received' || hasChangedRules(run.assembly)) return [];
+  const wordsAt = (index: number): readonly string[] => {
+    const event = run.recording.glance(index);
+    if (event?.kind !== 'replica') return [];
+    const timers = event.effects.flatMap((effect) => (effect.kind === 'arm' ? effect.timer : []));
+    return citesOf(event).flatMap(({ rule }) =>
+      timers.flatMap((timer) => timerWordsOf(run.assembly.manifest, rule)?.[timer] ?? []),
+    );
+  };
+  const arrivals = earlier.filter(({ kind, event }) => kind === 'received' && event >= start);
+  const [words] = wordsAt(top.event);
+  const hasStarted = (id: Endpoint): boolean =>
+    arrivals.some(({ who, event }) => who.includes(id) && wordsAt(event)[0] === words);
+  return words !== undefined && top.who.every(hasStarted) ? [about(top.who, words)] : [];
 }
 
 function findLoneTimeout(telling: Telling): LoneTimeout | undefined {
