@@ -24,7 +24,11 @@ export class RequestFacts {
   }
 
   read(event: TraceEvent): readonly Fact[] {
-    const notes = this.run.recording.log.requests.notesBetween(event.index, event.index + 1);
+    const { recording, assembly } = this.run;
+    // A payment always waits long for a miner, and a race has captions of its own.
+    const notes = assembly.manifest.cluster.work
+      ? []
+      : recording.log.requests.notesBetween(event.index, event.index + 1);
     const doubled = event.kind === 'replica' ? this.readDoubled(event) : [];
     return doubled.length > 0 ? doubled : notes.flatMap((note) => this.readNote(note, event));
   }
@@ -64,7 +68,6 @@ export class RequestFacts {
    * the captions of the replicas tell.
    */
   private findObstacle({ request, cursor }: RequestNote): RequestNote['kind'] | undefined {
-    if (this.run.assembly.manifest.cluster.work) return undefined;
     const isObstacle = (note: RequestNote): boolean =>
       (note.kind === 'executed' && this.isExecutedByAll(request, cursor)) ||
       (note.kind === 'held-back' && note.until !== null) ||
