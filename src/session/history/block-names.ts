@@ -43,7 +43,7 @@ export function blockNameIn(run: BlockSource, frame: Frame, digest: Digest): str
   const { board } = frame;
   if (board === undefined || !('blocks' in board)) return null;
   if (digest === NO_OP) return GENESIS.name;
-  const drawn = board.blocks.find(({ id }) => id === digest);
+  const drawn = board.blocks.findLast(({ id }) => id === digest);
   if (drawn !== undefined) return drawn.name;
   const block = run.recording.log.blocks.find(digest, frame.cursor);
   if (block === undefined) return null;

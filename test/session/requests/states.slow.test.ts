@@ -234,15 +234,13 @@ it.each(isSoak ? ['raft', 'pbft', 'hotstuff'] : ['raft'])(
     );
     const countWork = async (answered: number): Promise<number> => {
       await run.extend(() => run.recording.log.work.acceptances.length >= answered);
-      const sources = [0, 3, 6, 9].map((back) =>
-        createBoardSource(run, withBoard(run, run.frame(run.length - back))),
-      );
-      return callsOf(() => sources.map((source) => listRequests(source)));
+      const source = createBoardSource(run, withBoard(run, run.frame(run.length)));
+      return callsOf(() => listRequests(source));
     };
     const early = await countWork(10);
     const late = await countWork(1_000);
     // Searching a longer list by halves takes a few more steps.
-    expect(late).toBeLessThan(1.25 * early);
+    expect(late).toBeLessThan(1.1 * early);
   },
   120_000,
 );

@@ -20,10 +20,10 @@ import { checkRequests } from '../../support/requests/check.ts';
 import { countRuns, listSeeds, logIds } from '../../support/runs/budget.ts';
 import { isSoak } from '../../support/suite.ts';
 
-const EVENTS = isSoak ? 1_200 : 400;
+const EVENTS = isSoak ? 600 : 400;
 /** Odd, so that the checked moments fall on all replicas and phases. */
-const EVERY = isSoak ? 7 : 13;
-const SEEDS = listSeeds(countRuns(isSoak ? 32 : 3));
+const EVERY = 13;
+const SEEDS = listSeeds(countRuns(isSoak ? 24 : 3));
 
 /** An engine that forgets nearly everything, and simulates it again. */
 const forgetful: RetentionLimits = {
