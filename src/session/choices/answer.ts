@@ -31,9 +31,9 @@ export function toChoice(
     selected.flatMap((receiver) => (receiver.id === id ? receiver.replica : []));
   const versions = options.flatMap(({ id, version }) => (version ? { to: hearersOf(id), ...version } : []));
   const nothing = hearersOf('silence');
-  const values = listKeptValues(run, open, hearersOf('edited').length > 0);
   // The later request may have come in the instant in which the leader began to wait.
-  const putsOff = findChosen(run, open.spoken)?.putsOff;
+  const { putsOff, values: earlier = [] } = findChosen(run, open.spoken) ?? {};
+  const values = putsOff ? earlier : listKeptValues(run, open, hearersOf('edited').length > 0);
   return {
     ...open.spoken.about,
     ...(putsOff && { putsOff }),

@@ -1,4 +1,5 @@
 /** A played leader waits for a later request, and proposes that first. */
+import { requestDigest } from '../../core/kernel/crypto/signed.ts';
 import { addChoice } from '../../core/replica/behaviours/chosen.ts';
 import { requestName } from '../../core/replica/say/seen.ts';
 import type { Intervention } from '../branches/intervention.ts';
@@ -24,7 +25,12 @@ export function planWait(
   if (kind !== 'proposal' || putsOff.length === 0 || !before || input.kind === 'recover') return null;
 
   const versions = [{ to: receivers.map((receiver) => receiver.replica), side: 'a' as const }];
-  const choice = { ...about, versions, putsOff };
+  // The request keeps its letter, so that the new order shows. A block, though, is never proposed again.
+  const { digest } = manifest.summary(message);
+  const values = requestsFor(digest, message)
+    .map(requestDigest)
+    .filter((value) => value === digest);
+  const choice = { ...about, versions, putsOff, ...(values.length > 0 && { values }) };
   const cluster = { self: replica, replicas: plan.replicas };
   const lie = addChoice({ as: TRUTHFUL, parameters: {} }, { ...choice, at }, cluster);
   const { effects } = host.rehearse(

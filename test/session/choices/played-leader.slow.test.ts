@@ -50,6 +50,12 @@ function listProposed(page: Sandbox): readonly string[] {
   return values.flatMap(({ requests }) => (requests?.length ? requests.map(requestName).join(' ') : []));
 }
 
+/** The clients in the order in which R0 has executed their requests and answered them. */
+function listAnswered(page: Sandbox): readonly string[] {
+  const sent = listSteps(page, 0).flatMap((step) => step.sent);
+  return [...new Set(sent.filter(({ message }) => message.type === 'REPLY').map(({ to }) => to))];
+}
+
 function listSteps(page: Sandbox, replica: number) {
   const events = page.session.run.recording.slice(0, cursorOf(page));
   return events.filter((event) => event.kind === 'replica' && event.replica === replica);
@@ -100,7 +106,7 @@ it.each(['pbft', 'tendermint', 'hotstuff', 'paxos'])(
     expect(page.now().frame.act).toContain('c0');
     await page.act([{ do: 'pay' }]);
     await finish(page);
-    expect(listProposed(page)).toEqual(['c1/1', 'c0/1']);
+    expect(listAnswered(page)).toEqual(['c1', 'c0']);
     // No timer had to expire.
     expect(page.now().frame.at).toBeLessThan(300_000);
   },
@@ -114,7 +120,9 @@ it('the wait outlasts further answers if the later payment arrives in the same i
   const { liar, about } = await nextProposal(page);
   await page.press(page.engine.choose(cursorOf(page), { liar, about, hears: { 3: 'silence' } }));
   await finish(page);
-  expect(listProposed(page).slice(0, 2)).toEqual(['c1/1', 'c0/1']);
+  expect(listAnswered(page)).toEqual(['c1', 'c0']);
+  // The overtaken payment still has the first letter.
+  expect(listProposed(page).slice(0, 2)).toEqual(['c0/1', 'c1/1']);
 });
 
 it('a leader that waits in vain is replaced', async () => {
