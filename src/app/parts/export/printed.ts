@@ -113,7 +113,7 @@ function normaliseStyle(value: string): string {
 }
 
 function parseColour(value: string): { readonly hex: string; readonly alpha: number } | null {
-  const [, space, numbers] = /^(rgba?\(|color\(srgb )(.+)\)$/.exec(value) ?? [];
+  const [, space, numbers] = /^(rgba?\(|color\(srgb\s)(.+)\)$/.exec(value) ?? [];
   if (space === undefined || numbers === undefined) return null;
   const parts = numbers.split(/[\s,/]+/).map(Number);
   // A mixed colour has shares from 0 to 1.

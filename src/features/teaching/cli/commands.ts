@@ -4,6 +4,6 @@ import { grade } from '../grading/cli/grade.ts';
 import { quiz } from '../quiz/cli/quiz.ts';
 import { scorm, zip } from '../sites/cli/packages.ts';
 
-export { fileKinds } from './file-kinds.ts';
+export { fileKinds } from '../files/cli/file-kinds.ts';
 
 export const commands = [play, grade, quiz, scorm, zip];

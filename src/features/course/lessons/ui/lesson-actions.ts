@@ -175,7 +175,10 @@ function noteProgress({ place, step, chosen, ran }: OpenStep): void {
   const isTask = step.question?.isTask === true;
   const withoutAnswer = isTask && hasTried(place) ? false : null;
   if (ran !== null) rememberAnswer(place);
-  if (isTask && ran?.isRight === false) return notePlayed(place.ref);
+  if (isTask && ran?.isRight === false) {
+    notePlayed(place.ref);
+    return;
+  }
   const isDone = step.question === null ? cueAfter(step, place.cue, place.step) === null : ran !== null;
   if (isDone) noteOutcome(place.ref, stepId(place, place.step), chosen?.isRight ?? withoutAnswer);
 }

@@ -23,7 +23,7 @@ import { type ItemKind, kindOfText } from '../../../course/path/model/custom-fil
 import { parseOutline } from '../../../course/path/model/path.ts';
 import { expectedError, toProblem, unknownItemError } from '../../../course/script/model/mistake.ts';
 import type { Variation } from '../../../course/script/service/scenario.ts';
-import { courseFile } from '../../cli/file-kinds.ts';
+import { courseFile } from '../../files/cli/file-kinds.ts';
 import { readList } from '../../grading/cli/class.ts';
 import { playChallenge, playSeeds } from './play-challenge.ts';
 

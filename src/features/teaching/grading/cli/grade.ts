@@ -138,7 +138,10 @@ function modeProblem(given: Arguments): string | null {
   const mode = CODE_MODES.find(given.has);
   const stray = mode === undefined ? Object.keys(protocolFlags).find(given.has) : undefined;
   if (stray !== undefined)
-    return `expected --stage or --must, because ${stray} applies only to protocol files, found neither, at ${stray}`;
+    return (
+      `expected --stage or --must, because ${stray} applies only to protocol files, ` +
+      `found neither, at ${stray}`
+    );
   if (mode === undefined) return null;
   const other = ['--challenge', '--course', ...(mode === '--stage' ? searchFlagNames : [])].find(given.has);
   return other ? `expected ${mode} or ${other}, found both, at ${other}` : null;

@@ -38,7 +38,8 @@ export function withOtherBanksInDoubt(
     const known = findListedNames(entry, list) ?? (usesSenders ? findSenderNames(entry) : null);
     const own = known ?? { names: [row.name], origin: 'its name' };
     if (!hasBankOf(entry, own)) {
-      const because = `it ${row.solved ? 'robs' : 'tries'} a bank other than the one that ${own.origin} gives`;
+      const verb = row.solved ? 'robs' : 'tries';
+      const because = `it ${verb} a bank other than the one that ${own.origin} gives`;
       return markUnjudged(entry, { because });
     }
     const isUnchecked = known === null && !row.isScorm && row.outcome === 'graded';
@@ -84,7 +85,7 @@ export function uncheckedBankNotes(rows: readonly GradeRow[]): readonly string[]
   const count = rows.filter(({ isBankUnchecked }) => isBankUnchecked).length;
   if (count === 0) return [];
   return [
-    `For ${formatCount(count, 'submission')}, the grader could not check that the bank is the student’s own. ` +
-      'To check it, grade with a class list that has the names or ids that your students typed.',
+    `For ${formatCount(count, 'submission')}, the grader could not check that the bank is the student’s ` +
+      'own. To check it, grade with a class list that has the names or ids that your students typed.',
   ];
 }

@@ -61,17 +61,26 @@ export async function withFiles(
   const added = all.value.slice(inputs.found.length).filter((found) => !known.has(keyOf(found)));
   if (hasOnlyCode(added))
     return { ...inputs, problems: [...inputs.problems, formatCodeAdvice(added)], needsCommand: true };
-  return added.length === 0 ? inputs : withPlayedDrafts(withSubmissions(inputs, added));
+  return added.length === 0 ? inputs : withPlayedDrafts(withSubmissions(inputs, added, files));
 }
 
-/** The dropped file or folder that holds a submission. */
-function findOrigin({ source }: Submission): string {
-  return source.replace(/(\/|, (line|sheet) \d).*/s, '');
+/** By the name of the dropped file or folder that holds them. One such name may begin with another. */
+function groupByOrigin(
+  added: readonly Submission[],
+  files: readonly DroppedFile[],
+): Map<string, readonly Submission[]> {
+  const names = new Set(files.map(({ path }) => path.replace(/\/.*/s, '')));
+  const longestFirst = [...names].sort((a, b) => b.length - a.length);
+  return groupBy(added, ({ source }) => longestFirst.find((name) => source.startsWith(name)) ?? source);
 }
 
 /** The new names may show that the class list is in another encoding, so it is read again. */
-function withSubmissions(before: Inputs, added: readonly Submission[]): Inputs {
-  const sources = [...groupBy(added, findOrigin)].map(([name, found]) => ({ name, found }));
+function withSubmissions(
+  before: Inputs,
+  added: readonly Submission[],
+  files: readonly DroppedFile[],
+): Inputs {
+  const sources = [...groupByOrigin(added, files)].map(([name, found]) => ({ name, found }));
   const inputs = sources.reduce(addSource, before);
   const { list, found } = inputs;
   if (list === null) return inputs;

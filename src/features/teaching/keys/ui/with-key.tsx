@@ -47,7 +47,7 @@ export function WithKey({ personal, onEarlier, children }: WithKeyProps): ReactN
       <h2>Save the teacher’s link</h2>
       {hash ? (
         <p>
-          <strong>Only this link shows the answers, so keep it to yourself.</strong> Open it when you grade.{' '}
+          <strong>Only this link shows the answers, so keep it private.</strong> Open it when you grade.{' '}
           {areKeysStored()
             ? 'This browser remembers its key, but another one needs the link.'
             : 'This browser cannot store its key, so save the link now.'}

@@ -18,7 +18,7 @@ import { orderLessons } from '../../../course/path/model/path.ts';
 import { toProblem } from '../../../course/script/model/mistake.ts';
 import { listAssignedRounds } from '../../../practice/model/assigned-list.ts';
 import { listPractice } from '../../../practice/service/protocols.ts';
-import { courseFile, homeworkFile } from '../../cli/file-kinds.ts';
+import { courseFile, homeworkFile } from '../../files/cli/file-kinds.ts';
 import { readPersonalLink, studentsHash, teachersHash, withKeyHash } from '../../keys/model/links.ts';
 import { builtInMaterial, type Material, personalMaterial, readCustom } from '../model/material.ts';
 import { LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';

@@ -50,5 +50,6 @@ export function formatCodeAdvice(found: readonly Submission[]): string {
 }
 
 function formatGradeCommand(flags: string): string {
-  return `“npx --no-install quorumscope grade submissions.zip ${flags} --gradebook export.csv --out graded.csv”`;
+  const gradebook = '--gradebook export.csv --out graded.csv';
+  return `“npx --no-install quorumscope grade submissions.zip ${flags} ${gradebook}”`;
 }

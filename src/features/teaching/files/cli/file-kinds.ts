@@ -1,8 +1,8 @@
 /** The kinds of files that teachers and students save. */
-import { type FileKind, hasJsonKey } from '../../../cli/file-kinds.ts';
-import { kindOfText } from '../../course/path/model/custom-file.ts';
-import { isStageFile } from '../../course/path/model/stage-file.ts';
-import { isHomeworkText } from '../banks/model/homework.ts';
+import { type FileKind, hasJsonKey } from '../../../../cli/file-kinds.ts';
+import { kindOfText } from '../../../course/path/model/custom-file.ts';
+import { isStageFile } from '../../../course/path/model/stage-file.ts';
+import { isHomeworkText } from '../../banks/model/homework.ts';
 
 export const courseFile: FileKind = {
   name: 'a lesson, a challenge or a course',
