@@ -199,8 +199,8 @@ function createChunkGroups(graph) {
     if (home.has(id)) return 'page';
     if (id.includes('/node_modules/lucide-react/') || (isSmall(id) && isPart(id))) return partsFile(id);
     if (homeProtocol.has(id)) return HOME_PROTOCOL;
-    // Whoever builds a scenario needs both.
-    if (/\/core\/scenario\/(builders|expectations)\.ts$/.test(id)) return 'builders';
+    // Whoever builds a scenario needs these.
+    if (/\/core\/scenario\/(builders|expectations|one-payment)\.ts$/.test(id)) return 'builders';
     if (protocols.has(id) || id.includes('/node_modules/')) return null;
     if (run.has(id)) return 'run';
     if (ledgerModules.has(id)) return onPage.has(id) ? null : 'ledger-modules';
