@@ -28,8 +28,8 @@ import { readHomework, writeHomework } from '../../src/features/teaching/banks/m
 import { robBank } from '../support/banks.ts';
 import { challenges, handInOf, nameWithLiarOf } from '../support/challenges.ts';
 
-/** The commit of 0.8.0. */
-const LAST_RELEASE = '92b2692f9';
+/** The commit of 0.9.0. */
+const LAST_RELEASE = '6c07d3fa8';
 const POINTS = 10;
 const WORKSHEET_HEADER =
   'Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,' +

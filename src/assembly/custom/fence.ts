@@ -74,27 +74,20 @@ function forgetLastMatch(): void {
 /**
  * `Compartment.evaluate` refuses harmless text such as "A --> B", so the host compiles the code, unchanged.
  * @param log the code's `console`
- * @param showsHost the code may read the globals of its host, but still not assign to them
  */
-export function evaluateFenced(
-  code: string,
-  evaluate: Evaluate,
-  log: object,
-  showsHost = false,
-): ProtocolModule {
-  const readHost = (name: string): unknown => (showsHost ? Reflect.get(globalThis, name) : undefined);
+export function evaluateFenced(code: string, evaluate: Evaluate, log: object): ProtocolModule {
   const own = createGlobals(log);
   const globals: Globals = {
     ...own,
     globalThis: createScope(
-      (name) => name in globals || readHost(name) !== undefined,
-      (name) => globals[name] ?? readHost(name),
+      (name) => name in globals,
+      (name) => globals[name],
     ),
   };
   let isProbing = false;
   const scope = createScope(
     (name) => name in globalThis || hostGlobals.includes(name),
-    (name) => (showsHost ? readHost(name) : readHidden(name, isProbing)),
+    (name) => readHidden(name, isProbing),
   );
   function probe(readType: () => string): string {
     isProbing = true;

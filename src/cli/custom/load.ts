@@ -31,13 +31,10 @@ export const trialVariable = 'QUORUMSCOPE_TRIAL';
 
 const FENCE = 'fence';
 
-/** Behind an open fence, the code can change no global, but may still use those of Node. */
-type FenceKind = 'open' | 'closed';
-
 /** Raises the inner fence for all code that is loaded afterwards, also in the threads that start later. */
-export async function raiseFence(kind: FenceKind): Promise<void> {
+export async function raiseFence(): Promise<void> {
   await lockDown();
-  setEnvironmentData(FENCE, kind);
+  setEnvironmentData(FENCE, true);
 }
 
 /** Runs nothing of the file. The demands go into the code, so that all threads and the page judge alike. */
@@ -86,7 +83,7 @@ export function loadCompiled(compiled: Compiled): Checked<LoadedProtocol> {
 
 /** A thread gets the compiled code, because the file may have been saved again. */
 export async function loadInThread(): Promise<void> {
-  if (getEnvironmentData(FENCE) !== undefined) await lockDown();
+  if (getEnvironmentData(FENCE)) await lockDown();
   const code = getEnvironmentData(scriptName);
   if (typeof code === 'string') load(code);
 }
@@ -117,10 +114,8 @@ export function trialProblem(code: string, error: unknown): string {
 export function evaluateModule(code: string): ProtocolModule {
   const log = new Console(trialVariable in process.env ? process.stdout : process.stderr);
   const evaluate = (script: string) => runInThisContext(script, { filename: scriptName });
-  const fence = getEnvironmentData(FENCE);
-  if (fence === 'closed') return evaluateFenced(code, evaluate, log);
-  const module: ProtocolModule =
-    fence === 'open' ? evaluateFenced(code, evaluate, log, true) : evaluate(`(console) => ${code}`)(log);
+  if (getEnvironmentData(FENCE)) return evaluateFenced(code, evaluate, log);
+  const module: ProtocolModule = evaluate(`(console) => ${code}`)(log);
   return { ...module, isForeign: isObjectOfNode };
 }
 

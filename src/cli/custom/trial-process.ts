@@ -229,7 +229,7 @@ export async function serveProcess<Result>(
   if (!compiled.ok) return void (await tell({ result: compiled }));
   try {
     if (sent.isFenced) checkPermissions();
-    await raiseFence(sent.isFenced ? 'closed' : 'open');
+    await raiseFence();
   } catch (error) {
     return void (await tell({
       result: refuseUnfenced(error instanceof Error ? error.message : String(error)),

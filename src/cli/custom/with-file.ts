@@ -55,7 +55,7 @@ export async function withFile(cli: Cli, given: readonly string[], command: Comm
   const flag = args[at];
 
   async function runWith(own: Cli, compiled: Compiled): Promise<number> {
-    if (hasLink || (name === 'run' && demanded !== null)) await raiseFence('closed');
+    if (hasLink || (name === 'run' && demanded !== null)) await raiseFence();
     const loaded = loadCompiled(compiled);
     if (!loaded.ok) return badInput(cli, loaded.problem);
     const chosen = flag === '--with' ? [] : ['--protocol', loaded.value.manifest.id];

@@ -226,13 +226,13 @@ it('keeps the judge’s objects from a protocol of the whole kit', async () => {
   );
 }, 300_000);
 
-it('hides Node from try and run only if they get the flags of grading', async () => {
+it('hides Node from try, and from run if it gets the flags of grading', async () => {
   write({ 'reads.ts': `console.log(process.env.SECRET);\n${solution}` });
   const env = { SECRET: 'hunter2' };
   const refused = { code: 2, err: refusedAt('reads.ts:1\n').because };
   expect(await run(`try reads.ts --once ${QUICK}`, env)).toMatchObject(refused);
   expect(await run('run my-protocol-first --with reads.ts --must agreement', env)).toMatchObject(refused);
-  expect((await run('try reads.ts --once --budget 5 --runs 0 --cores 1', env)).err).toContain('hunter2');
+  expect(await run('try reads.ts --once --budget 5 --runs 0 --cores 1', env)).toMatchObject(refused);
 }, 300_000);
 
 it.each([
