@@ -28,7 +28,7 @@ import { ValueChart } from '../../ui/parts/value-chart.tsx';
 
 const isComplete = process.env['PRICES'] === 'all';
 const everyRise = Array.from({ length: maxRise - minRise + 1 }, (_, at) => minRise + at);
-const someRises = [minRise, 5, 10, maxRise];
+const someRises = [minRise, 5, 10, 18, maxRise];
 const days = faults.flatMap((fault) =>
   (isComplete ? funds : [20_000]).flatMap((fund) =>
     (isComplete ? everyRise : someRises).map((rise) => ({ rise, fund, fault })),
