@@ -18,6 +18,8 @@ import { practiceRoute } from '../../practice/ui/route.ts';
 import { findPlayedBank, openBank } from '../banks/model/bank-challenge.ts';
 import { chooseBank } from '../banks/model/homework.ts';
 import { isLockedBank } from '../grading/model/locked-banks.ts';
+import { NO_INPUTS } from '../grading/ui/inputs.ts';
+import { withOpenedLink } from '../grading/ui/personal-link.tsx';
 import { readPersonalLink, studentsHash, teachersHash } from '../keys/model/links.ts';
 
 const OTHER_ROUND = roundWith(OTHER_KEY);
@@ -88,6 +90,12 @@ describe('a round', async () => {
 
   it.each([link, teachersHash(KEYED_ROUND, TEACHERS_KEY)])('is graded with %s', async (given) => {
     expect(await pointsOf({ ada }, '--challenge', given)).toEqual(['0.5', '0', '0']);
+  });
+
+  it('opens on the page only from an address that holds its key', () => {
+    const open = (hash: string) => withOpenedLink(NO_INPUTS, hash).assignment.isSet;
+    expect(open(teachersHash(KEYED_ROUND, TEACHERS_KEY))).toBe(true);
+    expect(open(`#/teach/grade?key&round=${KEYED_ROUND.id}&assigned=${KEYED_ROUND.keyHash}`)).toBe(false);
   });
 
   it('needs a look if it has another hash or none, also if it was given the right one afterwards', async () => {

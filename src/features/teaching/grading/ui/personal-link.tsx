@@ -35,6 +35,7 @@ function withLink(before: Inputs, { personal, key }: PersonalLink): Inputs {
 export function withOpenedLink(inputs: Inputs, hash: string): Inputs {
   const link = readPastedLink(hash);
   if (!link.ok) return { ...inputs, problems: [wholeSentence(link.problem)] };
+  if (lacksKey(link.value, inputs)) return { ...inputs, problems: [wholeSentence(NEEDS_KEY)] };
   return withLink(inputs, link.value);
 }
 
