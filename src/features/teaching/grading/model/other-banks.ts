@@ -8,7 +8,7 @@ import { chooseBank } from '../../banks/model/homework.ts';
 import { isPlayedOn } from './assignment.ts';
 import type { ClassList } from './class/class-list.ts';
 import { getFinder } from './class/finder.ts';
-import { plainWords, withUmlautsSpelt } from './class/spelling.ts';
+import { accentedWords, plainWords, withoutAccents, withUmlautsSpelt } from './class/spelling.ts';
 import { listedSpellings } from './match.ts';
 import { type GradeRow, studentsOf } from './row.ts';
 import { type GradedEntry, isAnonymous } from './typed-names.ts';
@@ -61,9 +61,19 @@ function findListedNames({ row }: GradedEntry, list: ClassList | null): OwnNames
   if (list === null || row.student === null || row.isScorm || isAnonymous(row.student)) return null;
   const students = studentsOf(row);
   const named = getFinder(list.students).find(row.name);
-  // The finder ignores leading zeros in every word, so they must not open further banks.
-  const typed = named.some((student) => students.includes(student)) ? [plainWords(row.name).join(' ')] : [];
-  return { names: [...students.flatMap(listedSpellings), ...typed], origin: 'the listed name or id' };
+  const listed = students.flatMap(listedSpellings);
+  const typed = named.some((student) => students.includes(student))
+    ? [withListedZeros(row.name, listed)]
+    : [];
+  return { names: [...listed, ...typed], origin: 'the listed name or id' };
+}
+
+/** The finder ignores leading zeros in every word, so only those of the list may choose a bank. */
+function withListedZeros(name: string, listed: readonly string[]): string {
+  const listedWords = new Set(listed.map(withoutAccents).flatMap(accentedWords));
+  return accentedWords(withoutAccents(name))
+    .flatMap((word) => (listedWords.has(word) ? word : plainWords(word)))
+    .join(' ');
 }
 
 /** Null unless a site or a form names the sender. A student chooses the name of a file. */

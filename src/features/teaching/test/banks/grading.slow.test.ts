@@ -83,6 +83,12 @@ it.each([
   expect((await run('--gradescope')).score).toBe(1);
 });
 
+it('a name with an id counts if the listed id has zeros after a hyphen', async () => {
+  const files = { a: await robBank('Ada Lovelace 2026-0001'), list: 'Name,ID\nAda Lovelace,2026-0001' };
+  const { out } = await gradeFiles(files, 'a', '--challenge', LINK, '--class', 'list', '--json');
+  expect(JSON.parse(out)).toMatchObject([{ outcome: 'graded', points: 1 }]);
+});
+
 it('zeros inside an id open no further bank', async () => {
   const typed = Array.from({ length: 20 }, (_, count) => `Ada Lovelace 12-${'0'.repeat(count)}34`).find(
     (name) =>
