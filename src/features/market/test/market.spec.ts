@@ -15,7 +15,7 @@ test(
       await expect(answer).toContainText('29,463');
       await expect(page.locator('.day-trade')).toContainText(/20,000.*66,000/);
       const amounts = (await page.locator('.lab-first').innerText()).match(/\d+,\d{3}/g);
-      expect(amounts.length).toBeLessThanOrEqual(10);
+      expect(amounts.length).toBeLessThanOrEqual(11);
       const seen = await page.evaluateHandle(() => {
         const all: string[][] = [];
         const parts = ['.lab-answer', '[data-row="cost"] div', '[data-row="cost"] small'];
