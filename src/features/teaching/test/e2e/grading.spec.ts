@@ -4,6 +4,7 @@ import { zipSync } from 'fflate';
 import { expectNoAxeViolations } from '../../../../../test/e2e/support/axe.ts';
 import { judgement, pressTurns, waitUntilIdle } from '../../../../../test/e2e/support/course.ts';
 import { journeyOnNewPage, test } from '../../../../../test/e2e/support/journey.ts';
+import { gradeWithLink } from '../../../../../test/e2e/support/keys.ts';
 import { button, savedBy, textOf } from '../../../../../test/e2e/support/page.ts';
 import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
 import { depose, honest } from '../../../../../test/support/class.ts';
@@ -46,6 +47,7 @@ test(
           .setInputFiles(names.map((name) => ({ name, mimeType: 'text/plain', buffer: moodleFile(name) })));
       for (const { download, book, heading, points, round, isChosen, grades } of MOODLE_CASES) {
         await choose(download, book, ...(round ? [] : ['depose.challenge.txt']));
+        if (round) await gradeWithLink(page, round);
         if (isChosen) await page.getByLabel('Column to fill').selectOption({ label: heading });
         if (points) await page.getByLabel('Points for a solution').fill(points);
         await page.getByRole('checkbox', { name: /^Give (0|Fail) to th/ }).check();
