@@ -77,6 +77,8 @@ test(
     },
     'the algorithm has room for a finger': async (page) => {
       await button(page, 'Algorithm').tap();
+      // The note on the line in use arrives later, and moves the lines below it.
+      await expect(page.locator('.listing-note.is-values')).toBeVisible();
       await button(page, 'Raise the join threshold').tap();
       await expect(button(page, 'Restore the paper’s rules')).toBeInViewport({ ratio: 1 });
       await expect.poll(() => tooSmall(page)).toEqual([]);
