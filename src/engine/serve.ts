@@ -48,6 +48,7 @@ type LoadCalls = (session: OpenSession) => Promise<object>;
 function loadersFor(name: string): readonly LoadCalls[] {
   const likely = async (): Promise<readonly Service[]> => {
     if (name === 'outline') return [(await import('../session/outline/service.ts')).outlineService];
+    if (name === 'story') return [(await import('../session/story/service.ts')).storyService];
     if (name === 'inside') return [(await import('../session/inspection/inside/service.ts')).insideService];
     if (name === 'majorities') return [(await import('../session/board/majorities.ts')).majorityService];
     if (name === 'arrows' || name === 'laneMarks')

@@ -25,6 +25,7 @@ import { followService } from '../session/narration/service.ts';
 import { outcomeService } from '../session/outcome/service.ts';
 import { previewService } from '../session/preview/service.ts';
 import { questionService } from '../session/questions/service.ts';
+import { storyService } from '../session/story/service.ts';
 import { timelineService } from '../session/timeline/service.ts';
 
 export const sessionServices = [
@@ -38,6 +39,7 @@ export const sessionServices = [
   comparisonService,
   withoutFaultService,
   outcomeService,
+  storyService,
   timelineService,
   previewService,
   inspectionService,

@@ -2,6 +2,7 @@
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { WhatDiffers } from './difference.ts';
 import type { Outcome } from './outcome.ts';
+import type { TurningPoint } from './story.ts';
 
 export interface OutcomeReport {
   readonly outcome: Outcome;
@@ -10,6 +11,8 @@ export interface OutcomeReport {
   readonly effects: readonly EffectOfFault[];
   /** The number of faults that were not left out one at a time. */
   readonly untried: number;
+  /** Of the run played to its end. Those beyond the cursor that the user has seen are its future. */
+  readonly points: readonly TurningPoint[];
   readonly consequence: Consequence | null;
 }
 

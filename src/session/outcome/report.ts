@@ -10,6 +10,7 @@ import type { EffectOfFault, OutcomePair, OutcomeReport } from '../frames/outcom
 import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { listPoints } from '../story/tell.ts';
 import { type Aspect, isMoreImportant, listDifferences } from './model/aspects.ts';
 import { combineFaults, lengthenDelay, pickFaults } from './other-faults.ts';
 import { type PlayedCopy, playToEnd } from './play-to-end.ts';
@@ -63,6 +64,7 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     usual,
     effects,
     untried: faults.length - tried.length,
+    points: listPoints(played.run, played.run.length),
     consequence: comparison?.differences[0] ?? null,
   };
 }

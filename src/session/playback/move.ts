@@ -39,7 +39,8 @@ export interface Arrival {
 /**
  * `message`: a message of a type is received. `replica`: a replica acts. `verdict`: a verdict changes.
  * `answer`: a client accepts a result. `execution`: a replica executes a slot. `turn`: it executes something
- * that is unlike the commands around it (src/session/run/narrator.ts). `wait`: some time has passed.
+ * that is unlike the commands around it (src/session/run/narrator.ts), or, without a target, the story has a
+ * turning point. `wait`: some time has passed.
  */
 export type MoveKind =
   | 'step'

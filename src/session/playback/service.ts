@@ -105,6 +105,8 @@ async function moveToCaption(session: OpenSession, from: number, move: PlayheadM
   const { run, told, view, narration } = session;
   // In a local view, the place where such a move ends would reveal what happens elsewhere.
   if (move.kind === 'wait' && view !== null) return moveFrom(run, from, { ...move, target: view.replica });
+  if (move.kind === 'turn' && move.target === undefined && view === null)
+    return (await import('../story/skip.ts')).skipToPoint(session, from, move);
   const skips = move.kind === 'round' && move.skipsRoutine === true && view === null && narration;
   const arrival = await (skips
     ? narration.deliver(run, from, move.back === true, session.followed ?? undefined)
