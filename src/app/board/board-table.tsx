@@ -8,6 +8,7 @@ import { withKeys } from '../widgets/keyed.ts';
 import { useNamed, useNames } from '../widgets/names.ts';
 import { TableHead } from '../widgets/table-head.tsx';
 import { graphWords, logWords } from './graph/words.ts';
+import { describeHeld } from './held/words.ts';
 import { describeCell, describeDifference, describeRowEnd, describeValue, rowRole } from './parts/words.ts';
 import { treeWords } from './tree/notes.ts';
 
@@ -23,6 +24,7 @@ export function BoardTable({ board }: { readonly board: Board }) {
   ];
   const lines = [
     ...(said.length > 0 ? [said.join(' ')] : []),
+    ...describeHeld(board),
     ...(board.kind === 'tree' ? treeWords(board) : board.kind === 'graph' ? graphWords(board) : []),
   ];
   return (

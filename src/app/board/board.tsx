@@ -9,13 +9,14 @@ import { useDescription } from '../store/hooks/use-description.ts';
 import { useIsLaterTerm, useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { UiState } from '../store/state/state.ts';
-import { selectToldSlot } from '../store/state/subject.ts';
+import { selectIsNarrated, selectToldSlot } from '../store/state/subject.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { minimalText } from '../widgets/least-text.ts';
 import { useMeasuredNames } from '../widgets/measured-names.ts';
 import { useNamed } from '../widgets/names.ts';
 import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
+import { listJustDiscarded, markDiscarded } from './grid/discarded.ts';
 import {
   BRACKETS,
   computeRowHeight,
@@ -30,6 +31,8 @@ import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
 import { fitBoth, withColumnsOf } from './grid/pair.ts';
 import { placeStrip, withEqualLogsJoined, withStripInRows } from './grid/strip.ts';
 import { BalancesContext, withBalances } from './parts/balances.ts';
+import { REFUSAL_KEY } from './parts/cell-box.tsx';
+import { HeldContext } from './parts/held-context.ts';
 import { countLines, LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
 import './board.css';
@@ -163,6 +166,7 @@ function Tree({ board, size }: DrawingProps<TreeBoard>) {
     <Sheet
       title={board.title}
       foot={{ ...board, notes }}
+      heldOn={board}
       size={size}
       room={room}
       height={height}
@@ -197,9 +201,17 @@ function Graph({ board, size }: DrawingProps<GraphBoard>) {
   const room = innerRoom(size, size.height < TALL ? 1 : 2);
   const height = Math.max(LOW_GRAPH * room.font, Math.min(room.height, TREE * room.font));
   const [letters, setLetters] = useState<readonly string[]>();
+  const marks = board.blocks.some(({ hasRefusal }) => hasRefusal) ? [REFUSAL_KEY] : [];
   const key = board.key.filter(({ letter }) => letters?.includes(letter) ?? true);
   return (
-    <Sheet title={board.title} foot={{ ...board, key }} size={size} room={room} height={height}>
+    <Sheet
+      title={board.title}
+      foot={{ ...board, key, marks }}
+      heldOn={board}
+      size={size}
+      room={room}
+      height={height}
+    >
       <GraphView board={board} room={{ ...room, height }} onLetters={setLetters} />
     </Sheet>
   );
@@ -209,6 +221,11 @@ function Graph({ board, size }: DrawingProps<GraphBoard>) {
 function selectGridBeside({ beside }: UiState): GridBoard | undefined {
   const board = beside?.info || beside?.viewer !== undefined ? undefined : beside?.way.at(-1)?.board;
   return board && 'columns' in board ? board : undefined;
+}
+
+/** Undefined in a lesson, which points at its changes itself. */
+function selectMoveStart(state: UiState): number | undefined {
+  return state.focus === null && selectIsNarrated(state) ? state.frame?.narration?.start : undefined;
 }
 
 function Grid({ board: own, size }: DrawingProps<GridBoard>) {
@@ -232,9 +249,13 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
   ];
   const focus =
     slots.find((slot) => slot && whole.columns.some((column) => column.slot === slot)) ?? whole.focus;
-  const board = withRowsFor(withoutColumns({ ...whole, focus }, useUnused()), room);
+  const discarded = listJustDiscarded(whole, useUi(selectMoveStart));
+  const marked = markDiscarded({ ...whole, focus }, discarded);
+  const board = withRowsFor(withoutColumns(marked, useUnused()), room);
   const shown = withEndsFor(board, room, stepFocus);
-  const fit = other ? fitBoth(shown, other, room) : fitGrid(shown, room, named);
+  const kept = named ?? (discarded.length > 0 ? [`slot ${focus}`, ...discarded] : undefined);
+  const fit = other ? fitBoth(shown, other, room) : fitGrid(shown, room, kept);
+  const held = useContext(HeldContext)?.addColumn(shown, fit, room, kept ?? []);
   const indent = size.isLarge ? Math.max(0, room.width - fit.width) / 2 : 0;
   // The foot takes the line of the brackets if it has more to say than they have.
   const hasBrackets = footLines > 1 || !board.outlook || board.compact !== undefined;
@@ -254,6 +275,7 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
       title={board.title}
       aside={isAsideBelow ? '' : fit.leftOut}
       foot={raised ? { ...foot, outlook: '' } : foot}
+      heldOn={held ? undefined : board}
       size={size}
       room={room}
       height={height + 2 * above}
@@ -261,11 +283,13 @@ function Grid({ board: own, size }: DrawingProps<GridBoard>) {
     >
       <g transform={`translate(${indent} ${above})`}>
         <GridView
-          board={{ ...shown, brackets }}
+          board={{ ...(held?.board ?? shown), brackets }}
+          fit={held?.fit ?? fit}
           room={{ ...room, width: room.width - 2 * indent }}
           outlook={raised}
-          {...{ fit, before, indent }}
+          {...{ before, indent }}
         />
+        {held?.column}
       </g>
     </Sheet>
   );
@@ -289,6 +313,8 @@ interface SheetProps {
   /** Stands after the title, or in its place if only one of them fits. */
   readonly aside?: string;
   readonly foot: LegendContent;
+  /** The board whose held requests get a line, because they have no column. */
+  readonly heldOn: BoardData | undefined;
   readonly size: ZoomedSize;
   readonly room: Room;
   /** Of the children. If they are higher than their room, the board scrolls. */
@@ -313,7 +339,7 @@ function fitsTitle(title: string, aside: string, size: ZoomedSize, { font, width
   return titleWidth(title, font) + asideWidth <= width;
 }
 
-function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...props }: SheetProps) {
+function Sheet({ title, foot, size, height, inset = 0, children, ...props }: SheetProps) {
   const named = useNamed();
   const { font, width, height: room } = props.room;
   const small = asideFont(size, font);
@@ -323,8 +349,14 @@ function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...
   const lineHeight = LEGEND_LINE_HEIGHT * small;
   // A lesson's large text has little room, and its caption says who pays.
   const key = size.isLarge ? foot.key.map(({ withPayer: _withPayer, ...value }) => value) : foot.key;
-  const placed = layOutLegend({ ...foot, key }, width, small, Math.floor((whole + 2 - bottom) / lineHeight));
-  const belowLegend = whole - bottom - countLines(placed) * lineHeight;
+  const lines = Math.floor((whole + 2 - bottom) / lineHeight);
+  const display = useContext(HeldContext);
+  const held = (props.heldOn && display?.summarise(props.heldOn, width - CORNER, small)) ?? '';
+  // The held requests take the first line of the foot. Without a foot, they share that of the title.
+  const heldLines = held !== '' && lines > 0 ? 1 : 0;
+  const aside = (lines === 0 && top > 0 && held) || (props.aside ?? '');
+  const placed = layOutLegend({ ...foot, key }, width, small, lines - heldLines);
+  const belowLegend = whole - bottom - (heldLines + countLines(placed)) * lineHeight;
   const toMiddle = Math.max(0, Math.min((room - height) / 2, belowLegend));
   const hasTitle = top > 0 && fitsTitle(title, aside, size, props.room);
   return (
@@ -353,7 +385,12 @@ function Sheet({ title, aside = '', foot, size, height, inset = 0, children, ...
           </text>
         )}
         <g transform={`translate(0 ${top})`}>{children}</g>
-        <Legend placed={placed} y={bottom - inset} font={small} />
+        {heldLines > 0 && (
+          <text y={bottom - inset + lineHeight / 2} fontSize={small} className="board-held board-strong">
+            {named(held)}
+          </text>
+        )}
+        <Legend placed={placed} y={bottom - inset + heldLines * lineHeight} font={small} />
       </g>
     </svg>
   );

@@ -10,6 +10,7 @@ import { blockNameIn } from '../history/block-names.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { buildGridBoard } from './grid.ts';
 import { letterOf } from './key.ts';
+import { listHeld } from './requests/held.ts';
 import { listRequests } from './requests/rows.ts';
 import { type BoardSource, createBoardSource } from './source.ts';
 import { buildStrip } from './strip.ts';
@@ -30,11 +31,12 @@ export function withBoard(run: PageRun, frame: Frame, beside?: Board, pinnedSlot
   const drawn = new Map(blocks.map(({ id, letter }) => [id, letter]));
   const letters = valueLetters(frame, (digest) => drawn.get(digest) ?? letterOf(source, digest));
   const strip = buildStrip(source, board);
+  const held = frame.task === undefined ? listHeld(source) : [];
   const small = source.smallLetters.size > 0 && { smallLetters: Object.fromEntries(source.smallLetters) };
   const drawnFrame = {
     ...frame,
     replicas: withTriggers(source),
-    board: strip ? { ...board, strip } : board,
+    board: { ...board, ...(strip && { strip }), ...(held.length > 0 && { held }) },
     letters,
     ...small,
   };

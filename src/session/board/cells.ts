@@ -12,6 +12,7 @@ import { withInputs } from './inputs.ts';
 import { letterOf } from './key.ts';
 import type { rowVariables } from './plain-table.ts';
 import { readEntries } from './reading.ts';
+import { listRefused } from './refusals.ts';
 import type { BoardSource, Holder } from './source.ts';
 import { readVariables } from './variables.ts';
 
@@ -147,11 +148,19 @@ export function variableCell(
     letter: letters.length > MAX_LETTERS ? formatCount(letters.length, 'value') : letters.join(' '),
     text,
     ...(values.length === 1 && isRival(source, value, slot) && (!task || isDisputed()) && { isRival: true }),
+    ...(mark === 'final' && !task && hasRefused(source, line, value) && { hasRefusal: true }),
     ...(mark === 'lock' && { isLock: true }),
     ...(variable.isUnbacked && { isUnbacked: true }),
     ...(lost !== null && { lost }),
     ...(mark === 'final' && line.isHonest && (isBlamed || lines.some(decidedOther)) && breaks(source)),
   };
+}
+
+/** True if the replica has last executed this value, and has refused a request of it. */
+function hasRefused(source: BoardSource, { id, executed }: ReplicaCells, value: Digest): boolean {
+  const decisions = source.run.recording.log.work.decisionsIn(executed, source.frame.cursor);
+  const execution = decisions.findLast(({ replica }) => replica === id);
+  return execution?.digest === value && listRefused(source, execution).length > 0;
 }
 
 export function valueName(

@@ -77,8 +77,7 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
     const logged = slots.map((slot, column) => {
       const wide = slotCell(source, lines, line, slot);
       const cell = isCompact ? compactCell(source, lines, line, slot, wide, decisions[column] ?? []) : wide;
-      const refusal = refusals.find((found) => found.replica === line.id && found.slot === slot);
-      return withRefusal(cell, refusal);
+      return withRefusal(source, cell, findStanding(decisions[column] ?? [], line));
     });
     const cells = [...variables.map(({ name }) => variableCell(source, lines, line, name)), ...logged];
     const log = logs[index];
@@ -88,7 +87,7 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind'], ext
   return {
     kind,
     title,
-    columns: [...variables, ...slots.map((slot) => ({ name: `slot ${slot}`, slot }))],
+    columns: [...variables, ...slots.map((slot) => slotColumn(lines, slot))],
     rows: rows.length < GROUPED_FROM ? withForks(rows) : equalRowsJoined(withForks(rows)),
     account,
     holdings,
@@ -146,6 +145,13 @@ function withForks(rows: readonly GridRow[]): readonly GridRow[] {
   return rows.map((row) =>
     forked.includes(row) && row.end ? { ...row, end: { ...row.end, differs: 'broken' } } : row,
   );
+}
+
+function slotColumn(lines: readonly ReplicaCells[], slot: Slot): BoardColumn {
+  let discardedAt = 0;
+  for (const { lost } of lines)
+    for (const entry of lost) if (entry.slot === slot) discardedAt = Math.max(discardedAt, entry.cursor);
+  return { name: `slot ${slot}`, slot, ...(discardedAt > 0 && { discardedAt }) };
 }
 
 function variableColumns(lines: readonly ReplicaCells[]): readonly BoardColumn[] {

@@ -3,6 +3,7 @@ import type { BoardEntry } from '../../core/kernel/board.ts';
 import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
 import type { DescribeContext, SlotGlyph, TreeView } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
+import type { GraphView } from '../../core/kernel/shown/graph.ts';
 import type { RecordedRun } from '../run/on-disk.ts';
 
 const STAGES = ['held', 'held', 'backed', 'final', 'final'] as const;
@@ -21,6 +22,14 @@ export function readTree(run: RecordedRun, state: unknown, ctx: DescribeContext)
   if (last[ctx.self]?.state !== state)
     last[ctx.self] = { state, tree: run.assembly.manifest.describe(state, ctx).tree };
   return last[ctx.self]?.tree;
+}
+
+/** By state. From one frame to the next, most replicas keep theirs. */
+const graphs = new WeakMap<object, GraphView | undefined>();
+
+export function readGraph({ board }: Manifest, state: unknown, ctx: DescribeContext): GraphView | undefined {
+  const record = state as object; // A graph is read from a record.
+  return board?.graph && getOrInsert(graphs, record, () => board.graph?.(state, ctx));
 }
 
 export function slotsHeld(manifest: Manifest, state: unknown, ctx: DescribeContext): readonly SlotGlyph[] {

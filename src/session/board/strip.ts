@@ -4,7 +4,7 @@ import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { type Board, type BoardCell, EMPTY_BLOCK, type GridBoard } from '../frames/board.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
 import { buildKey, letterOfDecision } from './key.ts';
-import { findRefusals, withRefusal } from './refusals.ts';
+import { withRefusal } from './refusals.ts';
 import { buildRows } from './rows.ts';
 import type { BoardSource } from './source.ts';
 import {
@@ -49,10 +49,7 @@ export function buildStrip(source: BoardSource, board: Board): GridBoard | undef
     const lost = undone?.digest && letterOfDecision(source, undone.digest);
     const { isBroken } = recallSlot(source, lines, line, inSlot, nameOf);
     const marks = { ...(isBroken && { isBroken }), ...(lost && lost !== letter && { lost }) };
-    return withRefusal(
-      { form: 'final', letter, text: 'executed', ...marks },
-      findRefusals(source, [standing])[0],
-    );
+    return withRefusal(source, { form: 'final', letter, text: 'executed', ...marks }, standing);
   };
   const { rows, account, holdings } = buildRows({ ...source, beside: board });
   const executed = decisions.flat().flatMap(({ digest }) => digest ?? []);

@@ -17,6 +17,7 @@ import { withInputs } from './inputs.ts';
 import { buildKey, letterOf, letterOfDecision } from './key.ts';
 import { rowVariables } from './plain-table.ts';
 import { readEntries } from './reading.ts';
+import { listIfTelling, listInBlock } from './requests/in-block.ts';
 import type { BoardSource, Holder } from './source.ts';
 import { decisionsIn, findStanding } from './whole-log.ts';
 
@@ -33,10 +34,13 @@ export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn
   const values = variable?.values ?? (entry ? [entry.value ?? NO_OP] : []);
   // A local view hands out its small letters in the order of the log.
   for (const logEntry of line.entries) valueName(source, logEntry);
-  const pays = buildKey(source, values).map(({ letter, words }) => `${letter}: ${words}.`);
+  const list = values.length === 1 ? listRequestsIn(source, holder, values[0]) : {};
+  const pays = buildKey(source, list.requests ? [] : values).map(
+    ({ letter, words }) => `${letter}: ${words}.`,
+  );
   const decisions = column.slot === undefined || entry ? [] : decisionsIn(source, column.slot);
   const decision = findStanding(decisions, line);
-  if (decision !== undefined) return whyExecuted(source, decision);
+  if (decision !== undefined) return whyExecuted(source, holder, decision);
   const isSaved = column.slot !== undefined && entry === undefined && column.slot <= line.executed;
   const isNext = column.slot === line.executed + 1 && entry?.stage !== 'final';
   const votes = (entry ?? variable)?.votes ?? null;
@@ -44,6 +48,7 @@ export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn
   return {
     title: `R${id}, ${column.name}: ${held ? stateWords(source, entry, variable, isSaved) : 'no disk'}`,
     meaning: [variable?.meaning, isSaved && SAVED, ...pays].filter(Boolean).join(' '),
+    ...list,
     ...findEventAndRule(
       source,
       lastChange(source, (cursor) => contentAt(source, holder, column, cursor)),
@@ -54,9 +59,22 @@ export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn
   };
 }
 
+/** The requests of a value, as this replica has them. It knows none if it has only the digest. */
+function listRequestsIn(
+  source: BoardSource,
+  holder: Holder,
+  value: Digest | null | undefined,
+): Pick<BoardWhy, 'requests'> {
+  if (!value || holder.held?.glyph.slots.some(({ digest, unread }) => unread && digest === value)) return {};
+  const { run, frame } = source;
+  const requests = run.recording.log.values.names.findOwn(value, frame.cursor)?.requests ?? [];
+  return listIfTelling(listInBlock(source, value, requests, [holder]));
+}
+
 /** A slot that the replica has executed, and that is not in its log. */
 function whyExecuted(
   source: BoardSource,
+  holder: Holder,
   { replica, slot, view, digest, cursor }: LoggedExecution,
 ): BoardWhy {
   const { manifest } = source.run.assembly;
@@ -66,7 +84,10 @@ function whyExecuted(
   );
   const signers = new Set(proof.flatMap((message) => manifest.votes(message)).map(({ signer }) => signer));
   const name = digest ? (letterOfDecision(source, digest) ?? 'an empty block') : 'no-op';
-  const pays = buildKey(source, digest ? [digest] : []).map(({ words }) => `${name}: ${words}.`);
+  const list = listRequestsIn(source, holder, digest);
+  const pays = buildKey(source, digest && !list.requests ? [digest] : []).map(
+    ({ words }) => `${name}: ${words}.`,
+  );
   const voters = endpointNames([...signers].sort((a, b) => a - b));
   const isSaved = manifest.board?.kind === 'logs';
   return {
@@ -74,6 +95,7 @@ function whyExecuted(
     meaning: [isSaved && SAVED, ...pays, signers.size > 0 && `The decision rests on votes from ${voters}.`]
       .filter(Boolean)
       .join(' '),
+    ...list,
     ...findEventAndRule(source, cursor - 1, undefined),
     votes: null,
     waiting: null,

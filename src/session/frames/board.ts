@@ -10,6 +10,7 @@ import type { TreeBracket, TreeNode, TreeProgress } from '../../core/kernel/pres
 import type { HeadReason, TreeCheckpoint, TreeEpochs, TreeVote } from '../../core/kernel/shown/epochs.ts';
 import type { Waiting } from '../../core/kernel/shown/waiting.ts';
 import type { Graph, LogEntry } from './graph-board.ts';
+import type { BlockRequest, HeldRequests } from './requests.ts';
 
 export type Board = GridBoard | TreeBoard | GraphBoard;
 
@@ -39,6 +40,8 @@ export interface BoardBase {
   readonly notes: readonly string[];
   /** The executed slots, once there are several, if the board has no log of its own. */
   readonly strip?: GridBoard;
+  /** Absent while no request is overdue. */
+  readonly held?: readonly HeldRequests[];
 }
 
 /** One replica, or several that hold the same. */
@@ -125,6 +128,8 @@ export interface BoardColumn {
   readonly isMinor?: true;
   /** It is the last to go. */
   readonly explainsDecision?: true;
+  /** The cursor just after a replica last discarded an entry of this slot. */
+  readonly discardedAt?: number;
 }
 
 export interface GridRow extends BoardRow {
@@ -154,6 +159,8 @@ export interface BoardCell {
   readonly isRival?: true;
   /** The slot is executed, but all that it asks for was refused or skipped. */
   readonly isRefused?: true;
+  /** Its value holds a request that was refused, and the cell does not say so in another way. */
+  readonly hasRefusal?: true;
   /** The slot is committed, but cannot be executed, because an earlier one is still open. */
   readonly isWaiting?: true;
   /** The replica knows the value and does not back it, so the cell does not have the value's colour. */
@@ -163,6 +170,8 @@ export interface BoardCell {
   readonly isBroken?: true;
   /** The letter of the value that the replica held here before. */
   readonly lost?: string;
+  /** The replica has given that value up in the last move. Only the page knows this. */
+  readonly isJustLost?: true;
 }
 
 /** The replicas that hold the same in one column. */
@@ -192,6 +201,8 @@ export interface BoardWhy {
   readonly title: string;
   /** What a variable means, and what its value pays. May be empty. */
   readonly meaning: string;
+  /** The requests of its block or entry, if there is more to say of them than `meaning` does. */
+  readonly requests?: readonly BlockRequest[];
   /** The event that made it so. Null if it has always been so. */
   readonly event: { readonly index: number; readonly at: string; readonly words: string } | null;
   readonly rule: { readonly title: string; readonly source: string } | null;
@@ -274,6 +285,11 @@ export interface BlockName {
   readonly shortName: string;
 }
 
+export interface NotableRequest extends Pick<BlockRequest, 'words' | 'refusal' | 'returnedFrom'> {
+  /** The number of the other requests in its block. */
+  readonly others: number;
+}
+
 export interface BoardBlock extends BlockName {
   readonly id: Digest;
   /** Null for genesis, and if no replica has the parent or it is left out. */
@@ -292,6 +308,8 @@ export interface BoardBlock extends BlockName {
   readonly isLeftBehind?: true;
   /** "1 BTC to account 2"; absent if it holds no request. */
   readonly payment?: string;
+  /** The request to name in place of the first one, because it was refused, set back or has returned. */
+  readonly notable?: NotableRequest;
   /** Absent until the block is sent, and for most blocks without a payment. */
   readonly letter?: string;
   /** The payer has signed another payment in its place, which another block holds. */

@@ -28,6 +28,8 @@ export interface GraphLabel {
   /** Its place in the log, from 1; absent until it has one. */
   readonly place?: number;
   readonly leads?: true;
+  /** It is in the log, and the ledger has refused one of its requests. */
+  readonly hasRefusal?: true;
 }
 
 export interface GraphNode extends GraphLabel {

@@ -112,6 +112,8 @@ export type Followed =
   { readonly replica: ReplicaId } | { readonly client: ClientId; readonly timestamp: number };
 
 export interface Narration {
+  /** The cursor at which the delivery began. A local view tells of all that it has seen, and so has 0. */
+  readonly start?: number;
   /** The facts that the sentences tell. The first is that of the headline. */
   readonly facts: readonly Fact[];
   /** The headline and what follows it. The names of values are marked. */

@@ -25,7 +25,16 @@ export interface RequestLabel extends RequestId {
 
 /** A request that a replica keeps outside its log or chain. */
 export interface HeldRequest extends RequestLabel {
-  readonly since: TimeUs;
+  readonly heldFor: TimeUs;
+}
+
+/** What one replica keeps outside its log or chain, once some of it is overdue. */
+export interface HeldRequests {
+  readonly replica: ReplicaId;
+  /** The first few that are overdue, in the order of their arrival. */
+  readonly overdue: readonly [HeldRequest, ...HeldRequest[]];
+  /** The number of its other requests outside the log. */
+  readonly others: number;
 }
 
 export interface BlockRequest extends RequestLabel {
@@ -33,8 +42,8 @@ export interface BlockRequest extends RequestLabel {
   readonly refusal?: string;
   /** The block is executed without it, because it was executed before. */
   readonly isSkipped?: true;
-  /** The abandoned block that held it before. */
-  readonly returnedFrom?: RequestPlace;
+  /** The abandoned block or entry that held it before: "block 1′", "slot 2". */
+  readonly returnedFrom?: string;
 }
 
 /** A slot of a log, or a block. */

@@ -26,8 +26,10 @@ type Turn =
   | { readonly kind: 'sent'; readonly onlyReplica: ReplicaId | undefined }
   | { readonly kind: 'resent' }
   | { readonly kind: 'answered'; readonly result: Hex }
-  /** `held`: it has joined the waiting requests. The others are its first arrival since a restart. */
-  | { readonly kind: 'held' | 'received' | 'ignored'; readonly replica: ReplicaId }
+  /** It has joined the waiting requests. `isResent`: the copy that brought it was not the client's first. */
+  | { readonly kind: 'held'; readonly replica: ReplicaId; readonly isResent: boolean }
+  /** Its first arrival since a restart. */
+  | { readonly kind: 'received' | 'ignored'; readonly replica: ReplicaId }
   /** A resent or doubled request has changed nothing. `isAnswered`: it got the stored reply. */
   | { readonly kind: 'copy'; readonly replica: ReplicaId; readonly isAnswered: boolean }
   | {
@@ -170,15 +172,17 @@ export class RequestLog {
     if (known[before] !== position) this.positions.set(name, known.toSpliced(before + 1, 0, position));
   }
 
-  private addHeld({ replica, index }: ReplicaEvent, before: ReplicaState | null, after: ReplicaState | null) {
+  private addHeld(event: ReplicaEvent, before: ReplicaState | null, after: ReplicaState | null): void {
     if (before?.protocol === after?.protocol) return;
     const waiting = listWaiting(this.manifest, after?.protocol);
     const waited = listWaiting(this.manifest, before?.protocol);
     if (waiting === waited || waiting.every((entry, position) => entry === waited[position])) return;
     const known = new Set(waited.map(({ request }) => requestDigest(request)));
+    const { replica, index, input } = event;
+    const isResent = input.kind === 'message' && input.envelope.resend && isRequest(input.envelope.message);
     for (const { request } of waiting)
       if (!known.has(requestDigest(request)))
-        this.push({ kind: 'held', cursor: index + 1, request, replica });
+        this.push({ kind: 'held', cursor: index + 1, request, replica, isResent });
   }
 
   private addArrival(

@@ -108,6 +108,7 @@ export function narrate(run: PageRun, frame: Frame, turningPoints: readonly numb
     frame.viewer === undefined && passedWords(approachTo(run, frame.cursor, frame.followed).passed, telling);
   return {
     ...told,
+    start: telling.start,
     ...(passed && { passed }),
     ...(repairs && { repairs }),
     ...(request && { request }),

@@ -51,6 +51,13 @@ test(
       await expect(page.getByRole('dialog', { name: /^R6, slot 4: .*term 2/ })).toBeVisible();
       await expectNoAxeViolations(board);
     },
+    'a payment that waits stands beside the logs, also in a figure': async (page) => {
+      await openPage(page, '#/raft/raft-first?at=11');
+      const board = page.getByRole('region', { name: 'Board' });
+      await expect(board.getByRole('img', { name: /^Not in the log of R0: Alice pays/ })).toBeVisible();
+      await expectNoAxeViolations(board);
+      expect(await textOf(await save(page, 'Ring and board', 'SVG'))).toContain('>Not in the log<');
+    },
     'a saved figure has the board, and a local view has one row': async (page) => {
       await openPage(page, '#/pbft/fork-two-colluders?at=53');
       const svg = await textOf(await save(page, 'Ring and board', 'SVG'));

@@ -2,9 +2,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { withBoard } from '../../../src/session/board/board-of.ts';
-import { RequestReader } from '../../../src/session/board/requests/reader.ts';
+import { whyNode } from '../../../src/session/board/graph/why-node.ts';
+import { listHeld } from '../../../src/session/board/requests/held.ts';
 import { listRequests } from '../../../src/session/board/requests/rows.ts';
 import { createBoardSource } from '../../../src/session/board/source.ts';
+import { whyBlock } from '../../../src/session/board/tree/why-block.ts';
+import { whyCell } from '../../../src/session/board/why.ts';
 import { visibleFrame } from '../../../src/session/local-view/visible.ts';
 import type { PageRun } from '../../../src/session/run/page-run.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
@@ -84,6 +87,19 @@ describe('a leader that ignores a client', () => {
     expect(turns.slice(2).every(([kind, ms]) => kind === 'copy' && ms > 320)).toBe(true);
   });
 
+  it('lists the payment beside the log of each backup, from the resend until it has a slot', async () => {
+    const run = await play(censored);
+    const heldAt = (frame) =>
+      frame.board.held?.map(({ replica, overdue }) => [replica, overdue[0].heldFor / MS]);
+    expect(heldAt(frameAt(run, 300))).toBeUndefined();
+    expect(heldAt(frameAt(run, 320))).toEqual([1, 2, 3].map((replica) => [replica, 0]));
+    expect(heldAt(frameAt(run, 620))).toEqual([1, 2, 3].map((replica) => [replica, 300]));
+    expect(heldAt(frameAt(run, 900))).toBeUndefined();
+    const view = { run, replica: 1, hidesLiar: false, keepsLetters: false };
+    const local = withBoard(run, visibleFrame(view, run.frame(frameAt(run, 620).cursor)));
+    expect(heldAt(local)).toEqual([[1, 300]]);
+  });
+
   it('shows a replica only what has reached it, and does not give a hidden liar away', async () => {
     const run = await play(censored);
     expect(localRows(run, 100, 1)).toEqual([]);
@@ -142,11 +158,17 @@ it('follows a payment out of an abandoned block and into a later one', async () 
   });
   const { state, blockName } = rowAt(run, 8_470, 'c2');
   expect([state.kind, state.hasReturned, blockName]).toEqual(['proposed', true, 'block 7']);
-  const reader = new RequestReader(createBoardSource(run, frameAt(run, 8_470)));
-  const { requests } = run.recording.log.values.names.find(state.place.value);
-  expect(reader.listInBlock(state.place.value, requests)).toMatchObject([
-    { client: 'c2', returnedFrom: { number: 1 } },
+  const frame = frameAt(run, 8_470);
+  expect(whyBlock(createBoardSource(run, frame), state.place.value).requests).toMatchObject([
+    { client: 'c2', returnedFrom: 'block 1′' },
   ]);
+  // The first payment of the abandoned block is also in the winning one, so the block names the other.
+  const words = '5\u00a0USD to account\u00a01';
+  expect(frame.board.blocks.flatMap(({ name, notable }) => (notable ? { name, ...notable } : []))).toEqual([
+    { name: 'block 1′', words, others: 1 },
+    { name: 'block 7', words, returnedFrom: 'block 1′', others: 0 },
+  ]);
+  expect(frameAt(run, 6_040).board.held).toMatchObject([{ replica: 2, overdue: [{ client: 'c2' }] }]);
 });
 
 it('marks the refused payment of a block, and only that one', async () => {
@@ -156,12 +178,51 @@ it('marks the refused payment of a block, and only that one', async () => {
   const { states, answer, state } = frame.requests.rows.find(({ client }) => client === 'c1');
   expect(states.map(({ kind }) => kind)).toEqual(['refused', 'refused', 'refused', 'refused']);
   expect(answer.isRefusal).toBe(true);
-  const { requests } = run.recording.log.values.names.find(state.place.value);
-  const listed = new RequestReader(createBoardSource(run, frame)).listInBlock(state.place.value, requests);
+  const { notable } = frame.board.blocks.find(({ id }) => id === state.place.value);
+  expect(notable).toMatchObject({ refusal: states[0].reason, others: 1 });
+  const listed = whyBlock(createBoardSource(run, frame), state.place.value).requests;
   expect(listed.map(({ client, refusal }) => [client, refusal])).toEqual([
     ['c0', undefined],
     ['c1', states[0].reason],
   ]);
+});
+
+describe('an overdraft that follows two good payments', () => {
+  const later = [pay(3, 1, '5.00'), pay(2, 1, '500.00')].map((row, index) => {
+    return { atMs: 1, do: 'submit', client: index + 1, newClient: true, row };
+  });
+  const listRefusals = ({ requests }) =>
+    requests.map(({ client, refusal }) => [client, refusal !== undefined]);
+
+  it('marks the slot of its batch, which lists both payments', async () => {
+    const run = await play(onePayment('hotstuff', later), 120);
+    await run.extend(() => run.recording.log.work.acceptances.length >= 3);
+    const frame = withBoard(run, run.frame(run.length));
+    const source = createBoardSource(run, frame);
+    expect(listRefusals(whyCell(source, source.holders[0], { name: 'slot 2', slot: 2 }))).toEqual([
+      ['c1', false],
+      ['c2', true],
+    ]);
+    const gasper = await play(onePayment('gasper', later), 300);
+    const [first, batch] = withBoard(gasper, gasper.frame(300)).board.strip.rows[0].cells;
+    expect([first.hasRefusal, batch.hasRefusal, batch.isRefused]).toEqual([undefined, true, undefined]);
+  });
+
+  it('marks its block in a graph, and no other', async () => {
+    const run = await play(onePayment('mysticeti', later), 90);
+    const frame = withBoard(run, run.frame(90));
+    const marked = frame.board.blocks.filter(({ hasRefusal }) => hasRefusal);
+    const source = createBoardSource(run, frame);
+    expect(marked.map(({ id }) => listRefusals(whyNode(source, id)))).toEqual([[['c2', true]]]);
+  });
+});
+
+it('lists no payment beside a log while it is on its usual way', async () => {
+  const run = await play(onePayment('tendermint', []), 40);
+  const frames = Array.from({ length: run.length }, (_, cursor) => withBoard(run, run.frame(cursor)));
+  const isHeld = ({ states }) => states.some(({ kind }) => kind === 'held');
+  expect(frames.some(({ requests }) => requests.rows.some(isHeld))).toBe(true);
+  expect(frames.flatMap(({ board }) => board.held ?? [])).toEqual([]);
 });
 
 it('shows a read that a leader keeps outside its log', async () => {
@@ -235,7 +296,7 @@ it.each(isSoak ? ['raft', 'pbft', 'hotstuff'] : ['raft'])(
     const countWork = async (answered: number): Promise<number> => {
       await run.extend(() => run.recording.log.work.acceptances.length >= answered);
       const source = createBoardSource(run, withBoard(run, run.frame(run.length)));
-      return callsOf(() => listRequests(source));
+      return callsOf(() => [listRequests(source), listHeld(source)]);
     };
     const early = await countWork(10);
     const late = await countWork(1_000);

@@ -11,7 +11,7 @@ import { type MarkAttributes, useMarks } from '../../store/hooks/use-focus.ts';
 import { CROWN } from '../../widgets/geometry/outlines.ts';
 import { asCellText } from '../../widgets/measured-names.ts';
 import { useNamed } from '../../widgets/names.ts';
-import { type CellRect, chipWidth, LetterChip, padBox } from '../parts/cell-box.tsx';
+import { type CellRect, chipWidth, LetterChip, padBox, RefusalMark } from '../parts/cell-box.tsx';
 import { textWidth } from '../parts/measure.ts';
 import { contentWidth, fitFontSize, type GraphLayout, type NodeLabel, TAGS } from './layout.ts';
 
@@ -53,6 +53,7 @@ export function BlockMark({ block, box, label, role, backs }: BlockProps) {
       )}
       <rect {...box} rx={rx} className={['board-box', ...looks].join(' ')} />
       {leads && <Crown x={x + width / 2} y={y - (role ? rim : 0)} size={height} />}
+      {block.hasRefusal && <RefusalMark {...box} />}
       {label.letter && <LetterChip letter={label.letter} x={start} y={y + height / 2} font={font} />}{' '}
       {label.name !== '' && (
         <text

@@ -12,6 +12,7 @@ export function nodeWords(node: GraphNode, { blocks }: GraphBoard): string {
     letter,
     leads && 'leader',
     place && `place ${place} in the log`,
+    node.hasRefusal && 'holds a refused payment',
     isPartial && 'not at every replica',
     names.length > 0 && `references ${names.join(' and ')}`,
   ];

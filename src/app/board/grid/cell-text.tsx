@@ -2,7 +2,7 @@
 
 import type { BoardCell } from '../../../session/frames/board.ts';
 import { useNamed } from '../../widgets/names.ts';
-import { type CellRect, chipWidth, LetterChip, Padlock } from '../parts/cell-box.tsx';
+import { type CellRect, chipWidth, LetterChip, Padlock, StruckChip } from '../parts/cell-box.tsx';
 import { MIN_FONT, smallFont, textWidth } from '../parts/measure.ts';
 import { HALF_LINE } from '../parts/row-parts.tsx';
 
@@ -16,8 +16,8 @@ interface CellTextProps {
 /** The widths of the padlock and of the padding before the chip, in font sizes. */
 const [LOCK, PADDING] = [1.05, 0.42];
 
-function headWidth({ letter, isLock }: BoardCell, font: number): number {
-  return chipWidth(letter, font) + (isLock ? LOCK * font : 0);
+function headWidth({ letter, isLock, lost, isJustLost }: BoardCell, font: number): number {
+  return chipWidth(letter, font) + (isJustLost ? chipWidth(lost, font) : 0) + (isLock ? LOCK * font : 0);
 }
 
 /** The width of the narrowest box that has room for words beside its chip. */
@@ -45,7 +45,7 @@ export function cellFit({ cell, box, font, isTall }: CellTextProps) {
 export function CellText(props: CellTextProps) {
   const named = useNamed();
   const { cell, box, font } = props;
-  const { form, letter, isLock } = cell;
+  const { form, letter, isLock, lost, isJustLost } = cell;
   const y = box.y + box.height / 2;
   if (form === 'plain')
     return (
@@ -64,6 +64,9 @@ export function CellText(props: CellTextProps) {
   return (
     <>
       {letter && <LetterChip letter={letter} x={left} y={chipY} font={font} />}{' '}
+      {isJustLost && lost && (
+        <StruckChip letter={lost} x={left + chipWidth(letter, font)} y={chipY} font={font} />
+      )}{' '}
       {isLock && <Padlock x={left + head - 0.7 * font} y={chipY} size={0.9 * font} />}
       {beside && (
         <text x={left + head} y={y - shift} fontSize={size}>
@@ -84,7 +87,10 @@ export function CellText(props: CellTextProps) {
  * fits, the box tells the phase, unless a quorum backs the value.
  */
 function textCandidates(cell: BoardCell, isTall: boolean): readonly (readonly [string, string])[] {
-  const { form, view = '', lost } = cell;
+  const { form, view = '', isJustLost } = cell;
+  if (isJustLost && form === 'empty') return [['discarded', '']];
+  // The struck chip names the value, so the words need not.
+  const lost = isJustLost ? undefined : cell.lost;
   const text = lost === undefined ? cell.text : form === 'empty' ? `${lost} is lost` : `was ${lost}`;
   const joinedText = form === 'backed' || cell.isRefused || view === '' || lost !== undefined ? text : view;
   const shortTexts = [joinedText, ...(form === 'saved' ? ['done'] : [])];

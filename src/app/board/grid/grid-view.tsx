@@ -12,7 +12,7 @@ import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { asCellText } from '../../widgets/measured-names.ts';
 import { useNamed } from '../../widgets/names.ts';
-import { CellBox, type CellRect, CellTarget } from '../parts/cell-box.tsx';
+import { CellBox, type CellRect, CellTarget, RefusalMark } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
 import { RowOverlayContext } from '../parts/row-overlay.ts';
 import { endHeads, RowEndView, RowName } from '../parts/row-parts.tsx';
@@ -191,6 +191,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, compact, before, active, 
                   <CellText {...{ cell, box, font, isTall }} />
                 </>
               )}
+              {cell.hasRefusal && <RefusalMark {...box} />}
               {isChanged && (
                 <rect
                   key={cellKey(cell)}

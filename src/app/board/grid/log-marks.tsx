@@ -1,7 +1,7 @@
 /** The marks on a compact log: where the logs part, each checkpoint and window, and what is left out. */
 
 import type { BoardCell, GridBoard } from '../../../session/frames/board.ts';
-import { CellBox, type CellRect } from '../parts/cell-box.tsx';
+import { CellBox, type CellRect, REFUSAL_KEY } from '../parts/cell-box.tsx';
 import type { LegendMark } from '../parts/legend.tsx';
 import { smallFont } from '../parts/measure.ts';
 import type { Fit } from './columns.ts';
@@ -66,7 +66,9 @@ function WindowMark({ x, y, width, height }: CellRect) {
 
 /** The key to the marks that are in view, the most needed first. */
 export function listLogMarks({ rows, compact }: GridBoard, { columns }: Fit): readonly LegendMark[] {
-  if (compact === undefined) return [];
+  const hasRefusal = rows.some((row) => columns.some(({ index }) => row.cells[index]?.hasRefusal));
+  const refusal = hasRefusal ? [REFUSAL_KEY] : [];
+  if (compact === undefined) return refusal;
   const slots = columns.filter(({ slot }) => slot !== undefined);
   const cells = rows.flatMap((row) => slots.flatMap(({ index }) => row.cells[index] ?? []));
   const has = (form: BoardCell['form']) => cells.some((cell) => cell.form === form && !cell.isWaiting);
@@ -86,5 +88,5 @@ export function listLogMarks({ rows, compact }: GridBoard, { columns }: Fit): re
     cells.some(({ isRefused }) => isRefused) && { text: 'had no effect', draw: strike },
     cells.some(({ lost }) => lost) && { text: 'small letter: what it held before' },
   ];
-  return marks.filter((mark) => mark !== false);
+  return [...refusal, ...marks.filter((mark) => mark !== false)];
 }

@@ -68,6 +68,41 @@ export function LetterChip({ letter, x, y, font }: LetterChipProps): ReactNode {
   );
 }
 
+/** The chip of a value that the replica has just discarded. */
+export function StruckChip({ letter, x, y, font }: LetterChipProps): ReactNode {
+  const width = chipWidth(letter, font) - CHIP_GAP * font;
+  const height = CHIP * font;
+  return (
+    <g className="board-struck">
+      <rect x={x} y={y - height / 2} width={width} height={height} rx={height / 4} />
+      <text x={x + width / 2} y={y} fontSize={smallFont(font)} textAnchor="middle">
+        {letter}
+      </text>
+      <path d={`M${x - 2} ${y + 0.5}h${width + 4}`} />
+    </g>
+  );
+}
+
+/** A cross on the upper right corner of a box that holds a refused request. */
+export function RefusalMark({ x, y, width, height }: CellRect): ReactNode {
+  const radius = Math.max(5, Math.min(7, height / 4));
+  const arm = 0.4 * radius;
+  return (
+    <g className="board-refusal" transform={`translate(${x + width - radius / 2} ${y + radius / 2})`}>
+      <circle r={radius} />
+      <path d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`} />
+    </g>
+  );
+}
+
+/** Its entry in the legend. */
+export const REFUSAL_KEY = {
+  text: 'holds a refused payment',
+  draw: ({ x, y, width, height }: CellRect): ReactNode => (
+    <RefusalMark x={x} y={y + height / 2 - 2.5} width={width / 2 + 2.5} height={0} />
+  ),
+};
+
 /** `size` high and centred on `x`, `y`. */
 export function Padlock({ x, y, size }: { readonly x: number; readonly y: number; readonly size: number }) {
   return (

@@ -105,7 +105,7 @@ export function endHeads(
   if (account === '') return [];
   const { heads, pitch } = balanceColumns(rows, font);
   if (heads.length > 0) return heads.map((head, index) => [head, index * pitch]);
-  if (shape.hidesBalance) return [['State hash', 0]];
+  if (shape.hidesBalance) return [[shape.isTight ? 'Hash' : 'State hash', 0]];
   const x = hasHashes(rows) ? balanceOffset(font, shape) : 0;
   const balance = [sentenceCase(account), x] as const;
   return x === 0 ? [balance] : [[shape.isTight ? 'Hash' : 'State hash', 0], balance];

@@ -51,15 +51,17 @@ export function describeRow(row: BoardRow, hasEnd = true): string {
  */
 export function describeCell(cell: BoardCell, drawn: readonly string[] = []): string {
   const { form, past, letter = past, view, text, isLock, isRival, lost } = cell;
-  if (form === 'empty' && lost) return `${lost} is lost`;
+  if (form === 'empty' && lost) return cell.isJustLost ? `${lost} discarded` : `${lost} is lost`;
   const marks = [
     cell.isWaiting && 'not yet executed',
     isLock && 'locked',
     isRival && 'a rival value',
-    lost && `was ${lost}`,
+    lost && !cell.isJustLost && `was ${lost}`,
+    cell.hasRefusal && 'holds a refused payment',
   ];
   return joinParts([
     letter,
+    cell.isJustLost && `${lost} discarded`,
     ...new Set([...drawn.flatMap((words) => words.split(', ')), view, text, ...marks]),
   ]);
 }

@@ -66,12 +66,14 @@ export function collectNotes(
     unused.includes(STATE) ||
     (reasons.length > 0 && blocks.filter(({ payment }) => payment !== undefined).length > 2);
   const payments = newest.flatMap((block): readonly Wish[] => {
-    const { payment, letter } = block;
+    const { payment, letter, notable } = block;
     if (payment === undefined) return [];
     const isChosen = chosen.has(block.id);
     const fate = hidesCheckpoints && isChosen ? 'in the chain' : describeFate(block, isChosen);
     const named = letter === undefined ? [] : [`${letter}, ${payment}: ${fate}`];
+    const mark = notable?.refusal ? 'refused' : notable?.returnedFrom && `back from ${notable.returnedFrom}`;
     const texts = [
+      ...(mark ? [`${notable?.words}: ${mark}`] : []),
       ...(isBrief ? [] : [...named, `${payment}: ${fate}`]),
       `${letter ?? 'payment'} is ${fate}`,
     ];

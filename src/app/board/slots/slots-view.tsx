@@ -7,7 +7,7 @@ import { useValueColour } from '../../parts/value-chip.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { selectIsNarrated, selectToldSubject } from '../../store/state/subject.ts';
 import { useNamed } from '../../widgets/names.ts';
-import { CellBox, CellTarget, chipWidth, LetterChip } from '../parts/cell-box.tsx';
+import { CellBox, CellTarget, chipWidth, LetterChip, RefusalMark } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
 import { BlockCells } from '../tree/block-cells.tsx';
 import { spaceAbove } from '../tree/fit.ts';
@@ -118,6 +118,7 @@ function BlockMark({ mark, font }: { readonly mark: PlacedBlock; readonly font: 
       <CellTarget {...box} />
       <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
       {isStruck && <path className="block-refused" d={`M${x} ${y + height}l${width} ${-height}`} />}
+      {block.notable?.refusal !== undefined && <RefusalMark {...box} />}
       {letter !== '' && <LetterChip letter={letter} x={start} y={nameY} font={small} />}{' '}
       <text x={x + (chip + width) / 2} y={nameY} fontSize={small} className="board-strong">
         {named(name)}

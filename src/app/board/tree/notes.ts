@@ -34,18 +34,13 @@ export type Detail = 0 | 1 | 2;
  * @param hasSeats the block shows its votes itself
  */
 export function blockNotes(block: BoardBlock, detail: Detail, hasSeats = false): readonly BlockNote[] {
-  const { payment, isUndone, isRefused, lockOf, tipOf = [] } = block;
+  const { payment, lockOf, tipOf = [] } = block;
   const notes: BlockNote[] = [];
   const state = hasSeats ? describeCard(block) : describeState(block);
   if (state !== null && detail > 0) notes.push({ text: state, look: 'state' });
   if (payment === undefined && block.letter !== undefined && detail === 2)
     notes.push({ text: 'empty', look: 'state' });
-  if (payment !== undefined && (detail === 2 || isTold(block))) {
-    const look = isRefused ? 'struck' : isUndone ? 'undone-payment' : 'payment';
-    notes.push({ text: payment, look });
-    if (isRefused) notes.push({ text: 'refused', look: 'state' });
-    else if (isUndone) notes.push({ text: 'undone', look: 'undone' });
-  }
+  if (detail === 2 || isTold(block) || (detail === 1 && block.notable)) notes.push(...paymentNotes(block));
   for (const [word, replicas] of Object.entries(detail > 0 ? (block.signed ?? {}) : {}))
     notes.push({
       text: `${formatReplicas(replicas).replaceAll(' ', '\u00a0')} sent\u00a0${word}`,
@@ -60,6 +55,24 @@ export function blockNotes(block: BoardBlock, detail: Detail, hasSeats = false):
     notes.push({ text: tips.map(standingWords).join(', '), look: 'tip', marks });
   }
   return notes.map((note) => ({ marks: [markKey.block(block.id)], ...note }));
+}
+
+/** One payment of a block, and what has become of it. */
+function paymentNotes(block: BoardBlock): readonly BlockNote[] {
+  const { payment, isUndone, isLeftBehind } = block;
+  if (payment === undefined) return [];
+  // If all its payments are refused, none stands out.
+  const notable = block.isRefused ? undefined : block.notable;
+  const text = notable?.words ?? payment;
+  const notes: BlockNote[] = [];
+  if (block.isRefused || notable?.refusal)
+    notes.push({ text, look: 'struck' }, { text: 'refused', look: 'state' });
+  else if (isUndone) notes.push({ text, look: 'undone-payment' }, { text: 'undone', look: 'undone' });
+  else notes.push({ text, look: isLeftBehind ? 'struck' : 'payment' });
+  if (notable?.returnedFrom)
+    notes.push({ text: `back from ${notable.returnedFrom.replace(/ (?=\d)/, '\u00a0')}`, look: 'state' });
+  if (notable?.others) notes.push({ text: `and\u00a0${notable.others}\u00a0more`, look: 'state' });
+  return notes;
 }
 
 /** A sentence for each block, the newest first. */

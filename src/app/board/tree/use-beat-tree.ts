@@ -30,7 +30,8 @@ export function treeForBeat(
   const rows = power
     ? board.rows.map((row) => withPower(row, power))
     : board.rows.filter((row) => !hidesStates || saysSomething(row));
-  let { blocks } = board;
+  // A lesson names a block by its first payment.
+  let blocks: readonly BoardBlock[] = board.blocks.map(({ notable: _notable, ...block }) => block);
   if (unused.includes('weights')) blocks = blocks.map(withoutWeight);
   if (hasRoomForGaps && speaksOf('gaps', unused)) blocks = withGaps(blocks);
   const isCountUnknown = laterTerms.some((term) => COUNTED_TERMS.includes(term));

@@ -4,6 +4,8 @@
  */
 
 import { useEffect, useMemo } from 'react';
+import { HELD_DISPLAY } from '../../board/held/column.tsx';
+import { HeldContext } from '../../board/parts/held-context.ts';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage } from '../../parts/skip-to-stage.tsx';
 import { DescriptionContext, SANDBOX_PICTURE } from '../../store/hooks/use-description.ts';
@@ -53,7 +55,9 @@ export function Sandbox() {
   useEffect(() => notifyOfProtocol(page.store), [page]);
   return (
     <DescriptionContext.Provider value={description}>
-      <Laboratory />
+      <HeldContext.Provider value={HELD_DISPLAY}>
+        <Laboratory />
+      </HeldContext.Provider>
     </DescriptionContext.Provider>
   );
 }

@@ -19,7 +19,7 @@ export const board: BoardView<PbftState> = {
   variables,
   entries: (state, ctx) => entriesOf(state).flatMap((entry) => boardEntry(state, entry, ctx) ?? []),
   windowEnd: ({ stable }, { options }) => stable.slot + options.windowSlots,
-  dropsBy: ['pbft/new-view'],
+  dropsBy: ['pbft/new-view', 'pbft/certified'],
 };
 
 function variables(state: PbftState, ctx: DescribeContext): readonly BoardVariable[] {

@@ -3,6 +3,7 @@
  */
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { GraphBlock, GraphLeader } from '../../../core/kernel/shown/graph.ts';
+import { requestName } from '../../../core/replica/say/seen.ts';
 import type { BoardRow, GraphBoard, GraphRow } from '../../frames/board.ts';
 import { equalRowsJoined } from '../../frames/equal-rows.ts';
 import type { GraphLabel, GraphNode, LeaderMarks, LogEntry } from '../../frames/graph-board.ts';
@@ -11,6 +12,7 @@ import { buildKey, letterOf } from '../key.ts';
 import { buildRows } from '../rows.ts';
 import type { BoardSource } from '../source.ts';
 import { blocksFrom, collectGraphs, type HeldGraph } from './held.ts';
+import { findRefusedRequests } from './refused.ts';
 
 interface BlockLabel {
   readonly letter: string;
@@ -42,14 +44,17 @@ export function buildGraphBoard(source: BoardSource): GraphBoard {
   const letters = assignLetters(known, source);
   const places = known.map(({ id, round, author }) => ({ id, place: round, author }));
   const nameOf = createBlockNamer(source.run, source.frame, places);
-  const labelOf = ({ id, round, author }: GraphBlock, leads: boolean): GraphLabel => {
+  const refused = findRefusedRequests(source);
+  const labelOf = ({ id, round, author, requests }: GraphBlock, leads: boolean): GraphLabel => {
     const { letter } = letters.get(id) ?? {};
+    const hasRefusal = logged.has(id) && requests.some((request) => refused.has(requestName(request)));
     return {
       id,
       author,
       ...nameOf({ id, place: round, author }),
       ...(letter && { letter }),
       ...(leads && { leads }),
+      ...(hasRefusal && { hasRefusal }),
     };
   };
   const leaders = turns.map((turn) => markLeader(turn, held, merged, indexOf));

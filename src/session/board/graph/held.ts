@@ -1,6 +1,7 @@
 /** The graph of each replica, and the blocks that the board takes from them. */
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { GraphBlock, GraphView } from '../../../core/kernel/shown/graph.ts';
+import { readGraph } from '../reading.ts';
 import type { BoardSource } from '../source.ts';
 
 export interface HeldGraph {
@@ -10,17 +11,12 @@ export interface HeldGraph {
   readonly graph: GraphView;
 }
 
-/** By state. From one frame to the next, most replicas keep theirs. */
-const graphs = new WeakMap<object, GraphView>();
-
 /** Those of the honest replicas first. */
 export function collectGraphs({ run, frame, holders }: BoardSource): readonly HeldGraph[] {
   const all = holders.flatMap(({ id, held, ctx }): readonly HeldGraph[] => {
     if (held === null) return [];
-    const state = held.protocol as object; // a graph is read from a record
-    const graph = graphs.get(state) ?? run.assembly.manifest.board?.graph?.(state, ctx);
+    const graph = readGraph(run.assembly.manifest, held.protocol, ctx);
     if (graph === undefined) return [];
-    graphs.set(state, graph);
     const { behaviour, status } = frame.replicas[id] ?? {};
     return [{ replica: id, lies: behaviour !== 'honest', isUp: status !== 'crashed', graph }];
   });

@@ -1,14 +1,18 @@
 /** Why a block of a graph is as it is: what it pays, who holds it, and the event that last changed it. */
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { requestName } from '../../../core/replica/say/seen.ts';
 import { endpointNames, formatCount } from '../../../core/text/names.ts';
 import type { BoardWhy } from '../../frames/board.ts';
 import { leaderWords } from '../../frames/text/graph.ts';
 import type { Problem } from '../../open/call.ts';
 import { stateOnDisk } from '../../run/on-disk.ts';
+import { listIfTelling } from '../requests/in-block.ts';
+import { labelRequest } from '../requests/label.ts';
 import type { BoardSource } from '../source.ts';
 import { findEventAndRule, lastChange } from '../why.ts';
 import { buildGraphBoard } from './graph-board.ts';
 import { blocksFrom, collectGraphs } from './held.ts';
+import { findRefusedRequests } from './refused.ts';
 
 /** More holders are counted, and not named. */
 const MAX_NAMED = 8;
@@ -24,8 +28,15 @@ export function whyNode(source: BoardSource, id: Digest): BoardWhy | Problem {
   const value = board.key.find((candidate) => candidate.letter === letter);
   const { holders, parents } = block;
   const names = holders.length > MAX_NAMED ? `${holders.length} replicas` : endpointNames(holders);
+  const refused = node.hasRefusal && findRefusedRequests(source);
+  const list = listIfTelling(
+    block.requests.map((request) => {
+      const refusal = refused?.get(requestName(request));
+      return { ...labelRequest(source, request), ...(refusal !== undefined && { refusal }) };
+    }),
+  );
   const meaning = [
-    value ? `${value.letter}: ${value.words}.` : 'It holds no request.',
+    !list.requests && (value ? `${value.letter}: ${value.words}.` : 'It holds no request.'),
     `It references ${formatCount(parents.length, 'block')}.`,
     holders.length > 0 ? `Held by ${names}.` : 'No honest replica holds it.',
     leader && leaderWords(board, leader),
@@ -36,6 +47,7 @@ export function whyNode(source: BoardSource, id: Digest): BoardWhy | Problem {
   return {
     title: `${node.name}${place ? `: place ${place} in the log` : ''}`,
     meaning: meaning.filter(Boolean).join(' '),
+    ...list,
     ...findEventAndRule(source, index, leader ? leader.fate : undefined, round),
     votes: null,
     waiting: null,

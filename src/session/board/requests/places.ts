@@ -4,7 +4,7 @@ import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import type { TreeView } from '../../../core/kernel/present.ts';
 import type { RequestPlace } from '../../frames/requests.ts';
-import { readEntries, readTree, slotsHeld, toBoardEntry } from '../reading.ts';
+import { readEntries, readGraph, readTree, slotsHeld, toBoardEntry } from '../reading.ts';
 import type { BoardSource, HeldState, Holder } from '../source.ts';
 
 export interface Placed extends RequestPlace {
@@ -25,10 +25,8 @@ const DECIDED = 3;
 export function listPlaces(source: BoardSource, holder: Holder, held: HeldState): readonly Placed[] {
   const { manifest } = source.run.assembly;
   const { board } = manifest;
-  if (board?.graph) {
-    const { blocks } = board.graph(held.protocol, holder.ctx);
-    return blocks.map(({ id, round, requests }) => ({ number: round, value: id, requests }));
-  }
+  const graph = readGraph(manifest, held.protocol, holder.ctx);
+  if (graph) return graph.blocks.map(({ id, round, requests }) => ({ number: round, value: id, requests }));
   const mayHaveTree = board === undefined || board.kind === 'tree';
   const tree = mayHaveTree ? readTree(source.run, held.protocol, holder.ctx) : undefined;
   return tree ? listBlocks(tree) : listSlots(source, holder, held);

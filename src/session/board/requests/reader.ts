@@ -3,25 +3,18 @@
  * for the board, and knows no single protocol. What a protocol does not declare is left out, never guessed.
  */
 import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
-import type { Digest, Hex, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import type { Hex, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Request, sameRequest } from '../../../core/kernel/message.ts';
-import {
-  type BlockRequest,
-  type HeldRequest,
-  isSameRequest,
-  type RequestId,
-  type StateAtReplica,
-} from '../../frames/requests.ts';
+import { isSameRequest, type RequestId, type StateAtReplica } from '../../frames/requests.ts';
 import { lastReplyTo, listWaiting } from '../../history/client-records.ts';
 import { findContact, type RequestNote } from '../../history/request-log.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
 import type { BoardSource, HeldState, Holder } from '../source.ts';
-import { labelRequest } from './label.ts';
 import { listPlaces, type Placed } from './places.ts';
 
 /** What the run has recorded about one request, up to the cursor. */
-interface History {
+export interface History {
   readonly request: Request;
   readonly notes: readonly RequestNote[];
   /** All executions of the slots in which some replica has executed it, the oldest first. */
@@ -33,9 +26,11 @@ type Result = { readonly kind: 'executed' | 'refused'; readonly reason?: string 
 /** By request and receipt. Decoding is dear, and all replicas and frames ask for the same. */
 const results = new WeakMap<Request, Map<Hex, Result>>();
 
+/** A holder belongs to one moment, for which the board and the list each have a reader. */
+const placesByHolder = new WeakMap<Holder, readonly Placed[]>();
+
 export class RequestReader {
   readonly source: BoardSource;
-  private readonly places = new Map<ReplicaId, readonly Placed[]>();
 
   constructor(source: BoardSource) {
     this.source = source;
@@ -58,60 +53,7 @@ export class RequestReader {
     return states;
   }
 
-  /** The requests that a replica keeps outside its log or chain, in the order of their arrival. */
-  listHeld(
-    holder: Holder,
-    limit: number,
-  ): { readonly first: readonly HeldRequest[]; readonly count: number } {
-    const { held, id } = holder;
-    const waiting = this.waitingAt(holder);
-    if (held === null || waiting.length === 0) return { first: [], count: 0 };
-    const standing = this.placesAt(holder).filter(({ isAbandoned }) => !isAbandoned);
-    const placed = new Set(standing.flatMap(({ requests }) => requests.map(requestDigest)));
-    const outside = waiting.filter((request) => !placed.has(requestDigest(request)));
-    const first = outside.slice(0, limit).flatMap((request) => {
-      const since = this.heldSince(id, this.notesOf(request));
-      return since === undefined ? [] : { ...labelRequest(this.source, request), since };
-    });
-    return { first, count: outside.length };
-  }
-
-  /** What has become of each request of a block, in the order of the block. */
-  listInBlock(block: Digest, requests: readonly Request[]): readonly BlockRequest[] {
-    const { frame, holders } = this.source;
-    const honest = holders.filter(({ id }) => frame.replicas[id]?.behaviour === 'honest');
-    const isWitness = ({ replica, digest }: LoggedExecution): boolean =>
-      digest === block && honest.some(({ id }) => id === replica);
-    const histories = requests.map((request) => this.historyOf(request));
-    const execution = histories.flatMap(({ executions }) => executions).findLast(isWitness);
-    return histories.map((history, index) => {
-      const isMeant = (other: RequestId): boolean => isSameRequest(other, history.request);
-      const position = requests.findIndex(isMeant) === index ? execution?.commands.findIndex(isMeant) : -1;
-      const { reason } = this.readResult(history.request, execution?.receipts?.[position ?? -1]);
-      const left = honest.map((holder) => this.findLeftFor(block, holder, history)).find(Boolean);
-      return {
-        ...labelRequest(this.source, history.request),
-        ...(reason !== undefined && { refusal: reason }),
-        ...(execution && position === -1 && { isSkipped: true }),
-        ...(left && { returnedFrom: { number: left.number, value: left.value } }),
-      };
-    });
-  }
-
-  /** The abandoned block from which a request has come into this one. */
-  private findLeftFor(block: Digest, holder: Holder, history: History): Placed | undefined {
-    const places = this.placesOf(holder, history.request);
-    const isExecuted = history.executions.some(
-      ({ replica, digest }) => replica === holder.id && digest === block,
-    );
-    const own = places.find(({ value }) => value === block);
-    if (own === undefined ? !isExecuted : own.isAbandoned) return undefined;
-    const { run, frame } = this.source;
-    const place = own?.number ?? run.recording.log.blocks.find(block, frame.cursor)?.place ?? 0;
-    return places.findLast(({ isAbandoned, number }) => isAbandoned && number < place);
-  }
-
-  private placesOf(holder: Holder, request: Request): readonly Placed[] {
+  placesOf(holder: Holder, request: Request): readonly Placed[] {
     return this.placesAt(holder).filter(({ requests }) =>
       requests.some((other) => sameRequest(other, request)),
     );
@@ -125,11 +67,13 @@ export class RequestReader {
   }
 
   placesAt(holder: Holder): readonly Placed[] {
-    const { id, held } = holder;
-    return getOrInsert(this.places, id, () => (held === null ? [] : listPlaces(this.source, holder, held)));
+    const { held } = holder;
+    return getOrInsert(placesByHolder, holder, () =>
+      held === null ? [] : listPlaces(this.source, holder, held),
+    );
   }
 
-  private historyOf(request: Request): History {
+  historyOf(request: Request): History {
     const { run, frame } = this.source;
     const notes = this.notesOf(request);
     const executions = notes
@@ -213,7 +157,7 @@ export class RequestReader {
     return copied ? this.readResult(request, copied.receipts?.[positionIn(copied)]) : null;
   }
 
-  private readResult(request: Request, receipt: Hex | undefined): Result {
+  readResult(request: Request, receipt: Hex | undefined): Result {
     if (receipt === undefined) return { kind: 'executed' };
     const known = getOrInsert(results, request, () => new Map());
     return getOrInsert(known, receipt, (): Result => {

@@ -7,6 +7,7 @@ import type { BoardBlock } from '../../frames/board.ts';
 import { valuesInWords } from '../../history/text/values.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
 import { letterOf } from '../key.ts';
+import { listRefused } from '../refusals.ts';
 import type { BoardSource } from '../source.ts';
 import type { HeldTree, Merged } from './merged.ts';
 
@@ -52,9 +53,9 @@ export function analysePayments(
     const worn =
       source.frame.viewer === undefined ? source.run.recording.log.wornValue(id)?.digest : seenFirst;
     const letter = letterOf(source, worn ?? id) ?? letterOf(source, id);
-    const receipts = fates.get(id)?.executed.receipts ?? [];
-    const isRefused =
-      receipts.length > 0 && receipts.every((receipt) => application.readReceipt(receipt)?.code);
+    const executed = fates.get(id)?.executed;
+    const refused = executed ? listRefused(source, executed).length : 0;
+    const isRefused = refused > 0 && refused === executed?.commands.length;
     const payment = withNonBreakingSpaces(
       valuesInWords([{ digest: id, requests }], () => reads[0] ?? null)[0] ?? '',
     );
@@ -77,7 +78,7 @@ export function analysePayments(
 }
 
 /** Where the words wrap, an amount stays with its asset, and an account with its number. */
-function withNonBreakingSpaces(words: string): string {
+export function withNonBreakingSpaces(words: string): string {
   return words.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0');
 }
 
@@ -97,7 +98,7 @@ function payeeOf({ row }: OperationReading): Holding | null {
   return 'to' in row && 'asset' in row ? { account: Number(row.to), asset: String(row.asset) } : null;
 }
 
-interface BlockFate {
+export interface BlockFate {
   /** The first execution of the block. */
   readonly executed: LoggedExecution;
   /** The first execution of another block in its place at one replica; null if there is none. */

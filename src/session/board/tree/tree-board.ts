@@ -21,6 +21,7 @@ import type { BoardSource } from '../source.ts';
 import { buildEpochs, computeWeights } from './epochs.ts';
 import { explainHeads } from './head-reasons.ts';
 import { collectTrees, type HeldTree, type Merged, mergeTrees } from './merged.ts';
+import { findNotableRequests } from './notable.ts';
 import { analysePayments, computeFates, type TreePayments } from './payments.ts';
 import { onForks, withBalances } from './tree-rows.ts';
 import { buildTurns, chooseProgress, findLeftBehind } from './turns.ts';
@@ -46,15 +47,18 @@ export function buildTreeBoard(source: BoardSource): TreeBoard {
   const progress = chooseProgress(trees, merged);
   const turns = buildTurns(trees, progress, source);
   const leftBehind = turns && findLeftBehind(merged, stands);
+  const notables = findNotableRequests(merged, fates, leftBehind, source);
   const blocks = merged.map((block): BoardBlock => {
     const { id } = block.node;
     const lockOf = trees.flatMap(({ tree, replica }) => (tree.lock === id ? [replica] : []));
     const tipOf = stands.get(id);
+    const notable = notables.get(id);
     const [signed, weight] = [signatures.get(id), weights?.get(id)];
     return {
       ...toBoardBlock(block),
       ...(block.node.isDummy ? DUMMY_BLOCK : nameOf(block.node)),
       ...(payments.of.get(id) ?? twinLetter(id, source)),
+      ...(notable && { notable }),
       ...(secrets.blocks.has(id) && { isSecret: true }),
       ...(leftBehind?.has(id) && !secrets.blocks.has(id) && { isLeftBehind: true }),
       ...(fates.get(id)?.undoneBy && { isUndone: true }),

@@ -5,6 +5,7 @@ import type { BoardWhy } from '../../frames/board.ts';
 import { createBlockNamer } from '../../history/block-names.ts';
 import type { Problem } from '../../open/call.ts';
 import { stateOnDisk } from '../../run/on-disk.ts';
+import { listIfTelling, listInBlock } from '../requests/in-block.ts';
 import type { BoardSource } from '../source.ts';
 import { findEventAndRule, lastChange } from '../why.ts';
 import { collectTrees, type HeldTree, mergeTrees } from './merged.ts';
@@ -21,9 +22,9 @@ export function whyBlock(source: BoardSource, id: Digest): BoardWhy | Problem {
   const { node, at } = found;
   const fates = computeFates(trees, source);
   const undoneBy = fates.get(id)?.undoneBy;
-  const { payment, letter, isRefused } = analysePayments(merged, fates, source).of.get(id) ?? {};
-  const pays =
-    payment && `${letter ?? 'It holds'}: ${payment}${isRefused ? ', which the ledger refused' : ''}.`;
+  const { payment, letter } = analysePayments(merged, fates, source).of.get(id) ?? {};
+  const list = listIfTelling(listInBlock(source, id, node.requests ?? []));
+  const pays = payment && !list.requests && `${letter ?? 'It holds'}: ${payment}.`;
   const findLastChange = () => lastChange(source, (cursor) => progressAt(source, at, id, cursor));
   const index = undoneBy ? undoneBy.cursor - 1 : node.place === 0 ? null : findLastChange();
   const state = undoneBy ? 'undone' : node.state;
@@ -38,6 +39,7 @@ export function whyBlock(source: BoardSource, id: Digest): BoardWhy | Problem {
   return {
     title: sentenceCase(`${name}: ${state}`),
     meaning: [pays, wholeSentence(text), describeHolders(id, trees)].filter(Boolean).join(' '),
+    ...list,
     ...findEventAndRule(source, index, state),
     votes: null,
     waiting: null,

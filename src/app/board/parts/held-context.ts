@@ -1,0 +1,21 @@
+/** Lets the sandbox show what the replicas hold outside their logs. Other screens do not load that code. */
+import { createContext, type ReactNode } from 'react';
+import type { Board, GridBoard } from '../../../session/frames/board.ts';
+import type { Fit } from '../grid/columns.ts';
+import type { Room } from './measure.ts';
+
+/** A grid that has made room for the column, and the column itself. */
+export interface GridWithHeld {
+  readonly board: GridBoard;
+  readonly fit: Fit;
+  readonly column: ReactNode;
+}
+
+export interface HeldDisplay {
+  /** Undefined if nothing is held, or the column has no room. */
+  addColumn(board: GridBoard, fit: Fit, room: Room, named: readonly string[]): GridWithHeld | undefined;
+  /** The same in one line, for a board without the column. Empty if nothing is held. */
+  summarise(board: Board, width: number, font: number): string;
+}
+
+export const HeldContext = createContext<HeldDisplay | null>(null);
