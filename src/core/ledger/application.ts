@@ -8,7 +8,8 @@ import type { AccountProof, Application, Damage, ReceiptReading, Snapshot } from
 import { invariant } from '../kernel/assert.ts';
 import { assets, btc, getAsset, spellAmount } from '../kernel/assets.ts';
 import { digestHex } from '../kernel/crypto/hash.ts';
-import type { Digest } from '../kernel/ids.ts';
+import type { Digest, Hex } from '../kernel/ids.ts';
+import { createCache } from '../kernel/maps/remembered.ts';
 import type { Asset } from '../kernel/operation.ts';
 import { type Code, codes, listOf, type NamedResult, type TransactionResult } from './codes.ts';
 import {
@@ -72,22 +73,32 @@ export function createLedger(
       const done = corruptBalance(snapshotToTrie(state), damage);
       return done && { state: trieToSnapshot(done.trie), note: damageNote(done, damage.asset !== undefined) };
     },
-    readReceipt(receipt) {
+    readReceipt: cacheReadings((receipt) => {
       const decoded = receipts.read(receipt);
       return 'ok' in decoded ? interpretReceipt(decoded.ok, named) : null;
-    },
+    }),
     falsifyReceipt(receipt) {
       const decoded = receipts.read(receipt);
       if (!('ok' in decoded)) return null;
       const code = decoded.ok.code === codes.OK ? codes.E_BALANCE : codes.OK;
       return receipts.write({ ...decoded.ok, code, events: [] });
     },
-    readOperation: (operation) => readOperation(transactions, operation),
+    readOperation: cacheReadings((operation) => readOperation(transactions, operation)),
     describeOperation: (operation) => describeOperation(transactions, operation),
     describe: (state) => describeState(snapshotToTrie(state), records),
     balance: (state, holding) => describeBalance(snapshotToTrie(state), holding),
     differing: (first, second) => differingBalance(snapshotToTrie(first), snapshotToTrie(second)),
     prove: (state, account) => proveAccount(snapshotToTrie(state), account),
+  };
+}
+
+/** Decoding is dear, and every frame asks for the same few operations and receipts again. */
+function cacheReadings<Reading>(read: (bytes: Hex) => Reading | null): (bytes: Hex) => Reading | null {
+  const readings = createCache<Hex, Reading>();
+  return (bytes) => {
+    const reading = readings.get(bytes) ?? read(bytes);
+    if (reading !== null) readings.set(bytes, reading);
+    return reading;
   };
 }
 

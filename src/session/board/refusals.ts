@@ -1,7 +1,6 @@
 /** The executed slots that have changed no balance, and the requests that the ledger has refused. */
 
 import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
-import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
 import { isChange } from '../../core/kernel/members.ts';
 import type { Request } from '../../core/kernel/message.ts';
 import type { BoardCell } from '../frames/board.ts';
@@ -23,17 +22,15 @@ export interface Refusal {
   readonly reason: string;
 }
 
-/** Decoding a receipt is dear, and an execution is on the board for many frames. */
-const refusals = new WeakMap<LoggedExecution, readonly Refusal[]>();
-
-export function listRefused({ run }: BoardSource, execution: LoggedExecution): readonly Refusal[] {
-  return getOrInsert(refusals, execution, () =>
-    execution.commands.flatMap((request, position) => {
-      const receipt = execution.receipts?.[position];
-      const reading = receipt === undefined ? null : run.assembly.application.readReceipt(receipt);
-      return reading?.code ? { request, reason: reading.reason } : [];
-    }),
-  );
+export function listRefused(
+  { run }: BoardSource,
+  { commands, receipts }: LoggedExecution,
+): readonly Refusal[] {
+  return commands.flatMap((request, position) => {
+    const receipt = receipts?.[position];
+    const reading = receipt === undefined ? null : run.assembly.application.readReceipt(receipt);
+    return reading?.code ? { request, reason: reading.reason } : [];
+  });
 }
 
 /** Finds the executed payments that have changed no balance: refused ones, and skipped ones. */

@@ -282,6 +282,14 @@ describe('a user’s protocol', () => {
   });
 });
 
+it('decodes a payment and its receipt only once, however many frames name them', async () => {
+  const run = await play(onePayment('pbft', []), 40);
+  const { readOperation, readReceipt } = run.assembly.application;
+  const { commands, receipts } = run.recording.log.work.executions.at(0);
+  expect(readOperation(commands[0].operation)).toBe(readOperation(commands[0].operation));
+  expect(readReceipt(receipts[0])).toBe(readReceipt(receipts[0]));
+});
+
 // Raft needs the fewest events for a payment.
 it.each(isSoak ? ['raft', 'pbft', 'hotstuff'] : ['raft'])(
   'lists the requests of %s with no more work after 1,000 than after ten',

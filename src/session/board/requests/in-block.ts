@@ -30,7 +30,7 @@ export function listInBlock(
   return histories.map((history, index) => {
     const isMeant = (other: RequestId): boolean => isSameRequest(other, history.request);
     const position = requests.findIndex(isMeant) === index ? execution?.commands.findIndex(isMeant) : -1;
-    const { reason } = reader.readResult(history.request, execution?.receipts?.[position ?? -1]);
+    const { reason } = reader.readResult(execution?.receipts?.[position ?? -1]);
     // A change of members may take two entries, of which only the second is executed.
     const isSkipped = execution !== undefined && position === -1 && !isChange(history.request.operation);
     const returnedFrom = witnesses

@@ -23,9 +23,6 @@ export interface History {
 
 type Result = { readonly kind: 'executed' | 'refused'; readonly reason?: string };
 
-/** By request and receipt. Decoding is dear, and all replicas and frames ask for the same. */
-const results = new WeakMap<Request, Map<Hex, Result>>();
-
 /** A holder belongs to one moment, for which the board and the list each have a reader. */
 const placesByHolder = new WeakMap<Holder, readonly Placed[]>();
 
@@ -140,7 +137,7 @@ export class RequestReader {
     ) {
       const place = { number: last.slot, value: last.digest };
       return {
-        ...this.readResult(request, last.receipts?.[positionIn(last)]),
+        ...this.readResult(last.receipts?.[positionIn(last)]),
         place,
         since: this.timeOf(last),
       };
@@ -148,22 +145,18 @@ export class RequestReader {
     // A replica that copies a state executes nothing, but the state has the last reply to each client.
     const reply = lastReplyTo(held.protocol, request.client);
     if (reply === undefined || reply.timestamp < request.timestamp) return null;
-    if (reply.timestamp === request.timestamp) return this.readResult(request, reply.result);
+    if (reply.timestamp === request.timestamp) return this.readResult(reply.result);
     const isCopied = (execution: LoggedExecution): boolean =>
       positionIn(execution) >= 0 &&
       execution.slot <= executedSlot &&
       executions.every(({ slot, digest }) => slot !== execution.slot || digest === execution.digest);
     const copied = this.source.frame.viewer === undefined ? executions.find(isCopied) : undefined;
-    return copied ? this.readResult(request, copied.receipts?.[positionIn(copied)]) : null;
+    return copied ? this.readResult(copied.receipts?.[positionIn(copied)]) : null;
   }
 
-  readResult(request: Request, receipt: Hex | undefined): Result {
-    if (receipt === undefined) return { kind: 'executed' };
-    const known = getOrInsert(results, request, () => new Map());
-    return getOrInsert(known, receipt, (): Result => {
-      const reading = this.source.run.assembly.application.readReceipt(receipt);
-      return reading?.code ? { kind: 'refused', reason: reading.reason } : { kind: 'executed' };
-    });
+  readResult(receipt: Hex | undefined): Result {
+    const reading = receipt === undefined ? null : this.source.run.assembly.application.readReceipt(receipt);
+    return reading?.code ? { kind: 'refused', reason: reading.reason } : { kind: 'executed' };
   }
 
   /** The block in which the replica executed the request before it went back to an earlier state. */

@@ -1,8 +1,7 @@
 /** What the blocks of a tree pay, and which of their payments compete for the same money. */
 
-import type { Application, Holding, OperationReading } from '../../../core/kernel/application.ts';
+import type { Holding, OperationReading } from '../../../core/kernel/application.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
-import type { Request } from '../../../core/kernel/message.ts';
 import type { BoardBlock } from '../../frames/board.ts';
 import { valuesInWords } from '../../history/text/values.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
@@ -35,7 +34,7 @@ export function analysePayments(
 ): TreePayments {
   const { application } = source.run.assembly;
   const blocks = merged.flatMap(({ node: { id, place, requests = [] } }) => {
-    const reads = requests.flatMap((request) => readRequest(request, application) ?? []);
+    const reads = requests.flatMap(({ operation }) => application.readOperation(operation) ?? []);
     return requests.length === 0 ? [] : [{ id, place, requests, reads }];
   });
   const signed = new Map<string, Set<string>>();
@@ -80,14 +79,6 @@ export function analysePayments(
 /** Where the words wrap, an amount stays with its asset, and an account with its number. */
 export function withNonBreakingSpaces(words: string): string {
   return words.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0');
-}
-
-const readings = new WeakMap<Request, OperationReading | null>();
-
-function readRequest(request: Request, { readOperation }: Application): OperationReading | null {
-  const read = readings.get(request) ?? readOperation(request.operation);
-  readings.set(request, read);
-  return read;
 }
 
 function nonceKey({ account, nonce }: OperationReading): string {
