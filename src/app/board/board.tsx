@@ -30,9 +30,9 @@ import {
 import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
 import { fitBoth, withColumnsOf } from './grid/pair.ts';
 import { placeStrip, withEqualLogsJoined, withStripInRows } from './grid/strip.ts';
+import { HeldContext } from './held/context.ts';
 import { BalancesContext, withBalances } from './parts/balances.ts';
 import { REFUSAL_KEY } from './parts/cell-box.tsx';
-import { HeldContext } from './parts/held-context.ts';
 import { countLines, LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
 import './board.css';
@@ -161,11 +161,12 @@ function Tree({ board, size }: DrawingProps<TreeBoard>) {
     ? strip.fit.leftOut && `Log: ${strip.fit.leftOut}.`
     : logs && 'Enlarge this panel to see the logs.';
   const ownNotes = board.notes.filter((note) => showsWeights || note !== WEIGHT_NOTE);
+  const marks = showsStrip && board.blocks.some(({ notable }) => notable?.refused) ? [REFUSAL_KEY] : [];
   const notes = leftOut ? [leftOut, ...ownNotes] : ownNotes;
   return (
     <Sheet
       title={board.title}
-      foot={{ ...board, notes }}
+      foot={{ ...board, notes, marks }}
       heldOn={board}
       size={size}
       room={room}

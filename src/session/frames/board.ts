@@ -285,7 +285,9 @@ export interface BlockName {
   readonly shortName: string;
 }
 
-export interface NotableRequest extends Pick<BlockRequest, 'words' | 'refusal' | 'returnedFrom'> {
+export interface NotableRequest extends Pick<BlockRequest, 'words' | 'returnedFrom'> {
+  /** The number of refused requests in its block. If there are any, it is the first of them. */
+  readonly refused: number;
   /** The number of the other requests in its block. */
   readonly others: number;
 }

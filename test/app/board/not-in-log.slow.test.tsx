@@ -52,7 +52,7 @@ it('leaves states that differ in view, and then has a line and the text twin', a
   const rows = plain.rows.map((row) => ({ ...row, end: { ...row.end, differs: 'yes' } }));
   const board = { ...plain, rows };
   expect(placeHeld(board, fitGrid(board, PHONE), PHONE, [])).toBeUndefined();
-  expect(summariseHeld(board, PHONE.width, PHONE.font)).toMatch(/\d ms at R1 R2 R3$/);
+  expect(summariseHeld(board, PHONE.width, PHONE.font)).toMatch(/\d ms at R1, R2 and R3$/);
   expect(textOf(await markup(<BoardTable board={board} />))).toContain(describeHeld(board)[0]);
 });
 

@@ -165,8 +165,8 @@ it('follows a payment out of an abandoned block and into a later one', async () 
   // The first payment of the abandoned block is also in the winning one, so the block names the other.
   const words = '5\u00a0USD to account\u00a01';
   expect(frame.board.blocks.flatMap(({ name, notable }) => (notable ? { name, ...notable } : []))).toEqual([
-    { name: 'block 1′', words, others: 1 },
-    { name: 'block 7', words, returnedFrom: 'block 1′', others: 0 },
+    { name: 'block 1′', words, refused: 0, others: 1 },
+    { name: 'block 7', words, returnedFrom: 'block\u00a01′', refused: 0, others: 0 },
   ]);
   expect(frameAt(run, 6_040).board.held).toMatchObject([{ replica: 2, overdue: [{ client: 'c2' }] }]);
 });
@@ -179,7 +179,7 @@ it('marks the refused payment of a block, and only that one', async () => {
   expect(states.map(({ kind }) => kind)).toEqual(['refused', 'refused', 'refused', 'refused']);
   expect(answer.isRefusal).toBe(true);
   const { notable } = frame.board.blocks.find(({ id }) => id === state.place.value);
-  expect(notable).toMatchObject({ refusal: states[0].reason, others: 1 });
+  expect(notable).toEqual({ words: '500\u00a0USD to account\u00a01', refused: 1, others: 1 });
   const listed = whyBlock(createBoardSource(run, frame), state.place.value).requests;
   expect(listed.map(({ client, refusal }) => [client, refusal])).toEqual([
     ['c0', undefined],

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import { useNamed } from '../../widgets/names.ts';
 import { computeRowHeight, HEAD } from '../grid/fit.ts';
-import type { HeldDisplay } from '../parts/held-context.ts';
 import { type Room, smallFont } from '../parts/measure.ts';
 import { HALF_LINE } from '../parts/row-parts.tsx';
+import type { HeldDisplay } from './context.ts';
 import { type HeldPlace, placeHeld } from './place.ts';
 import { cellWords, describeHeld, heldHeading, summariseHeld } from './words.ts';
 

@@ -8,7 +8,6 @@ import type { HeldRequest, HeldRequests } from '../../../session/frames/requests
 import { groupName } from '../../../session/narration/text/replicas.ts';
 import { nameRequest } from '../../format/requests.ts';
 import { textWidth } from '../parts/measure.ts';
-import { formatReplicas } from '../tree/notes.ts';
 
 const MS = 1_000;
 const SECOND = 1_000_000;
@@ -38,7 +37,7 @@ export function cellWords({ overdue, others }: HeldRequests): readonly [who: str
   return [`${nameSender(oldest)}${more > 0 ? ` +${more}` : ''}`, formatDuration(oldest.heldFor)];
 }
 
-/** "Not in the chain: Account 1, 200 ms at R1 R2 R3 · and more". It names as many requests as fit. */
+/** "Not in the chain: Account 1, 200 ms at R1, R2 and R3 · and more". It names as many requests as fit. */
 export function summariseHeld(board: Board, width: number, font: number): string {
   const { held = [] } = board;
   const copies = held.flatMap(({ replica, overdue }) => overdue.map((request) => ({ ...request, replica })));
@@ -49,8 +48,8 @@ export function summariseHeld(board: Board, width: number, font: number): string
     if (oldest === undefined) return [];
     const time = formatDuration(oldest.heldFor);
     const isEven = same.every(({ heldFor }) => formatDuration(heldFor) === time);
-    const replicas = same.map(({ replica }) => replica).sort((a, b) => a - b);
-    return `${nameSender(oldest)}, ${isEven ? '' : 'up to '}${time} at ${formatReplicas(replicas)}`;
+    const replicas = same.map(({ replica }) => replica);
+    return `${nameSender(oldest)}, ${isEven ? '' : 'up to '}${time} at ${groupName(replicas)}`;
   });
   const hasOthers = held.some(({ others }) => others > 0);
   const lines = phrases.map((_, omitted) => {

@@ -71,7 +71,7 @@ export function collectNotes(
     const isChosen = chosen.has(block.id);
     const fate = hidesCheckpoints && isChosen ? 'in the chain' : describeFate(block, isChosen);
     const named = letter === undefined ? [] : [`${letter}, ${payment}: ${fate}`];
-    const mark = notable?.refusal ? 'refused' : notable?.returnedFrom && `back from ${notable.returnedFrom}`;
+    const mark = notable?.refused ? 'refused' : notable?.returnedFrom && `back from ${notable.returnedFrom}`;
     const texts = [
       ...(mark ? [`${notable?.words}: ${mark}`] : []),
       ...(isBrief ? [] : [...named, `${payment}: ${fate}`]),

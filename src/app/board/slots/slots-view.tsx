@@ -118,7 +118,7 @@ function BlockMark({ mark, font }: { readonly mark: PlacedBlock; readonly font: 
       <CellTarget {...box} />
       <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
       {isStruck && <path className="block-refused" d={`M${x} ${y + height}l${width} ${-height}`} />}
-      {block.notable?.refusal !== undefined && <RefusalMark {...box} />}
+      {Boolean(block.notable?.refused) && <RefusalMark {...box} />}
       {letter !== '' && <LetterChip letter={letter} x={start} y={nameY} font={small} />}{' '}
       <text x={x + (chip + width) / 2} y={nameY} fontSize={small} className="board-strong">
         {named(name)}

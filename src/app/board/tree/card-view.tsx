@@ -5,7 +5,7 @@ import { replicaInitial } from '../../../core/text/initials.ts';
 import type { BoardBlock } from '../../../session/frames/board.ts';
 import { useValueColour } from '../../parts/value-chip.tsx';
 import { useNamed, useNames } from '../../widgets/names.ts';
-import { CellBox, type CellRect, chipWidth, LetterChip } from '../parts/cell-box.tsx';
+import { CellBox, type CellRect, chipWidth, LetterChip, RefusalMark } from '../parts/cell-box.tsx';
 import { smallFont, textWidth } from '../parts/measure.ts';
 import { buildCard, type Card, type CardStyle, isTabBelow, seatPitch, tabWidth } from './card.ts';
 
@@ -47,6 +47,7 @@ export function CardView({ block, box, style }: CardProps): ReactNode {
   return (
     <g className={['block', ...kinds].filter(Boolean).join(' ')} data-colour={colour} textAnchor="middle">
       <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
+      {Boolean(block.notable?.refused) && <RefusalMark {...box} />}
       <text
         x={lines === 3 ? besideTab(nameY) : start + chip + beside / 2}
         y={nameY}

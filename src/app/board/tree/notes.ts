@@ -40,7 +40,7 @@ export function blockNotes(block: BoardBlock, detail: Detail, hasSeats = false):
   if (state !== null && detail > 0) notes.push({ text: state, look: 'state' });
   if (payment === undefined && block.letter !== undefined && detail === 2)
     notes.push({ text: 'empty', look: 'state' });
-  if (detail === 2 || isTold(block) || (detail === 1 && block.notable)) notes.push(...paymentNotes(block));
+  if (detail === 2 || isTold(block)) notes.push(...paymentNotes(block, detail));
   for (const [word, replicas] of Object.entries(detail > 0 ? (block.signed ?? {}) : {}))
     notes.push({
       text: `${formatReplicas(replicas).replaceAll(' ', '\u00a0')} sent\u00a0${word}`,
@@ -58,21 +58,38 @@ export function blockNotes(block: BoardBlock, detail: Detail, hasSeats = false):
 }
 
 /** One payment of a block, and what has become of it. */
-function paymentNotes(block: BoardBlock): readonly BlockNote[] {
-  const { payment, isUndone, isLeftBehind } = block;
+function paymentNotes(block: BoardBlock, detail: Detail): readonly BlockNote[] {
+  const { payment, notable, isRefused, isUndone, isLeftBehind } = block;
   if (payment === undefined) return [];
-  // If all its payments are refused, none stands out.
-  const notable = block.isRefused ? undefined : block.notable;
-  const text = notable?.words ?? payment;
-  const notes: BlockNote[] = [];
-  if (block.isRefused || notable?.refusal)
-    notes.push({ text, look: 'struck' }, { text: 'refused', look: 'state' });
-  else if (isUndone) notes.push({ text, look: 'undone-payment' }, { text: 'undone', look: 'undone' });
-  else notes.push({ text, look: isLeftBehind ? 'struck' : 'payment' });
-  if (notable?.returnedFrom)
-    notes.push({ text: `back from ${notable.returnedFrom.replace(/ (?=\d)/, '\u00a0')}`, look: 'state' });
-  if (notable?.others) notes.push({ text: `and\u00a0${notable.others}\u00a0more`, look: 'state' });
-  return notes;
+  if (isRefused)
+    return [
+      { text: payment, look: 'struck' },
+      { text: 'refused', look: 'state' },
+    ];
+  const more = notable?.others ? `and ${notable.others}\u00a0more` : '';
+  const text = notable ? [notable.words, more].filter(Boolean).join(', ') : payment;
+  if (isUndone)
+    return [
+      { text, look: 'undone-payment' },
+      { text: 'undone', look: 'undone' },
+    ];
+  if (isLeftBehind) return [{ text, look: 'struck' }];
+  // A low board has no line for a mark. The cross on the block still tells of a refusal.
+  if (detail < 2) return [{ text, look: 'payment' }];
+  if (notable?.refused) {
+    const share = `${notable.refused}\u00a0of\u00a0${notable.others + 1} refused`;
+    return [
+      { text: notable.words, look: 'struck' },
+      { text: share, look: 'state' },
+    ];
+  }
+  if (!notable?.returnedFrom) return [{ text, look: 'payment' }];
+  // The mark belongs to one payment, so the count of the others follows it.
+  const returned = [`back from ${notable.returnedFrom}`, more].filter(Boolean).join(', ');
+  return [
+    { text: notable.words, look: 'payment' },
+    { text: returned, look: 'state' },
+  ];
 }
 
 /** A sentence for each block, the newest first. */

@@ -5,7 +5,7 @@
 
 import { useEffect, useMemo } from 'react';
 import { HELD_DISPLAY } from '../../board/held/column.tsx';
-import { HeldContext } from '../../board/parts/held-context.ts';
+import { HeldContext } from '../../board/held/context.ts';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage } from '../../parts/skip-to-stage.tsx';
 import { DescriptionContext, SANDBOX_PICTURE } from '../../store/hooks/use-description.ts';

@@ -35,12 +35,14 @@ export function findNotableRequests(
     const [furthest] = requests.toSorted((a, b) => nextPlace(b) - nextPlace(a));
     return furthest && furthest !== requests[0] ? labelRequest(source, furthest) : undefined;
   };
-  const findMarked = (id: Digest, requests: readonly Request[]): BlockRequest | undefined => {
+  const countRefused = (id: Digest): number => {
     const executed = fates.get(id)?.executed;
-    const hasRefusal = executed !== undefined && listRefused(source, executed).length > 0;
+    return executed ? listRefused(source, executed).length : 0;
+  };
+  const findMarked = (id: Digest, requests: readonly Request[]): BlockRequest | undefined => {
     const hasRepeat = requests.some((request) => blocksWith(request)[0]?.id !== id);
     // Reading the history of each request is too dear for all blocks of every frame.
-    if (!hasRefusal && !hasRepeat) return undefined;
+    if (countRefused(id) === 0 && !hasRepeat) return undefined;
     const listed = listInBlock(source, id, requests);
     return listed.find(({ refusal }) => refusal) ?? listed.find(({ returnedFrom }) => returnedFrom);
   };
@@ -50,8 +52,12 @@ export function findNotableRequests(
     const request = isAbandoned(id) ? findSetBack(requests) : findMarked(id, requests);
     if (request === undefined) continue;
     const { words, refusal, returnedFrom } = request;
-    const marks = { ...(refusal && { refusal }), ...(returnedFrom && { returnedFrom }) };
-    notable.set(id, { words: withNonBreakingSpaces(words), ...marks, others: requests.length - 1 });
+    notable.set(id, {
+      words: withNonBreakingSpaces(words),
+      refused: refusal ? countRefused(id) : 0,
+      others: requests.length - 1,
+      ...(returnedFrom && { returnedFrom: withNonBreakingSpaces(returnedFrom) }),
+    });
   }
   return notable;
 }

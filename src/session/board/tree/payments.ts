@@ -76,9 +76,9 @@ export function analysePayments(
   };
 }
 
-/** Where the words wrap, an amount stays with its asset, and an account with its number. */
+/** Where the words wrap, an amount stays with its asset, and an account or block with its number. */
 export function withNonBreakingSpaces(words: string): string {
-  return words.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0');
+  return words.replace(/(account|block|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0');
 }
 
 function nonceKey({ account, nonce }: OperationReading): string {

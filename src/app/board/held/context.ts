@@ -2,7 +2,7 @@
 import { createContext, type ReactNode } from 'react';
 import type { Board, GridBoard } from '../../../session/frames/board.ts';
 import type { Fit } from '../grid/columns.ts';
-import type { Room } from './measure.ts';
+import type { Room } from '../parts/measure.ts';
 
 /** A grid that has made room for the column, and the column itself. */
 export interface GridWithHeld {
