@@ -19,7 +19,8 @@ export function heldHeading({ kind }: Pick<Board, 'kind'>): string {
 
 /** "Account 1", "Account 1’s read" */
 function nameSender({ kind, account, client }: HeldRequest): string {
-  if (account === undefined) return client;
+  // Account 0 is the gateway, which only signs for others.
+  if (!account) return `Client ${client}`;
   return kind === 'read' ? `Account ${account}’s read` : `Account ${account}`;
 }
 
