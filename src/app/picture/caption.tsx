@@ -6,12 +6,13 @@
 import { type ComponentType, useEffect, useLayoutEffect, useRef } from 'react';
 import { Told } from '../parts/term.tsx';
 import { withChips } from '../parts/value-chip.tsx';
-import { useActions, useUi } from '../store/hooks/use-store.ts';
+import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { readingTime } from '../store/playback/caption-pause.ts';
 import { selectPlaying } from '../store/state/state.ts';
 import { captionForFrame } from './caption/content.ts';
 import { fitCaption } from './caption/fit.ts';
 import type { IdleReason } from './caption/idle-reason.ts';
+import { followCaptions, type Reader, ROUTINE_WORDS } from './caption/reading.ts';
 import { type CaptionWords, markedWords } from './caption/words.ts';
 import './caption/caption.css';
 
@@ -20,17 +21,22 @@ interface CaptionProps {
   readonly Offer?: ComponentType<{ readonly rest: IdleReason }>;
   /** These words replace the run's own caption. */
   readonly words?: CaptionWords;
+  /** Decides how long Play holds each caption. Absent: until it can have been read. */
+  readonly createReader?: () => Reader;
 }
 
 const OUR_MISTAKE = 'This is probably a mistake in Quorumscope. Select the red indicator to save the run.';
 
-export function Caption({ Offer, words }: CaptionProps) {
+export function Caption({ Offer, words: given, createReader }: CaptionProps) {
+  const { store } = usePage();
   const frame = useUi((state) => state.landed ?? state.frame);
   const info = useUi((state) => state.info);
-  const waits = useUi((state) => (selectPlaying(state) ? readingTime(state) : 0));
+  const waits = useUi(readingTime);
+  const isRoutine = useUi((state) => selectPlaying(state) && state.reading.isRoutine);
   const stopped = useUi((state) => (state.frame === state.landed ? state.stopped : null));
   const mistakeAt = useUi((state) => state.verdicts.find(({ mistake }) => mistake)?.event);
-  useCaptioned();
+  useEffect(() => followCaptions(store, createReader), [store, createReader]);
+  const words = given ?? (isRoutine ? ROUTINE_WORDS : undefined);
   const said = frame && info && !words ? captionForFrame(frame, info, stopped) : null;
   const shown = words ?? (said && frame && info && markedWords(said, frame, info));
   const isOurs = said?.kind === 'broken' && said.broken.event === mistakeAt;
@@ -67,12 +73,4 @@ function Words({ headline, rest }: CaptionWords) {
       ))}
     </p>
   );
-}
-
-function useCaptioned(): void {
-  const { setCaptioned } = useActions();
-  useEffect(() => {
-    setCaptioned(true);
-    return () => setCaptioned(false);
-  }, [setCaptioned]);
 }

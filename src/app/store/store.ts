@@ -104,6 +104,7 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
     setSkipsRoutine: (skipsRoutine) => set({ skipsRoutine }),
     setKeepsPaying: (keepsPaying) => set({ keepsPaying }),
     setCaptioned: (captioned) => set({ captioned }),
+    setReading: (reading) => set({ reading }),
     setPresenting: (isPresenting) => set({ isPresenting }),
     setHidesFuture: (hidesFuture) => set({ hidesFuture }),
     setSlideTitle: (slideTitle) => set({ slideTitle }),

@@ -76,8 +76,8 @@ function drawLayer(pen: Pen, layer: Layer, around: DOMRect): void {
   pen.restore();
 }
 
-function drawWords(pen: Pen, { landed, time }: VideoStill, info: RunInfo): void {
-  const { headline, rest, isBroken } = captionAt(landed, info);
+function drawWords(pen: Pen, still: VideoStill, info: RunInfo): void {
+  const { headline, rest, isBroken } = captionAt(still, info);
   const { x, width } = PICTURE;
   const write = (text: string, font: string, colour: string, y: number, isRight = false): void => {
     Object.assign(pen, { font: `${font} ${FONT}`, fillStyle: colour, textAlign: isRight ? 'end' : 'start' });
@@ -89,7 +89,7 @@ function drawWords(pen: Pen, { landed, time }: VideoStill, info: RunInfo): void 
   for (const [at, line] of twoLines(pen, rest).entries()) write(line, '19px', PRINT.ink, 66 + 25 * at);
   const { protocol, replicas, seed } = info;
   write(`Quorumscope · ${protocol.title}, n = ${replicas}, seed ${seed}`, '13px', PRINT.muted, 618);
-  write(inMs(Math.floor(time / 1000) * 1000), '13px', PRINT.muted, 618, true);
+  write(inMs(Math.floor(still.time / 1000) * 1000), '13px', PRINT.muted, 618, true);
   pen.restore();
 }
 

@@ -1,6 +1,6 @@
 /**
  * Plans a video: which frame of the run is seen when, and for how long. It has the pace of Play, and rests
- * wherever the scenario has a caption to read, or the stage shows the reason of a key event.
+ * wherever there is a new caption to read.
  */
 
 import type { TimeUs } from '../../core/kernel/ids.ts';
@@ -8,7 +8,9 @@ import { applyNames } from '../../core/text/display-names.ts';
 import type { EngineApi } from '../../engine/engine.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
+import type { PaceRequest } from '../../session/playback/pace.ts';
 import { captionForFrame } from '../picture/caption/content.ts';
+import { createReader, ROUTINE_WORDS } from '../picture/caption/reading.ts';
 import { type CaptionWords, captionWords } from '../picture/caption/words.ts';
 import { timeToRead } from '../store/playback/caption-pause.ts';
 import { isOver, maxDuration } from '../store/playback/move-shown.ts';
@@ -26,6 +28,8 @@ export interface VideoStill {
   readonly frame: Frame;
   /** The frame at which the last delivery ended. The caption is about it. */
   readonly landed: Frame;
+  /** True if that caption is left out, because it would only repeat earlier ones. */
+  readonly isRoutine: boolean;
   readonly time: TimeUs;
   /** How long it is seen, in pictures of the video. */
   readonly ticks: number;
@@ -46,7 +50,7 @@ export interface ClipRange {
 }
 
 export const PER_SECOND = 30;
-export const MAX_SECONDS = 120;
+export const MAX_SECONDS = 300;
 /** Players seek badly in a picture that lasts longer. */
 const REST_TICKS = 15;
 
@@ -62,28 +66,27 @@ export async function buildStoryboard(
     (await engine.move(cursor, { kind: 'event', target: cursor })).frame;
   const first = await showAt(from);
   const stills = [...resting(first, known)];
-  let [here, info] = [first, known];
+  const read = createReader();
+  let here = first;
+  let info = known;
+  let reading = read({ frame: first, info, stopped: null });
   // A promise that was broken before the video does not end it.
   const hasEnded = ({ broken, ...frame }: Frame): boolean =>
     to === undefined ? (broken !== undefined && !first.broken) || isOver(frame, info) : frame.cursor >= to;
   do {
     signal.throwIfAborted();
-    const moved = await engine.move(here.cursor, { kind: 'round', toCaption: true });
+    const moved = await engine.move(here.cursor, { kind: 'round', toCaption: true, skipsRoutine: true });
     const next = to !== undefined && moved.frame.cursor > to ? await showAt(to) : moved.frame;
     info = moved.info;
     if (next.cursor <= here.cursor) break;
-    const way = await moving(engine, here, next.cursor);
+    const way = await moving(engine, here, reading.isRoutine, { to: next.cursor, routineUntil: moved.routineUntil });
     if (countTicks([...stills, ...way, ...resting(next, info)]) > maxSeconds * PER_SECOND)
       return { stills: ending(stills, here, info), info, isCut: true };
     here = next;
-    stills.push(...way, ...(isTurningPoint(here) ? resting(here, info) : []));
+    reading = read({ frame: here, info, stopped: null });
+    stills.push(...way, ...(reading.ms > 0 ? resting(here, info) : []));
   } while (!hasEnded(here));
   return { stills: ending(stills, here, info), info, isCut: false };
-}
-
-function isTurningPoint({ caption, cursor, narration }: Frame): boolean {
-  const hasKeyReason = narration?.reason !== undefined && narration.facts.some(({ isKey }) => isKey);
-  return caption?.from === cursor || hasKeyReason;
 }
 
 export function isResting({ ticks }: VideoStill): boolean {
@@ -94,7 +97,8 @@ export function countTicks(stills: readonly VideoStill[]): number {
   return stills.reduce((sum, { ticks }) => sum + ticks, 0);
 }
 
-export function captionAt(frame: Frame, info: RunInfo): CaptionWords & { readonly isBroken: boolean } {
+export function captionAt({ landed: frame, isRoutine }: Pick<VideoStill, 'landed' | 'isRoutine'>, info: RunInfo): CaptionWords & { readonly isBroken: boolean } {
+  if (isRoutine) return { ...ROUTINE_WORDS, isBroken: false };
   const said = captionForFrame(frame, info);
   const { headline, rest } = captionWords(said, frame, info);
   return {
@@ -109,7 +113,7 @@ export function formatTranscript({ stills, info }: Storyboard): string {
   const lines = [applyNames(info.scenario.title, stills[0]?.landed.names)];
   let [ticks, last] = [0, ''];
   for (const still of stills) {
-    const { headline, rest } = captionAt(still.landed, info);
+    const { headline, rest } = captionAt(still, info);
     const words = `${headline} ${rest}`.trim();
     if (words !== last) lines.push(`${Math.floor(ticks / PER_SECOND)} s: ${words}`);
     [ticks, last] = [ticks + still.ticks, words];
@@ -123,14 +127,15 @@ function ending(stills: readonly VideoStill[], last: Frame, info: RunInfo): read
 }
 
 function resting(frame: Frame, info: RunInfo): readonly VideoStill[] {
-  const { headline, rest } = captionAt(frame, info);
+  const still = { frame, landed: frame, isRoutine: false, time: frame.at, ticks: REST_TICKS };
+  const { headline, rest } = captionAt(still, info);
   const length = Math.ceil((timeToRead(`${headline} ${rest}`) * PER_SECOND) / 1000 / REST_TICKS);
-  return Array.from({ length }, () => ({ frame, landed: frame, time: frame.at, ticks: REST_TICKS }));
+  return Array.from({ length }, () => still);
 }
 
 /** The way from a frame up to a cursor, without that cursor's frame. It takes at least one picture. */
-async function moving(engine: EngineApi, landed: Frame, to: number): Promise<readonly VideoStill[]> {
-  const pace = await engine.pace({ from: landed.cursor, to, maxMs: maxDuration('play') });
+async function moving(engine: EngineApi, landed: Frame, isRoutine: boolean, way: Pick<PaceRequest, 'to' | 'routineUntil'>): Promise<readonly VideoStill[]> {
+  const pace = await engine.pace({ ...way, from: landed.cursor, maxMs: maxDuration('play') });
   const stills: VideoStill[] = [];
   let shown: Pictured = { cursor: landed.cursor };
   let frame = landed;
@@ -142,7 +147,7 @@ async function moving(engine: EngineApi, landed: Frame, to: number): Promise<rea
       frame = withDeliveries(await engine.frame(keyframe.cursor), keyframe);
       mayChangeAt = position + shortestStay(frame);
     }
-    stills.push({ frame, landed, time: at, ticks: 1 });
+    stills.push({ frame, landed, isRoutine, time: at, ticks: 1 });
   }
   return stills;
 }

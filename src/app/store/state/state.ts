@@ -76,6 +76,16 @@ export interface ShownQuestion {
   readonly hasAnswer: boolean;
 }
 
+/** How playing treats the caption at which it has arrived. */
+export interface Reading {
+  /** How long it waits at speed 1. */
+  readonly ms: number;
+  /** True if the caption would only repeat earlier ones, so it is left out. */
+  readonly isRoutine: boolean;
+}
+
+export const NOTHING_TO_READ: Reading = { ms: 0, isRoutine: false };
+
 export interface UiState extends PanelState, Preferences, ToolState, TeachingState, ChoosingState {
   /** The entries of the scenarios that were opened, for their links. Lists ask `useCatalogue()`. */
   readonly catalogue: readonly CatalogueEntry[];
@@ -101,6 +111,7 @@ export interface UiState extends PanelState, Preferences, ToolState, TeachingSta
   readonly busy: boolean;
   /** True while a caption is on the screen. Moves then stop at the scenario's turning points. */
   readonly captioned: boolean;
+  readonly reading: Reading;
   /** True in the sandbox, where Deliver passes over rounds that hold only resends and waiting. */
   readonly skipsRoutine: boolean;
   /** True if Play sends a payment before each delivery. */
@@ -223,6 +234,7 @@ export interface ViewActions {
   setSkipsRoutine(skipsRoutine: boolean): void;
   setKeepsPaying(keepsPaying: boolean): void;
   setCaptioned(captioned: boolean): void;
+  setReading(reading: Reading): void;
   setPresenting(isPresenting: boolean): void;
   setHidesFuture(hidesFuture: boolean): void;
   setSlideTitle(slideTitle: string | null): void;
@@ -311,6 +323,7 @@ export function initialState(kept: Preferences): UiState {
     spoken: '',
     busy: false,
     captioned: false,
+    reading: NOTHING_TO_READ,
     skipsRoutine: false,
     keepsPaying: false,
     offersChoices: false,

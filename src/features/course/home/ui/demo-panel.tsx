@@ -3,6 +3,7 @@
 import { Pause, Play, RotateCcw } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import { NoticeFor } from '../../../../app/parts/notice-for.tsx';
+import { createGlancer } from '../../../../app/picture/caption/reading.ts';
 import { Caption } from '../../../../app/picture/caption.tsx';
 import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
@@ -45,7 +46,7 @@ export function DemoPanel({ demo, onStart }: DemoPanelProps): ReactNode {
   useEffect(() => demo?.setOn(!isStill), [demo, isStill]);
   return (
     <>
-      <Caption />
+      <Caption createReader={createGlancer} />
       <div className="demo-panel inset" ref={panel} aria-busy={demo === null}>
         {demo && <DemoControls demo={demo} />}
       </div>
