@@ -56,6 +56,12 @@ export const NOWHERE: LinkedView = {
 
 const TABS = SIDE_VIEWS.filter((view) => !isTool(view));
 
+/** Older links name tabs that the panel no longer has. */
+function renameTab(tab: SideView | 'notes' | 'faults'): SideView | null {
+  if (tab === 'notes') return null;
+  return tab === 'faults' ? 'story' : tab;
+}
+
 /** `at=184&select=R2`; empty for {@link NOWHERE}. */
 export function placeText(place: LinkedView): string {
   const { at, selection, tab, panels, slot, drawer, seat, follow, beside, question, why, choice } = place;
@@ -90,7 +96,7 @@ const WORDS: Readonly<Record<string, v.GenericSchema<string, Partial<LinkedView>
     (text) => ({ selection: readSelection(text) }),
   ),
   // The notes of a session need no view, because they open as slides.
-  tab: word(oneOf([...TABS, 'notes']), (tab) => ({ tab: tab === 'notes' ? null : tab })),
+  tab: word(oneOf([...TABS, 'notes', 'faults']), (tab) => ({ tab: renameTab(tab) })),
   tool: word(oneOf(TOOL_VIEWS), (drawer) => ({ drawer })),
   seat: word(matching(/^R\d{1,3}$/, 'a replica R2'), (text) => ({ seat: Number(text.slice(1)) })),
   follow: word(matching(/^(R\d{1,3}|c\d{1,3}\.\d{1,9})$/, 'a replica R2 or a payment c1.1'), (text) => ({

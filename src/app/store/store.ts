@@ -53,7 +53,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       pinSlot: (pinnedSlot) => set({ pinnedSlot }),
       showSide: (side) => {
         const { enlarged } = get();
-        if (side === 'inside' || side === 'faults') set({ restingTab: side });
+        if (side === 'inside' || side === 'story') set({ restingTab: side });
         if (side === 'inside' && enlarged === 'panel') set({ side: 'machine', enlarged: null });
         else set({ side, enlarged: side === null && enlarged === 'panel' ? null : enlarged });
       },
@@ -113,10 +113,10 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
   };
 }
 
-/** A replica has a menu of its own, so it opens no panel. It only replaces the faults, or some evidence. */
+/** A replica has a menu of its own, so it opens no panel. It only replaces the story, or some evidence. */
 function sideFor(selection: Selection | null, side: UiState['side']): UiState['side'] {
   if (selection === null) return side;
   if (selection.kind !== 'replica') return selection.kind === 'client' ? 'replica' : 'evidence';
-  if (side === 'faults') return 'inside';
+  if (side === 'story') return 'inside';
   return side === 'evidence' ? null : side;
 }

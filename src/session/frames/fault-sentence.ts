@@ -6,6 +6,8 @@ import type { ListedFault } from './way.ts';
 export interface FaultSentence extends ListedFault {
   /** Tells it from a fault that has taken its number. */
   readonly key: string;
+  /** The index of its first command's event. It orders the fault among the events of the same instant. */
+  readonly event: number;
   /** The tool that causes such a fault, if any. */
   readonly tool: FaultTool | null;
   readonly parts: readonly (string | SentenceChoice)[];

@@ -3,7 +3,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { FaultsOutcome } from '../../../src/app/controls/outcome/outcome.tsx';
-import { getOutcomeStore } from '../../../src/app/controls/outcome/outcome-store.ts';
+import { getOutcomeStore } from '../../../src/app/store/playback/outcome-store.ts';
 import { PageContext } from '../../../src/app/store/hooks/use-store.ts';
 import { goToTime } from '../../../src/app/store/playback/go-to-time.ts';
 import { selectHasEnded } from '../../../src/app/store/playback/run-end.ts';
@@ -49,6 +49,6 @@ it('goes past the choices of a liar to a later moment, and keeps the answer', as
   const outcome = getOutcomeStore(store);
   const report = await engine.outcome();
   outcome.setState({ isAsked: true, report });
-  await goToTime(store, 60_000, '');
+  await goToTime(store, 60_000);
   expect([store.getState().frame.at, outcome.getState().report]).toEqual([60_000, report]);
 });

@@ -3,6 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { captionForFrame } from '../../../src/app/picture/caption/content.ts';
+import { followCaptions } from '../../../src/app/picture/caption/reading.ts';
 import { captionWords } from '../../../src/app/picture/caption/words.ts';
 import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
@@ -136,11 +137,13 @@ it('a local view gets no word of the scenario, and no stop at its turning points
 
 it('playing waits at a turning point until its caption can be read', async () => {
   const say = 'word '.repeat(20).trim();
-  const { actions, pass, now } = await page(written('first-light', [{ on: 'pbft/propose', say }]));
+  const { store, actions, pass, now } = await page(written('first-light', [{ on: 'pbft/propose', say }]));
+  followCaptions(store);
   actions.play();
-  await pass(5000);
-  expect(now().said.kind).toBe('own');
-  await pass(3500);
+  for (let waits = 0; waits < 200 && now().said.kind !== 'own'; waits++) await pass(96);
+  await pass(5800);
+  expect(now().frame.at).toBe(20_000);
+  await pass(1500);
   expect(now().frame.at).toBeGreaterThan(20_000);
   actions.pause();
 });

@@ -100,15 +100,19 @@ test(
     'the outcome is hidden until it is asked for or reached': async (page) => {
       await openPage(page, '#/pbft/first-light');
       await crash(page, 0);
-      const faults = page.getByRole('region', { name: 'Faults of this run' });
+      const faults = page.getByRole('region', { name: 'Story of this run' });
       const answer = faults.locator('.outcome-answer');
+      await expect(faults.locator('.fault-row')).toBeVisible();
+      await expect(faults.locator('.story-point')).toHaveCount(0);
       await button(page, 'How does it end?').press('Enter');
       await expect(answer).toContainText(/820 ms.*100/);
       await expect(answer).toBeFocused();
       await expect(faults.locator('.fault-effect')).toContainText('100 ms');
       await expectNoAxeViolations(areas(page, 'stage'));
-      await waitForMove(page, () => button(page, 'First consequence').press('Enter'));
-      expect(await page.evaluate(() => quorumscope.store.getState().frame.at)).toBe(20_000);
+      const next = faults.getByRole('button', { name: /Still to come/ }).first();
+      await waitForMove(page, () => next.press('Enter'));
+      await expect(faults.locator('[aria-current=step]')).toBeFocused();
+      await expect(page.locator('.scrubber .point-number').first()).toBeVisible();
 
       await crash(page, 3);
       await expect(answer).toBeEmpty();

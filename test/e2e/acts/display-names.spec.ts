@@ -47,7 +47,7 @@ test(
         await expectNames(page);
       }
       await act(page, 'applyFault', { tool: 'corrupt', target: { kind: 'replica', replica: 1 } });
-      await act(page, 'showSide', 'faults');
+      await act(page, 'showSide', 'story');
       await page.getByRole('button', { name: 'Replica: Lima' }).press('Enter');
       await expect(page.locator('.fault-options')).toBeVisible();
       await expectNames(page);

@@ -47,7 +47,7 @@ test(
     'a view of the panel takes the focus, and Escape brings it back': async (page) => {
       await openPage(page);
       for (const key of ['i', 't', 'w', 'b']) {
-        const opener = button(page, 'Step');
+        const opener = button(page, 'Skip ahead');
         await opener.press(key);
         await expect(areas(page, 'side')).toBeFocused();
         await page.keyboard.press('Escape');

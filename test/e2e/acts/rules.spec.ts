@@ -13,7 +13,7 @@ import {
   waitForMove,
 } from '../support/page.ts';
 
-const list = (page: Page) => page.getByRole('region', { name: 'Faults of this run' });
+const list = (page: Page) => page.getByRole('region', { name: /^(Story|Faults) of this run$/ });
 const sentences = (page: Page) => list(page).locator('.fault-sentence');
 const option = (page: Page, name: string) =>
   page.locator('.fault-options').getByRole('button', { name, exact: true });

@@ -23,7 +23,7 @@ test(
     },
     'on a small phone the moves are whole, and a tap on a replica offers its faults': async (page) => {
       await resize(page, 360, 640);
-      for (const name of ['Back', 'Deliver', 'Step', 'Play'])
+      for (const name of ['Back', 'Deliver', 'Skip ahead', 'Play'])
         await expect(button(page, name)).toBeInViewport({ ratio: 1 });
       await button(page, 'Crash').tap();
       await replica(page, 1).tap();

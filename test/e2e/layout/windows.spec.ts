@@ -90,7 +90,7 @@ test(
       }
       await button(page, 'Partition').click();
       await button(page, 'Split in half').click();
-      for (const name of ['Step', 'Deliver', 'Play'])
+      for (const name of ['Skip ahead', 'Deliver', 'Play'])
         await expect(button(page, name)).toBeInViewport({ ratio: 1 });
     },
     'Escape closes what is open, and so does a press beside what lies over the picture': async (page) => {

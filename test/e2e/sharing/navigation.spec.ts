@@ -72,7 +72,7 @@ const SCREENS: Readonly<Record<string, Change>> = {
   },
   '#/teach/grade': onlyScroll,
   '#/pbft/fault-free': async (page) => {
-    await button(page, 'Step').click();
+    await button(page, 'Deliver').click();
     await expect(page).toHaveURL(/at=[1-9]/);
   },
 };

@@ -118,7 +118,7 @@ test(
       await useTool(page, 'Delay');
       await replica(page, 0).press('ArrowUp');
       await page.keyboard.press('Enter');
-      await side(page, 'Faults');
+      await side(page, 'Story');
       await changeFault(page, 'Delay', 50);
       await expect.poll(() => twin(page)).toMatch(/in flight, held back/);
     },
@@ -163,11 +163,9 @@ test(
     'with less motion a step shows the next moment at once': async (page) => {
       await openPage(page);
       const before = await cursor(page);
-      await page
-        .getByRole('region', { name: 'Transport' })
-        .getByRole('button', { name: 'Step', exact: true })
-        .click();
+      await (await moreMoves(page)).getByRole('button', { name: 'Step', exact: true }).click();
       await expectCursor(page, before + 1);
+      await page.keyboard.press('Escape');
       const running = await page.evaluate(() => document.getAnimations().length);
       expect(running).toBe(0);
     },

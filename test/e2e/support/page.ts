@@ -19,7 +19,7 @@ export function spoken(page: Page): Locator {
 const TAB_OF_VIEW: Readonly<Record<string, string>> = {
   Inside: 'Inside',
   'Log and ledger': 'Inside',
-  Faults: 'Faults',
+  Story: 'Story',
   Events: 'Events',
   'Search events': 'Events',
   Network: 'Network',
@@ -72,7 +72,7 @@ export async function moreMoves(page: Page): Promise<Locator> {
 /** A bold word in the sentence of the last fault that has this choice. */
 export function faultChoice(page: Page, name: string): Locator {
   return page
-    .getByRole('region', { name: 'Faults of this run' })
+    .getByRole('region', { name: /^(Story|Faults) of this run$/ })
     .getByRole('button', { name: new RegExp(`^${name}:`) })
     .last();
 }

@@ -36,7 +36,7 @@ const ProtocolMenu = lazyPart(
   'ProtocolMenu',
   <ProtocolButton aria-busy />,
 );
-const FaultList = lazyPart(() => import('../sentences/fault-list.tsx'), 'FaultList');
+const FaultList = lazyPart(() => import('../story/story-list.tsx'), 'FaultList');
 
 interface HeaderBarProps {
   /** The button that opens the protocol's listing. */

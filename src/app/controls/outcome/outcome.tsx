@@ -2,32 +2,28 @@
 import { FastForward } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { divergenceWords, WITH_AND_WITHOUT } from '../../../session/branches/text/differences.ts';
-import type { Consequence, OutcomeReport } from '../../../session/frames/outcome-report.ts';
+import type { OutcomeReport } from '../../../session/frames/outcome-report.ts';
 import { describeEffect, listCaveats, summariseReport } from '../../../session/outcome/text/report.ts';
 import { Simulating } from '../../parts/simulating.tsx';
 import { SummaryText } from '../../parts/summary-text.tsx';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
-import { goToTime } from '../../store/playback/go-to-time.ts';
+import { getOutcomeStore } from '../../store/playback/outcome-store.ts';
 import { selectHasEnded } from '../../store/playback/run-end.ts';
 import { Button } from '../../widgets/button.tsx';
 import { LIVE_TEXT } from '../../widgets/live-text.ts';
 import { useNamed } from '../../widgets/names.ts';
-import { getOutcomeStore } from './outcome-store.ts';
 import './outcome.css';
 
 const PLAYING = 'Playing the run to its end';
 
 interface FaultsOutcomeProps {
-  /** Closes the popover that holds the faults, because it would cover the consequence. */
-  readonly onLeave?: (() => void) | undefined;
   /** The screen has the answer as its headline, so only the effects of the faults are needed. */
   readonly isShownElsewhere?: boolean;
 }
 
-export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutcomeProps): ReactNode {
+export function FaultsOutcome({ isShownElsewhere = false }: FaultsOutcomeProps): ReactNode {
   const store = getOutcomeStore(usePage().store);
   const { key, isAsked, isStopped, report } = useStore(store);
   const hasEnded = useUi(selectHasEnded);
@@ -69,7 +65,6 @@ export function FaultsOutcome({ onLeave, isShownElsewhere = false }: FaultsOutco
           <FastForward size={14} /> How does it end?
         </Button>
       )}
-      {report?.consequence && <ConsequenceButton consequence={report.consequence} onLeave={onLeave} />}
     </div>
   );
 }
@@ -90,23 +85,4 @@ export function FaultEffect({ id }: { readonly id: string }): ReactNode {
   const effect = report?.effects.find((candidate) => candidate.id === id);
   if (report === null || effect === undefined) return null;
   return <span className="fault-effect hint">{withChips(describeEffect(effect, report))}</span>;
-}
-
-interface ConsequenceButtonProps extends FaultsOutcomeProps {
-  readonly consequence: Consequence;
-}
-
-function ConsequenceButton({ consequence, onLeave }: ConsequenceButtonProps): ReactNode {
-  const named = useNamed();
-  const { store } = usePage();
-  const sentence = divergenceWords(consequence.what, WITH_AND_WITHOUT);
-  const go = (): void => {
-    onLeave?.();
-    void goToTime(store, consequence.at, sentence);
-  };
-  return (
-    <Button title={named(sentence)} onClick={go}>
-      First consequence
-    </Button>
-  );
 }

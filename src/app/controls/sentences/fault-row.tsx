@@ -9,13 +9,16 @@ import { TOOL_ICONS } from '../../widgets/fault-icons.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { FaultEffect } from '../outcome/outcome.tsx';
 import { ChoiceButton } from './choice-button.tsx';
+import './sentences.css';
 
 interface FaultRowProps {
   readonly sentence: FaultSentence;
+  /** True for the user's last fault, which stays in view while the list scrolls. */
+  readonly isNewest: boolean;
   readonly onLeave?: (() => void) | undefined;
 }
 
-export function FaultRow({ sentence, onLeave }: FaultRowProps): ReactNode {
+export function FaultRow({ sentence, isNewest, onLeave }: FaultRowProps): ReactNode {
   const named = useNamed();
   const { compareWithout, removeFault } = useActions();
   const { id, key, name, tool, parts } = sentence;
@@ -25,15 +28,15 @@ export function FaultRow({ sentence, onLeave }: FaultRowProps): ReactNode {
     void compareWithout(id);
   };
   const remove = ({ currentTarget }: MouseEvent): void => {
-    // The button goes away with its fault, and the list with the last one.
-    const list = currentTarget.closest<HTMLElement>('.fault-list');
-    const isLast = list?.querySelectorAll('.fault-row, .fault-list-head button').length === 1;
+    // The button goes away with its fault, and a list of only faults with the last one.
+    const list = currentTarget.closest<HTMLElement>('.story-list');
+    const isLast = list?.matches('.has-only-faults') && list.querySelectorAll('.fault-row, .story-list-head [aria-expanded]').length === 1;
     if (isLast) onLeave?.();
     (isLast ? document.getElementById(STAGE_ID) : list)?.focus({ preventScroll: true });
     void removeFault(key);
   };
   return (
-    <li className="fault-row">
+    <li className={isNewest ? 'fault-row is-newest' : 'fault-row'}>
       <Icon size={16} />
       <p>
         <span className="fault-sentence">

@@ -1,4 +1,4 @@
-/** The rarer controls of the transport: the start, a step back, redo, branches, goals, speed and slot. */
+/** The rarer controls of the transport: the start, single steps, redo, branches, goals, speed and slot. */
 
 import { ChevronLeft, ChevronRight, Ellipsis, SkipBack } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -34,6 +34,11 @@ export function MoreMoves() {
           <MoveButton move={{ kind: 'step', back: true }} title="One event back (←)">
             <ChevronLeft size={16} /> Back one step
           </MoveButton>
+          <MoveButton move={{ kind: 'step' }} title="One event (→)">
+            Step <ChevronRight size={16} />
+          </MoveButton>
+        </div>
+        <div className="ctl-row">
           <UndoButton of="redo" />
           <ViewLink view="branches">Branches</ViewLink>
         </div>

@@ -13,7 +13,10 @@ interface MoveButtonProps {
   readonly move: PlayheadMove;
   /** Further classes. */
   readonly look?: string;
+  /** Its name, if a narrow window shortens its words. */
+  readonly label?: string;
   readonly title: string;
+  readonly disabled?: boolean;
   readonly children: ReactNode;
 }
 
@@ -22,12 +25,12 @@ export function selectIsAtStart(state: UiState): boolean {
 }
 
 /** At the start of the run, a button that leads back is off.  */
-export function MoveButton({ move, look = '', title, children }: MoveButtonProps) {
+export function MoveButton({ move, look = '', label, title, disabled = false, children }: MoveButtonProps) {
   const actions = useActions();
   const leadsBack = move.kind === 'start' || move.back === true;
   const isOff = useUi((state) => state.info === null || (leadsBack && selectIsAtStart(state)));
   return (
-    <Button look={look} title={title} disabled={isOff} onClick={() => void actions.move(move)}>
+    <Button look={look} aria-label={label} title={title} disabled={disabled || isOff} onClick={() => void actions.move(move)}>
       {children}
     </Button>
   );

@@ -3,7 +3,7 @@
  * room is short, and while the diagram is enlarged, the card folds to a strip.
  */
 
-import { ChevronDown, ChevronUp, Maximize2, Minimize2 } from 'lucide-react';
+import { ChevronDown, ChevronUp, ListOrdered, Maximize2, Minimize2, SkipForward } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { sentenceCase } from '../../../core/text/names.ts';
 import { inMs, inTenths } from '../../format/names.ts';
@@ -48,9 +48,7 @@ export function Transport() {
       <div className="transport-controls" data-in-view data-keep-clear>
         <div className="transport-moves">
           <Moves />
-          <MoveButton move={{ kind: 'step' }} look="playback-button" title="One event (→)">
-            Step
-          </MoveButton>
+          <SkipButton />
         </div>
         <MoreMoves />
         <div className="transport-status flex-row small-text">
@@ -101,9 +99,29 @@ function Moves(): ReactNode {
   );
 }
 
+/** A single replica does not know the turning points. */
+function SkipButton(): ReactNode {
+  const isLocal = useUi(({ info }) => info?.viewer !== undefined);
+  return (
+    <MoveButton
+      move={{ kind: 'turn' }}
+      look="playback-button transport-skip"
+      label="Skip ahead"
+      title="Play on to the next turning point (j)"
+      disabled={isLocal}
+    >
+      <span>
+        Skip<span className="transport-skip-rest"> ahead</span>
+      </span>
+      <SkipForward size="1em" />
+    </MoveButton>
+  );
+}
+
 function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
   const isOpen = useUi((state) => state.panels.timeline);
   const isLarge = useUi((state) => state.swapped);
+  const showsStory = useUi(({ side }) => side === 'story');
   const { setPanel, setSwapped, showSide } = useActions();
   const fold = isOpen ? 'Fold the diagram' : 'Unfold the diagram';
   const enlarge = isLarge ? 'Shrink the diagram' : 'Enlarge the diagram';
@@ -118,6 +136,13 @@ function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
           onClick={() => setPanel('timeline', !isOpen)}
         />
       )}
+      <Button
+        look="quiet transport-story"
+        aria-pressed={showsStory}
+        onClick={() => showSide(showsStory ? null : 'story')}
+      >
+        <ListOrdered size={16} /> <span>Story</span>
+      </Button>
       <Button
         look="quiet transport-enlarge"
         aria-label={enlarge}

@@ -17,9 +17,16 @@ type Act = (store: UiStore, page: PageServices) => void;
 const FEATURE_KEYS = sandboxLinks.flatMap(([, { keys }]) => Object.entries(keys));
 
 const move =
-  (kind: 'step' | 'round' | 'commit' | 'view-change', back = false): Act =>
+  (kind: 'step' | 'round' | 'commit' | 'view-change' | 'turn', back = false): Act =>
   (store) =>
     void store.getState().actions.move({ kind, back });
+
+/** A single replica does not know the turning points. */
+const moveToPoint =
+  (back: boolean): Act =>
+  (store, page) => {
+    if (store.getState().info?.viewer === undefined) move('turn', back)(store, page);
+  };
 
 const toggleSide =
   (view: SideView): Act =>
@@ -42,6 +49,8 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   'Shift+c': move('commit', true),
   v: move('view-change'),
   'Shift+v': move('view-change', true),
+  j: moveToPoint(false),
+  'Shift+j': moveToPoint(true),
   x: crashOrRecover,
   z: (store) => void store.getState().actions.undo(),
   'Shift+z': (store) => void store.getState().actions.redo(),

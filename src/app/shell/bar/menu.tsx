@@ -32,8 +32,9 @@ const savers = Object.values(
 /** Labels of the keys and what they do; keys.ts handles them. */
 const keys: readonly (readonly [readonly string[], string])[] = [
   [['Space'], 'play or pause'],
-  [['→', '←'], 'go one event forward or back'],
+  [['→', '←'], 'step one event forward or back'],
   [['Shift →', 'Shift ←'], 'deliver the messages in flight, or go back'],
+  [['j'], 'skip ahead to the next turning point (with Shift: back)'],
   [['c', 'v'], 'go to the next commit or view change (with Shift: back)'],
   [['u'], 'run to the chosen goal (with Shift: back to it)'],
   [['n'], 'go to the next difference or search result (with Shift: back)'],

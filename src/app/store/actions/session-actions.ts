@@ -15,7 +15,7 @@ import { selectChoices, selectWaitingChoices, sendsChoice } from '../state/choos
 import type { Dependencies } from '../state/dependencies.ts';
 import { NO_FILTER } from '../state/filter.ts';
 import { goalId, listGoals, moveTo } from '../state/goals.ts';
-import { withFaultsShown } from '../state/side.ts';
+import { withStoryShown } from '../state/side.ts';
 import {
   type ControlId,
   type MoveActions,
@@ -163,7 +163,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       () => question(selectCursor(get())),
       (moved) => ({
         ...noteSideEffects(moved),
-        ...withFaultsShown(get()),
+        ...withStoryShown(get()),
         // The ids of messages and events may mean others now.
         selection: get().selection?.kind === 'replica' ? get().selection : null,
       }),
@@ -329,7 +329,7 @@ function withoutLastRun(
     highlight: null,
     question: null,
     keepsPaying: false,
-    restingTab: info.hasFaults.own ? 'faults' : 'inside',
+    restingTab: info.hasFaults.own ? 'story' : 'inside',
     // A class may want to predict the end of the new run.
     ...(info.scenario.id !== before?.scenario.id && { showsEnd: false }),
     // A tool that was picked in the sandbox while the run was loading is meant for the new run.
@@ -374,7 +374,7 @@ async function act(
       const hints = [sideEffects, before && actWords({ before, after }, kept)];
       const text = hints.filter(Boolean).join(' ');
       const notices = withNotice(get(), 'act', text === '' ? null : { tone: 'info', text });
-      return { notices, ...(isNewFault(part) && withFaultsShown(get())) };
+      return { notices, ...(isNewFault(part) && withStoryShown(get())) };
     });
     if (!done) return false;
   }

@@ -3,12 +3,12 @@
 export const CARD_NAMES = ['stage', 'board', 'panel'] as const;
 export type CardName = (typeof CARD_NAMES)[number];
 
-export const PANEL_TABS = ['inside', 'faults', 'events', 'network', 'verdicts'] as const;
+export const PANEL_TABS = ['inside', 'story', 'events', 'network', 'verdicts'] as const;
 
 /** The further views of each tab. Their links stand beside the tabs while that tab is selected. */
 export const VIEWS_OF_TAB = {
   inside: ['replica'],
-  faults: [],
+  story: [],
   events: ['search'],
   network: ['mailbox', 'metrics'],
   verdicts: [],
@@ -31,7 +31,7 @@ export type SideView = (typeof SIDE_VIEWS)[number] | 'compose';
 export type Tool = (typeof TOOL_VIEWS)[number];
 
 /** The tabs that the panel can show before the visitor opens it. */
-export type RestingTab = 'inside' | 'faults';
+export type RestingTab = 'inside' | 'story';
 
 export interface PanelState {
   /** The view that the visitor has opened in the panel. */
@@ -41,11 +41,11 @@ export interface PanelState {
 }
 
 /** A new fault replaces these views. The others hold a form or a message that the visitor is working on. */
-const GIVE_WAY_TO_FAULTS: readonly (SideView | null)[] = ['inside', 'events', 'network', 'verdicts'];
+const GIVE_WAY_TO_STORY: readonly (SideView | null)[] = ['inside', 'events', 'network', 'verdicts'];
 
 /** A closed panel stays closed, because in a small window it would hide the ring. */
-export function withFaultsShown({ side }: PanelState): PanelState {
-  return { restingTab: 'faults', side: GIVE_WAY_TO_FAULTS.includes(side) ? 'faults' : side };
+export function withStoryShown({ side }: PanelState): PanelState {
+  return { restingTab: 'story', side: GIVE_WAY_TO_STORY.includes(side) ? 'story' : side };
 }
 
 export function tabForView(view: SideView): PanelTab | null {

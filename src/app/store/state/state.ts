@@ -264,10 +264,9 @@ export function selectHasFaults({ info }: Pick<UiState, 'info'>): boolean {
   return info !== null && (info.hasFaults.own || info.hasFaults.prepared);
 }
 
-/** The view that the panel shows. A run without faults has no tab for them. */
-export function selectPanelView(state: UiState): SideView {
-  const view = state.side ?? state.restingTab;
-  return view === 'faults' && !selectHasFaults(state) ? 'inside' : view;
+/** The view that the panel shows. */
+export function selectPanelView({ side, restingTab }: PanelState): SideView {
+  return side ?? restingTab;
 }
 
 /** A single replica does not know the future. */

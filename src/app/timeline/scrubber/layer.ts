@@ -30,6 +30,8 @@ export interface Painting {
 const OVERVIEW_REACH = 12;
 /** The playhead snaps to the edge of a phase from this distance, CSS px. */
 const SNAP = 8;
+/** The room for the number of a turning point, CSS px. */
+const MARK_WIDTH = 21;
 
 export class ScrubberLayer {
   painting: Painting | null = null;
@@ -75,6 +77,23 @@ export class ScrubberLayer {
     const x = scene.view.applyX(scene.axis.map.position(time));
     element.hidden = x < scene.geometry.head || x > scene.geometry.along;
     element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
+  }
+
+  /** Moves each child to its time. Marks that would overlap make room for the later ones, or are hidden. */
+  placeMarks(parent: HTMLElement, marks: readonly { readonly at: TimeUs }[], zoom: number): void {
+    const scene = this.painting?.scene;
+    if (!scene?.axis.map) return;
+    const { head, along } = scene.geometry;
+    let free = along - MARK_WIDTH / 2;
+    for (const [index, { at }] of [...marks.entries()].reverse()) {
+      const element = parent.children[index];
+      if (!(element instanceof HTMLElement)) continue;
+      const wanted = scene.view.applyX(scene.axis.map.position(at));
+      const x = Math.min(wanted, free);
+      element.hidden = x < head || wanted > along || wanted - x > 2 * MARK_WIDTH;
+      element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
+      if (!element.hidden) free = x - MARK_WIDTH;
+    }
   }
 
   isOnOverview(y: number): boolean {

@@ -13,6 +13,7 @@ import type { Frame } from '../../../session/frames/frame.ts';
 import { laneMarkWords } from '../../../session/history/text/lane-marks.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { useTurningPoints } from '../../store/hooks/use-turning-points.ts';
 import type { UiState } from '../../store/state/state.ts';
 import { registerTips, type Tip } from '../../widgets/tips.ts';
 import { useSize } from '../../widgets/use-size.ts';
@@ -23,6 +24,7 @@ import { useSceneInput } from '../use-scene-input.ts';
 import { phaseWords } from '../words.ts';
 import { hasOverview } from './draw.ts';
 import { type Painting, ScrubberLayer } from './layer.ts';
+import { PointMarks } from './point-marks.tsx';
 import './scrubber.css';
 
 /** The least time between two paintings, and what each message in flight adds to it, ms. */
@@ -74,6 +76,10 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
   const playhead = useRef<HTMLDivElement>(null);
   const labels = useRef<HTMLCanvasElement>(null);
   const difference = useRef<HTMLSpanElement>(null);
+  const marks = useRef<HTMLDivElement>(null);
+  const { points: told } = useTurningPoints();
+  // The diagram ends with the last event that is simulated.
+  const points = useMemo(() => told.filter(({ cursor }) => cursor <= info.length), [told, info.length]);
   const differsAt = useUi(({ beside }) => beside?.comparison?.differences[0]?.at ?? null);
   const [layer] = useState(() => new ScrubberLayer());
   const size = useSize(box);
@@ -91,6 +97,7 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
     const elements = { messages: messages.current, playhead: playhead.current, labels: labels.current, zoom };
     const painting = layer.paint(elements, input.current, clock.time(), flags);
     if (difference.current !== null && differsAt !== null) layer.placeAt(difference.current, differsAt, zoom);
+    if (marks.current !== null) layer.placeMarks(marks.current, points, zoom);
     if (painting === null) return;
     // These are written directly, because another render would ask for another painting.
     box.current?.setAttribute('aria-label', applyNames(describe(painting), frame.names));
@@ -103,8 +110,8 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
   useEffect(() => registerTips(box.current, () => (layer.painting ? listTips(layer.painting) : [])), [layer]);
   useEffect(() => clock.subscribe(loop.invalidate), [loop, clock]);
   useEffect(() => {
-    if (differsAt !== null) loop.invalidate();
-  }, [loop, differsAt]);
+    if (differsAt !== null || points.length > 0) loop.invalidate();
+  }, [loop, differsAt, points]);
   const follow = ({ currentTarget, nativeEvent: { offsetX, offsetY } }: PointerEvent<HTMLElement>): void => {
     const time = layer.dragTime(offsetX / zoom);
     if (time !== null) scrubTo(time, 'time');
@@ -131,6 +138,7 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
       <canvas ref={messages} data-zoom={zoom} />
       <div ref={playhead} className="scrubber-playhead" />
       <canvas ref={labels} data-zoom={zoom} />
+      <PointMarks ref={marks} points={points} />
       {differsAt !== null && (
         <span ref={difference} className="scrubber-difference" hidden>
           ≠

@@ -17,7 +17,7 @@ test(
       const [chain, ring] = await measure();
       expect(chain.width * chain.height).toBeGreaterThan(ring.width * ring.height);
       await page.evaluate(() => quorumscope.store.getState().actions.intervene({ do: 'crash', replica: 1 }));
-      await expect(page.locator('.fault-list')).toBeVisible();
+      await expect(page.locator('.story-list')).toBeVisible();
       expect(await measure()).toEqual([chain, ring]);
     },
     'the chain stays beside the algorithm': async (page) => {

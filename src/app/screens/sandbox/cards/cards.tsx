@@ -46,7 +46,7 @@ import {
 import './cards.css';
 
 const FaultToolbar = lazyPart(() => import('./controls.ts'), 'FaultToolbar');
-const FaultList = lazyPart(() => import('../../../controls/sentences/fault-list.tsx'), 'FaultList');
+const FaultList = lazyPart(() => import('../../../controls/story/story-list.tsx'), 'FaultList');
 const QuestionCard = lazyPart(() => import('../../../controls/question/question-card.tsx'), 'QuestionCard');
 const PayAgainButton = lazyPart(() => import('./pay-again.tsx'), 'PayAgainButton');
 const SidePanel = lazyPart(() => import('./controls.ts'), 'SidePanel', <div className="side" />);

@@ -24,7 +24,7 @@ export const VIEWS: Readonly<Record<SideView, PanelView>> = {
       </PartBoundary>
     ),
   },
-  faults: view('Faults', 'FaultsTab', () => import('../../../controls/sentences/fault-list.tsx')),
+  story: view('Story', 'StoryTab', () => import('./story-tab.tsx')),
   events: view('Events', 'FeedPanel', () => import('../../../feed/feed.tsx')),
   network: view('Network', 'NetworkTab', () => import('../../../inspector/network/network-tab.tsx')),
   verdicts: view('Verdicts', 'VerdictsTab', () => import('../../../inspector/verdicts/verdicts-tab.tsx')),

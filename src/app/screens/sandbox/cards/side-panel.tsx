@@ -1,5 +1,5 @@
 /**
- * The sandbox's panel. Until the visitor opens a view, it shows the inside of a replica or the faults, or
+ * The sandbox's panel. Until the visitor opens a view, it shows the inside of a replica or the story, or
  * only its tabs where room is short.
  */
 
@@ -7,7 +7,7 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef }
 import { MachineNote } from '../../../inspector/inside/machine-note.tsx';
 import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
 import { isTool, PANEL_TABS, type SideView, tabForView, VIEWS_OF_TAB } from '../../../store/state/side.ts';
-import { selectHasFaults, selectPanelView } from '../../../store/state/state.ts';
+import { selectPanelView } from '../../../store/state/state.ts';
 import { selectSubjectReplica } from '../../../store/state/subject.ts';
 import { onArrows } from '../../../widgets/arrows.ts';
 import { LinkButton } from '../../../widgets/button.tsx';
@@ -30,8 +30,6 @@ export function SidePanel(): ReactNode {
   const run = useUi(({ info }) => `${info?.scenario.id} ${info?.protocol.id} ${info?.replicas}`);
   const box = useFocusWhileOpen(side);
   const view = useUi(selectPanelView);
-  const hasFaults = useUi(selectHasFaults);
-  const tabs = PANEL_TABS.filter((name) => name !== 'faults' || hasFaults);
   const tab = tabForView(view);
   const hasTitle = view !== tab && view !== 'machine';
   const { title, Body } = VIEWS[view];
@@ -55,7 +53,7 @@ export function SidePanel(): ReactNode {
         <div className="side-head flex-line">
           <div className="side-choices">
             <div role="tablist" aria-label="Details" onKeyDown={walkTabs}>
-              {tabs.map((name) => (
+              {PANEL_TABS.map((name) => (
                 // A click on the selected tab unfolds the panel, or returns from one of its further views.
                 <button
                   key={name}
@@ -145,7 +143,7 @@ function useFocusWhileOpen(view: SideView | null): RefObject<HTMLElement | null>
     const before = previous.current;
     previous.current = view;
     // A new fault and a selected replica change the tab while the visitor works on the ring.
-    if (before !== null && (view === 'faults' || (before === 'faults' && view === 'inside'))) return;
+    if (before !== null && (view === 'story' || (before === 'story' && view === 'inside'))) return;
     // A view whose code is loaded already may have put the focus into its own field by now.
     if (view === null || box.current?.contains(document.activeElement)) return;
     opener.current = document.activeElement;

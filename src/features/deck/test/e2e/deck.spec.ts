@@ -97,13 +97,13 @@ test(
       await page.keyboard.press('Escape');
       await expect(caption(page)).toHaveText(recorded, { useInnerText: true });
       await waitForSlide(page);
-      await page.getByRole('tab', { name: 'Faults' }).click();
-      await expect(button(page, 'Reveal them')).toBeVisible();
-      await expect(page.getByRole('region', { name: 'Faults of this run' })).toBeHidden();
+      await page.getByRole('tab', { name: 'Story' }).click();
+      await expect(button(page, 'Reveal it')).toBeVisible();
+      await expect(page.getByRole('region', { name: 'Story of this run' })).toBeHidden();
       await expect(page.getByRole('button', { name: /^Undo the crash/ })).toBeHidden();
       await page.keyboard.press('r');
       await expect(page.getByRole('button', { name: /^Undo the crash/ })).toBeVisible();
-      await expect(page.getByRole('region', { name: 'Faults of this run' })).toBeVisible();
+      await expect(page.getByRole('region', { name: 'Story of this run' })).toBeVisible();
     },
     'a QR code of this machine’s address is refused': async (page) => {
       await page.keyboard.press('q');
@@ -256,7 +256,7 @@ test(
       await round(page);
       await page.keyboard.press('l');
       await expect(bar(page)).toBeVisible();
-      await side(page, 'Faults');
+      await side(page, 'Story');
       await expect(replica(page, 1)).toHaveAccessibleName(/candidate/);
       await expect(page.locator('.board text', { hasText: /^term 1$/ })).toHaveCount(6);
       await button(page, 'Stop').click();
