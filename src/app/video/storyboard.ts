@@ -79,7 +79,10 @@ export async function buildStoryboard(
     const next = to !== undefined && moved.frame.cursor > to ? await showAt(to) : moved.frame;
     info = moved.info;
     if (next.cursor <= here.cursor) break;
-    const way = await moving(engine, here, reading.isRoutine, { to: next.cursor, routineUntil: moved.routineUntil });
+    const way = await moving(engine, here, reading.isRoutine, {
+      to: next.cursor,
+      routineUntil: moved.routineUntil,
+    });
     if (countTicks([...stills, ...way, ...resting(next, info)]) > maxSeconds * PER_SECOND)
       return { stills: ending(stills, here, info), info, isCut: true };
     here = next;
@@ -97,7 +100,10 @@ export function countTicks(stills: readonly VideoStill[]): number {
   return stills.reduce((sum, { ticks }) => sum + ticks, 0);
 }
 
-export function captionAt({ landed: frame, isRoutine }: Pick<VideoStill, 'landed' | 'isRoutine'>, info: RunInfo): CaptionWords & { readonly isBroken: boolean } {
+export function captionAt(
+  { landed: frame, isRoutine }: Pick<VideoStill, 'landed' | 'isRoutine'>,
+  info: RunInfo,
+): CaptionWords & { readonly isBroken: boolean } {
   if (isRoutine) return { ...ROUTINE_WORDS, isBroken: false };
   const said = captionForFrame(frame, info);
   const { headline, rest } = captionWords(said, frame, info);
@@ -134,7 +140,12 @@ function resting(frame: Frame, info: RunInfo): readonly VideoStill[] {
 }
 
 /** The way from a frame up to a cursor, without that cursor's frame. It takes at least one picture. */
-async function moving(engine: EngineApi, landed: Frame, isRoutine: boolean, way: Pick<PaceRequest, 'to' | 'routineUntil'>): Promise<readonly VideoStill[]> {
+async function moving(
+  engine: EngineApi,
+  landed: Frame,
+  isRoutine: boolean,
+  way: Pick<PaceRequest, 'to' | 'routineUntil'>,
+): Promise<readonly VideoStill[]> {
   const pace = await engine.pace({ ...way, from: landed.cursor, maxMs: maxDuration('play') });
   const stills: VideoStill[] = [];
   let shown: Pictured = { cursor: landed.cursor };

@@ -24,21 +24,24 @@ it('each caption of the default run is held for 200 words a minute, and half as 
   expect([...paces.values()]).toEqual(Array(6).fill(400));
 });
 
-it.each(['first-light', 'raft-first'])('steady payments in %s become routine, until the leader crashes', async (id) => {
-  const page = await sandbox(id);
-  const read = createReader();
-  const play = async (deliveries: number) => {
-    const readings = [];
-    while (readings.length < deliveries) {
-      const { cursor } = await page.engine.streamPayment(page.now().frame.cursor);
-      await page.press(page.engine.move(cursor, DELIVER));
-      readings.push(read(page.now()));
-    }
-    return readings;
-  };
-  const steady = await play(24);
-  expect(steady[0].ms).toBeGreaterThan(0);
-  expect(steady.slice(12).filter(({ isRoutine, ms }) => isRoutine && ms === 0).length).toBeGreaterThan(9);
-  await page.use('crash', 0);
-  expect((await play(12)).filter(({ ms }) => ms > 0).length).toBeGreaterThan(1);
-});
+it.each(['first-light', 'raft-first'])(
+  'steady payments in %s become routine, until the leader crashes',
+  async (id) => {
+    const page = await sandbox(id);
+    const read = createReader();
+    const play = async (deliveries: number) => {
+      const readings = [];
+      while (readings.length < deliveries) {
+        const { cursor } = await page.engine.streamPayment(page.now().frame.cursor);
+        await page.press(page.engine.move(cursor, DELIVER));
+        readings.push(read(page.now()));
+      }
+      return readings;
+    };
+    const steady = await play(24);
+    expect(steady[0].ms).toBeGreaterThan(0);
+    expect(steady.slice(12).filter(({ isRoutine, ms }) => isRoutine && ms === 0).length).toBeGreaterThan(9);
+    await page.use('crash', 0);
+    expect((await play(12)).filter(({ ms }) => ms > 0).length).toBeGreaterThan(1);
+  },
+);

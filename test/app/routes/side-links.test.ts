@@ -21,6 +21,7 @@ it.each([
   ['open=inspector,table&tab=verdicts', 'table'],
   ['open=inspector,table&tool=search', 'search'],
   ['tab=notes', null],
+  ['tab=faults', 'story'],
 ])('%s opens %s', async (query, side) => {
   expect((await openQuery(query)).side).toBe(side);
 });

@@ -30,7 +30,9 @@ export function FaultRow({ sentence, isNewest, onLeave }: FaultRowProps): ReactN
   const remove = ({ currentTarget }: MouseEvent): void => {
     // The button goes away with its fault, and a list of only faults with the last one.
     const list = currentTarget.closest<HTMLElement>('.story-list');
-    const isLast = list?.matches('.has-only-faults') && list.querySelectorAll('.fault-row, .story-list-head [aria-expanded]').length === 1;
+    const isLast =
+      list?.matches('.has-only-faults') &&
+      list.querySelectorAll('.fault-row, .story-list-head [aria-expanded]').length === 1;
     if (isLast) onLeave?.();
     (isLast ? document.getElementById(STAGE_ID) : list)?.focus({ preventScroll: true });
     void removeFault(key);

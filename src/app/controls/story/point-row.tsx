@@ -29,11 +29,11 @@ export function PointRow({ point, isCurrent, onLeave }: PointRowProps): ReactNod
         aria-current={isCurrent && 'step'}
         onClick={go}
       >
-        <PointNumber point={point} />{' '}
-        <span className="story-time">{inMs(Math.round(at / 1000) * 1000)}</span>{' '}
+        <PointNumber point={point} /> <span className="story-time">{inMs(Math.round(at / 1000) * 1000)}</span>{' '}
         <span>
           {isFuture && <span className="visually-hidden">Still to come: </span>}
-          {withChips(text)} {repeats > 0 && <span className="story-tag">{formatCount(repeats, 'more time')}</span>}{' '}
+          {withChips(text)}{' '}
+          {repeats > 0 && <span className="story-tag">{formatCount(repeats, 'more time')}</span>}{' '}
           {isDeciding && <span className="story-tag">deciding moment</span>}
         </span>
       </Button>

@@ -106,7 +106,12 @@ function Lines({ points, remark, onLeave }: LinesProps): ReactNode {
         <ul>
           {shown.map((line) =>
             isFault(line) ? (
-              <FaultRow key={`fault ${line.id}`} sentence={line} isNewest={line === newest} onLeave={onLeave} />
+              <FaultRow
+                key={`fault ${line.id}`}
+                sentence={line}
+                isNewest={line === newest}
+                onLeave={onLeave}
+              />
             ) : (
               <PointRow key={line.id} point={line} isCurrent={line === current} onLeave={onLeave} />
             ),
@@ -160,4 +165,3 @@ function Fold({ isOpen, onToggle, children }: FoldProps): ReactNode {
     </Button>
   );
 }
-

@@ -30,7 +30,13 @@ export function MoveButton({ move, look = '', label, title, disabled = false, ch
   const leadsBack = move.kind === 'start' || move.back === true;
   const isOff = useUi((state) => state.info === null || (leadsBack && selectIsAtStart(state)));
   return (
-    <Button look={look} aria-label={label} title={title} disabled={disabled || isOff} onClick={() => void actions.move(move)}>
+    <Button
+      look={look}
+      aria-label={label}
+      title={title}
+      disabled={disabled || isOff}
+      onClick={() => void actions.move(move)}
+    >
       {children}
     </Button>
   );

@@ -1,4 +1,6 @@
-/** The turning points that the page may show: those that the run has passed, and on request the later ones. */
+/**
+ * The turning points that the page may show: those that the run has passed, and on request the later ones.
+ */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Story, TurningPoint } from '../../../session/frames/story.ts';

@@ -61,7 +61,8 @@ export async function listSentences(session: OpenSession, withPrepared: boolean)
   const untold = script.filter((command) => !told.has(command) && !affects(command, 'client'));
   const toGroup = async (group: readonly RunFault[], rest: readonly SingleCommand[]): Promise<FaultGroup> => {
     const sentences: FaultSentence[] = [];
-    for (const fault of group) sentences.push(toData(session.run, fault, await readSentence(session, 0, fault)));
+    for (const fault of group)
+      sentences.push(toData(session.run, fault, await readSentence(session, 0, fault)));
     return { sentences, summary: summarise(rest) };
   };
   const untoldPrepared = untold.filter((command) => !isOwn(command));
@@ -94,7 +95,11 @@ function listCommands({ source }: RunFault): readonly SingleCommand[] {
   return typeof source === 'string' ? [] : [...source.causes, ...source.dependents, ...source.cures];
 }
 
-function toData(run: PageRun, { id, name, at, key, source }: RunFault, { tool, parts }: Sentence): FaultSentence {
+function toData(
+  run: PageRun,
+  { id, name, at, key, source }: RunFault,
+  { tool, parts }: Sentence,
+): FaultSentence {
   const plain = parts.map((part) => (typeof part === 'string' ? part : { name: part.name, text: part.text }));
   const event = typeof source === 'string' ? 0 : commandCursor(run, source.causes[0]);
   return { id, name, at, key, event, tool, parts: plain };
