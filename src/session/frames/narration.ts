@@ -112,7 +112,7 @@ export type Followed =
   { readonly replica: ReplicaId } | { readonly client: ClientId; readonly timestamp: number };
 
 export interface Narration {
-  /** The cursor at which the delivery began. A local view tells of all that it has seen, and so has 0. */
+  /** The cursor at which the delivery began. */
   readonly start?: number;
   /** The facts that the sentences tell. The first is that of the headline. */
   readonly facts: readonly Fact[];

@@ -108,7 +108,8 @@ export function narrate(run: PageRun, frame: Frame, turningPoints: readonly numb
     frame.viewer === undefined && passedWords(approachTo(run, frame.cursor, frame.followed).passed, telling);
   return {
     ...told,
-    start: telling.start,
+    // A local view tells of all that its replica has seen, and not only of the last delivery.
+    start: frame.viewer === undefined ? telling.start : deliveryStart(run, frame.cursor),
     ...(passed && { passed }),
     ...(repairs && { repairs }),
     ...(request && { request }),

@@ -56,10 +56,10 @@ it('leaves states that differ in view, and then has a line and the text twin', a
   expect(textOf(await markup(<BoardTable board={board} />))).toContain(describeHeld(board)[0]);
 });
 
-it('strikes out an entry that a certificate has replaced, until the next move', async () => {
+it.each([null, 0])('strikes out a replaced entry until the next move, in the view of %s', async (viewer) => {
   const page = await sandbox('equivocating-primary', 76);
   const countStruck = async (): Promise<number> => {
-    const { board, narration } = page.now().frame;
+    const { board, narration } = await page.engine.setLocalView(viewer, page.now().frame.cursor);
     const marked = markDiscarded(board, listJustDiscarded(board, narration.start));
     const fit = fitGrid(marked, LAPTOP);
     const drawn = await markup(<GridView board={marked} fit={fit} room={LAPTOP} before={undefined} />);
