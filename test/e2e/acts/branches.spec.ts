@@ -122,6 +122,25 @@ test(
       await page.evaluate(() => quorumscope.store.getState().actions.move({ kind: 'quiet' }));
       await expect(answer).toContainText(/820 ms.*100/);
     },
+    'a low window keeps the newest of three faults in view beside the answer': async (page) => {
+      await page.setViewportSize({ width: 1366, height: 650 });
+      await openPage(page, '#/pbft/first-light');
+      await crash(page, 0);
+      await useTool(page, 'Delay', 2);
+      await waitForMove(page, () => button(page, 'Skip ahead').click());
+      await useTool(page, 'Delay', 3);
+      await expect(page.locator('.fault-row')).toHaveCount(3);
+      await button(page, 'How does it end?').click();
+      await expect(page.locator('.outcome-answer strong')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('.fault-sentence').last()).toBeInViewport({ ratio: 1 });
+      await expectNoAxeViolations(page.getByRole('region', { name: 'Story of this run' }));
+    },
+    'on a phone, a line of the story leads back to the stage': async (page) => {
+      await page.setViewportSize({ width: 390, height: 664 });
+      await button(page, 'Story').click();
+      await waitForMove(page, () => page.locator('.story-point').last().click());
+      await expect(page.getByRole('region', { name: 'Caption' })).toBeVisible();
+    },
     'a comparison waits for Deliver at the choices of a liar': async (page) => {
       await openPage(page, '#/pbft/first-light');
       await page.evaluate(() => quorumscope.store.getState().actions.pickTool('lie'));

@@ -25,10 +25,11 @@ export function createReader(): Reader {
   let lastText = '';
   return (moment) => {
     const { frame, info, stopped } = moment;
-    if (captionForFrame(frame, info, stopped).kind === 'narrated') {
+    const { kind } = captionForFrame(frame, info, stopped);
+    if (kind === 'act' || changesCourse(moment)) topics.clear();
+    if (kind === 'narrated') {
       const facts = frame.narration?.facts ?? [];
-      if (changesCourse(moment)) topics.clear();
-      const isNew = facts.some((fact) => fact.weight === 'essential' || !topics.has(topicOf(fact)));
+      const isNew = facts.some((fact) => !topics.has(topicOf(fact)));
       for (const fact of facts) topics.add(topicOf(fact));
       if (!isNew) return { ms: 0, isRoutine: true };
     }
@@ -69,6 +70,6 @@ function changesCourse({ frame }: Moved): boolean {
 }
 
 /** What a fact is about, apart from its replicas, values and slots. */
-function topicOf({ kind, code, message }: Fact): string {
-  return `${kind} ${code} ${message?.type}`;
+function topicOf({ kind, weight, code, message }: Fact): string {
+  return `${kind} ${weight} ${code} ${message?.type}`;
 }

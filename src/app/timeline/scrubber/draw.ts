@@ -5,6 +5,8 @@
 import type { Content } from '../drawing/content.ts';
 import { drawArrows } from '../drawing/draw-arrows.ts';
 import { drawDiagram } from '../drawing/draw-diagram.ts';
+import { type PlacedFault, placeFaults } from '../drawing/draw-faults.ts';
+import { visibleMarks } from '../drawing/draw-marks.ts';
 import { type Ink, LINE } from '../drawing/ink.ts';
 import { firstAfter } from '../scene/mark-store.ts';
 import type { Scene } from '../scene/scene.ts';
@@ -42,6 +44,10 @@ function eventPosition({ arrows, marks: { faults, timers }, axis }: Scene, curso
     timers[firstWith(timers, ({ from }) => from.cursor > cursor) - 1]?.from.at ?? 0,
   );
   return axis.map?.position(time) ?? 0;
+}
+
+export function faultsInSight(scene: Scene): readonly PlacedFault[] {
+  return placeFaults(scene, visibleMarks(scene, scene.marks.faults));
 }
 
 /** A run that does not fit has a bar at the bottom, which stands for all of it. */

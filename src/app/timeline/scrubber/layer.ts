@@ -10,7 +10,7 @@ import { createInk, type Ink, prepareCanvas } from '../drawing/ink.ts';
 import { playheadPosition } from '../drawing/playhead.ts';
 import type { Scene } from '../scene/scene.ts';
 import { scrubberView } from '../scene/view.ts';
-import { drawLabels, drawMessages, hasOverview } from './draw.ts';
+import { drawLabels, drawMessages, faultsInSight, hasOverview } from './draw.ts';
 
 interface ScrubberElements {
   readonly messages: HTMLCanvasElement;
@@ -79,18 +79,22 @@ export class ScrubberLayer {
     element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
   }
 
-  /** Moves each child to its time. Marks that would overlap make room for the later ones, or are hidden. */
+  /** Moves each child to its time. A mark makes room for a fault and for later marks, or is hidden. */
   placeMarks(parent: HTMLElement, marks: readonly { readonly at: TimeUs }[], zoom: number): void {
     const scene = this.painting?.scene;
     if (!scene?.axis.map) return;
-    const { head, along } = scene.geometry;
+    const { head, along, pitch } = scene.geometry;
+    // A strip has one lane, which the marks share with the faults.
+    const faults = pitch > 0 ? [] : faultsInSight(scene).map((fault) => fault.along);
     let free = along - MARK_WIDTH / 2;
     for (const [index, { at }] of [...marks.entries()].reverse()) {
       const element = parent.children[index];
       if (!(element instanceof HTMLElement)) continue;
       const wanted = scene.view.applyX(scene.axis.map.position(at));
-      const x = Math.min(wanted, free);
-      element.hidden = x < head || wanted > along || wanted - x > 2 * MARK_WIDTH;
+      let x = Math.min(wanted, free);
+      for (const fault of faults.toSorted((a, b) => b - a))
+        if (Math.abs(fault - x) < MARK_WIDTH) x = Math.max(head, fault - MARK_WIDTH);
+      element.hidden = x < head || wanted > along || wanted - x > 3 * MARK_WIDTH;
       element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
       if (!element.hidden) free = x - MARK_WIDTH;
     }

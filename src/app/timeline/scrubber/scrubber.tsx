@@ -17,12 +17,11 @@ import { useTurningPoints } from '../../store/hooks/use-turning-points.ts';
 import type { UiState } from '../../store/state/state.ts';
 import { registerTips, type Tip } from '../../widgets/tips.ts';
 import { useSize } from '../../widgets/use-size.ts';
-import { type PlacedFault, placeFaults } from '../drawing/draw-faults.ts';
-import { storyInSight, visibleMarks } from '../drawing/draw-marks.ts';
+import { storyInSight } from '../drawing/draw-marks.ts';
 import type { Scene } from '../scene/scene.ts';
 import { useSceneInput } from '../use-scene-input.ts';
 import { phaseWords } from '../words.ts';
-import { hasOverview } from './draw.ts';
+import { faultsInSight, hasOverview } from './draw.ts';
 import { type Painting, ScrubberLayer } from './layer.ts';
 import { PointMarks } from './point-marks.tsx';
 import './scrubber.css';
@@ -152,10 +151,6 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
 /** The diagram is laid out for text of 12 px. It grows as a whole with the page's small text. */
 function textZoom(box: Element | null): number {
   return box === null ? 1 : Number(getComputedStyle(box).fontSize.replace('px', '')) / 12;
-}
-
-function faultsInSight(scene: Scene): readonly PlacedFault[] {
-  return placeFaults(scene, visibleMarks(scene, scene.marks.faults));
 }
 
 function violationsInSight(scene: Scene): readonly { readonly text: string; readonly along: number }[] {
