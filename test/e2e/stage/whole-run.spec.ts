@@ -19,7 +19,7 @@ const diagram = (page: Page) => page.locator('.whole-run [role=application]');
 
 async function openOnDiagram(page: Page): Promise<void> {
   await openPage(page, `${CRASH_AND_PARTITION}?at=6`);
-  await button(page, 'Edit the faults on the diagram').click();
+  await button(page, 'Edit on the diagram').click();
   await expectReady(page);
 }
 
@@ -91,7 +91,7 @@ test(
       expect(await page.evaluate(() => quorumscope.store.getState().info.host)).toBe('workers');
     },
     'the list of faults leads back to the diagram': async (page) => {
-      await button(page, 'Edit the faults on the diagram').click();
+      await button(page, 'Edit on the diagram').click();
       await expect(headline(page)).toContainText('560 ms');
     },
     'two faults and their explanation are whole on a laptop': async (page) => {

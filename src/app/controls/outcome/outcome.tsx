@@ -21,9 +21,11 @@ const PLAYING = 'Playing the run to its end';
 interface FaultsOutcomeProps {
   /** The screen has the answer as its headline, so only the effects of the faults are needed. */
   readonly isShownElsewhere?: boolean;
+  /** Further buttons that reveal the future. */
+  readonly children?: ReactNode;
 }
 
-export function FaultsOutcome({ isShownElsewhere = false }: FaultsOutcomeProps): ReactNode {
+export function FaultsOutcome({ isShownElsewhere = false, children }: FaultsOutcomeProps): ReactNode {
   const store = getOutcomeStore(usePage().store);
   const { key, isAsked, isStopped, report } = useStore(store);
   const hasEnded = useUi(selectHasEnded);
@@ -65,6 +67,7 @@ export function FaultsOutcome({ isShownElsewhere = false }: FaultsOutcomeProps):
           <FastForward size={14} /> How does it end?
         </Button>
       )}
+      {children}
     </div>
   );
 }

@@ -101,7 +101,6 @@ function Lines({ points, remark, onLeave }: LinesProps): ReactNode {
               {formatCount(older.length, 'earlier line')}
             </Fold>
           )}
-          {hasOwn && !showsEnd && <DiagramButton onLeave={onLeave} />}
         </div>
         <ul>
           {shown.map((line) =>
@@ -120,7 +119,9 @@ function Lines({ points, remark, onLeave }: LinesProps): ReactNode {
         </ul>
         {hints.length > 0 && <p className="story-remark hint">{named(hints.join(' '))}</p>}
       </div>
-      <FaultsOutcome isShownElsewhere={showsEnd} />
+      <FaultsOutcome isShownElsewhere={showsEnd}>
+        {hasOwn && <DiagramButton onLeave={onLeave} />}
+      </FaultsOutcome>
     </section>
   );
 }
@@ -134,19 +135,21 @@ function useFaultSentences(isWanted: boolean, withPrepared: boolean): FaultSente
   ).value;
 }
 
-/** Nothing in a local view, which must not reveal the future. */
 function DiagramButton({ onLeave }: ListProps): ReactNode {
-  const isLocal = useUi(({ info }) => info?.viewer !== undefined);
   const { setShowsEnd, setSwapped } = useActions();
-  if (isLocal) return null;
   const open = (): void => {
     onLeave?.();
     setShowsEnd(true);
     setSwapped(true);
   };
   return (
-    <Button look="quiet story-list-diagram" onClick={open}>
-      <MoveHorizontal size={14} /> Edit the faults on the diagram
+    <Button
+      look="quiet story-list-diagram"
+      aria-label="Edit on the diagram"
+      title="Drag the faults on the diagram of the whole run"
+      onClick={open}
+    >
+      <MoveHorizontal size={14} /> <span>Edit on the diagram</span>
     </Button>
   );
 }
