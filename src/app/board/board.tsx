@@ -1,7 +1,13 @@
 /** The board: what each replica holds at the playhead. It fills its box. */
 
 import { type ReactNode, useContext, useMemo, useRef, useState } from 'react';
-import type { Board as BoardData, GraphBoard, GridBoard, TreeBoard } from '../../session/frames/board.ts';
+import type {
+  Board as BoardData,
+  BoardValue,
+  GraphBoard,
+  GridBoard,
+  TreeBoard,
+} from '../../session/frames/board.ts';
 import { KEY, STATE, speaksOf } from '../../session/frames/step-focus.ts';
 import { WEIGHT_NOTE } from '../../session/frames/text/weight-note.ts';
 import { useShownBoard } from '../store/hooks/hide-answers.ts';
@@ -10,6 +16,7 @@ import { useIsLaterTerm, useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { UiState } from '../store/state/state.ts';
 import { selectIsNarrated, selectToldSlot } from '../store/state/subject.ts';
+import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { minimalText } from '../widgets/least-text.ts';
 import { useMeasuredNames } from '../widgets/measured-names.ts';
@@ -340,6 +347,11 @@ function fitsTitle(title: string, aside: string, size: ZoomedSize, { font, width
   return titleWidth(title, font) + asideWidth <= width;
 }
 
+/** True for a value with something that its row in the list of payments does not tell. */
+function needsNote({ isUnknown, skipped, refusedAt }: BoardValue): boolean {
+  return Boolean(isUnknown || skipped || refusedAt);
+}
+
 function Sheet({ title, foot, size, height, inset = 0, children, ...props }: SheetProps) {
   const named = useNamed();
   const { font, width, height: room } = props.room;
@@ -348,8 +360,10 @@ function Sheet({ title, foot, size, height, inset = 0, children, ...props }: She
   const bottom = top + height;
   const whole = Math.floor(size.height + Math.max(0, height - room));
   const lineHeight = LEGEND_LINE_HEIGHT * small;
+  const hasRing = useUi(({ info }) => (info?.replicas ?? 0) < MATRIX_FROM);
+  const values = useDescription().hasListBeside && hasRing ? foot.key.filter(needsNote) : foot.key;
   // A lesson's large text has little room, and its caption says who pays.
-  const key = size.isLarge ? foot.key.map(({ withPayer: _withPayer, ...value }) => value) : foot.key;
+  const key = size.isLarge ? values.map(({ withPayer: _withPayer, ...value }) => value) : values;
   const lines = Math.floor((whole + 2 - bottom) / lineHeight);
   const display = useContext(HeldContext);
   const held = (props.heldOn && display?.summarise(props.heldOn, width - CORNER, small)) ?? '';

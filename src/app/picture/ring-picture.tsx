@@ -41,7 +41,10 @@ export function RingPicture({
   const listsRules = useUi((state) => selectKeepsBack(state) && !gestures.editable);
   const main = useUi(selectMainPart);
   const description = useDescription();
-  const withRing = useMemo(() => ({ ...description, hasRing: true }), [description]);
+  const withRing = useMemo(
+    () => ({ ...description, hasRing: true, hasListBeside: description.clients === 'list' }),
+    [description],
+  );
   const card = useOpenCard(gestures.editable);
   const beside = card === null ? board : <PictureCard id={card}>{board}</PictureCard>;
   return (

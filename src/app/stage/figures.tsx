@@ -11,7 +11,8 @@ import { heardWords } from '../../session/local-view/text/heard.ts';
 import { describeWaiting } from '../format/value-names.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import type { Layout } from '../widgets/geometry/geometry.ts';
+import { type Layout, TEXT } from '../widgets/geometry/geometry.ts';
+import { lazyPart } from '../widgets/lazy-part.tsx';
 import { useGestures, useIsChoiceAlone } from './gestures/gestures.ts';
 import { Clients } from './glyphs/client.tsx';
 import { isCovered } from './glyphs/quiet.ts';
@@ -21,15 +22,22 @@ import { describeRole, isBlamed, isLiar, listTroubles } from './glyphs/roles.ts'
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
 import { hasTimedOut, runningTimer } from './glyphs/timers.ts';
 import { type ShownVotes, seatedVoters, shownVotes, votesLine } from './glyphs/votes.ts';
+import type { ListPlaces } from './payments/places.ts';
+
+/** Home's first screen shows the payments, and gives way only to a page that is no longer busy. */
+const BUSY = <g aria-busy />;
+const PaymentList = lazyPart(() => import('./payments/payment-list.tsx'), 'PaymentList', BUSY);
+const ReplyRow = lazyPart(() => import('./payments/reply-row.tsx'), 'ReplyRow', BUSY);
 
 interface FiguresProps {
   readonly telling: LabelContext;
   readonly layout: Layout;
   /** True while the keyboard focus is on a message, which is then the tab stop. */
   readonly walking: boolean;
+  readonly onListPlaced: (places: ListPlaces) => void;
 }
 
-export function Figures({ telling, layout, walking }: FiguresProps) {
+export function Figures({ telling, layout, walking, onListPlaced }: FiguresProps) {
   const { frame } = telling;
   const selection = useUi((state) => state.selection);
   const { marked } = useGestures();
@@ -45,9 +53,12 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
       className="stage-svg stage-figures"
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       role="group"
-      aria-label="Replicas and clients"
+      aria-label={layout.paymentList ? 'Replicas and payments' : 'Replicas and clients'}
     >
-      {hasClients && (
+      {hasClients && layout.paymentList && (
+        <PaymentList frame={frame} box={layout.paymentList} onPlaced={onListPlaced} />
+      )}
+      {hasClients && !layout.paymentList && (
         <Clients
           frame={frame}
           mark={mark}
@@ -71,6 +82,11 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
           tabbable={!walking && replica.id === (selected ?? 0)}
         />
       ))}
+      {layout.replyRow && !telling.bubble && (
+        <g fontSize={TEXT} aria-hidden="true">
+          <ReplyRow frame={frame} row={layout.replyRow} />
+        </g>
+      )}
     </svg>
   );
 }

@@ -31,9 +31,9 @@ import {
   setAnnouncementLevel,
   useAnnouncementLevel,
 } from './announcement-level.ts';
-import { countReplies } from './glyphs/reply-seats.ts';
 import { describeRole, isLiar, listTroubles } from './glyphs/roles.ts';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
+import { countReplies } from './payments/reply-seats.ts';
 import { RequestTable } from './request-table.tsx';
 import './table-twin.css';
 

@@ -16,7 +16,7 @@ import { useUi } from '../store/hooks/use-store.ts';
 import { selectToldSlot } from '../store/state/subject.ts';
 import { onArrows } from '../widgets/arrows.ts';
 import type { Box } from '../widgets/geometry/boxes.ts';
-import { fitsClientColumn, type Layout, stageLayout } from '../widgets/geometry/geometry.ts';
+import { isWideStage, type Layout, stageLayout } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { linkWords } from '../widgets/geometry/link-words.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
@@ -41,6 +41,7 @@ import { withoutUnused } from './messages/in-focus.ts';
 import type { Target } from './messages/mark.ts';
 import { MessageStop } from './messages/message-stop.tsx';
 import { type StageScene, useBoxesNext, useMessageLayer } from './messages/use-message-layer.ts';
+import type { ListPlaces } from './payments/places.ts';
 import { useStagePointer } from './use-stage-pointer.ts';
 import '../widgets/marks.css';
 import './stage.css';
@@ -50,13 +51,9 @@ const MESSAGES_WALKED = 200;
 const BOARD_SWITCH = { width: 84, height: 22 } as const;
 
 /** A narrow stage has no room beside its ring. If it is high enough, it makes a place for bubbles below. */
-const DOCK_BELOW_WIDTH = 440;
 const DOCK_FROM_HEIGHT = 330;
 
 const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage');
-/** Home's first screen shows the clients, and gives way only to a page that is no longer busy. */
-const BUSY = <span aria-busy hidden />;
-const ClientReplies = lazyPart(() => import('./glyphs/client-column.tsx'), 'ClientReplies', BUSY);
 const HighlightBands = lazyPart(() => import('./links/highlight-bands.tsx'), 'HighlightBands');
 const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
 const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
@@ -83,9 +80,9 @@ export function Stage(props: StageProps) {
   const hasControlledLiar = frame?.replicas.some(({ isControlled }) => isControlled) === true;
   const hasChoiceDock = crowded === shape && hasControlledLiar;
   const hasPeople = frame?.names?.clients !== undefined;
-  const showsPeople = description.clients === 'people' && hasPeople && fitsClientColumn(size?.width ?? 0);
-  const hasColumn = description.clients === 'column' || showsPeople;
-  const showsReplies = hasColumn && info !== null && info.clients > 0 && info.replicas < MATRIX_FROM;
+  const showsPeople = description.clients === 'people' && hasPeople && isWideStage(size?.width ?? 0);
+  const hasRing = info !== null && info.replicas < MATRIX_FROM;
+  const listsPayments = (description.clients === 'list' || showsPeople) && hasRing && !frame?.task;
   const hasSandboxDock = description.hasDock && size !== null && (hasChoiceDock || needsDock(size));
   const hasTaskChoice = useUi((state) => state.taskChoice !== null);
   const hasDock = hasSandboxDock || (hasTaskChoice && crowded === shape);
@@ -109,13 +106,18 @@ export function Stage(props: StageProps) {
               size.height,
               minimalText(box.current),
               hasDock,
-              showsReplies,
+              listsPayments,
             ),
             neighbours: JSON.parse(graph) ?? undefined,
           },
-    [size, replicas, clients, graph, hasDock, showsReplies, layOut],
+    [size, replicas, clients, graph, hasDock, listsPayments, layOut],
   );
-  const layout = useClientSides(frame, usualLayout);
+  const [listPlaces, setListPlaces] = useState<ListPlaces | null>(null);
+  const withRows = useMemo(
+    () => (usualLayout?.paymentList ? { ...usualLayout, ...listPlaces } : usualLayout),
+    [usualLayout, listPlaces],
+  );
+  const layout = useClientSides(frame, withRows);
   return (
     <section
       className={hasDock ? 'stage has-dock' : 'stage'}
@@ -125,7 +127,7 @@ export function Stage(props: StageProps) {
     >
       {isLoading && <Loading />}
       {frame !== null && info !== null && layout !== null && (
-        <Drawn {...{ frame, info, layout }} {...props} pickers={pickers} />
+        <Drawn {...{ frame, info, layout }} {...props} pickers={pickers} onListPlaced={setListPlaces} />
       )}
       {frame !== null && layout !== null && choice !== null && (
         <ChoiceLayer
@@ -147,7 +149,7 @@ export function useClientSides(frame: Frame | null, layout: Layout | null): Layo
 }
 
 function needsDock({ width, height }: Size): boolean {
-  return width < DOCK_BELOW_WIDTH && height >= DOCK_FROM_HEIGHT;
+  return !isWideStage(width) && height >= DOCK_FROM_HEIGHT;
 }
 
 /** The screen decides who the clients are, because a challenge names people that its scenario does not. */
@@ -179,6 +181,7 @@ function useShownFrame(): Frame | null {
 interface DrawnScene extends StageScene {
   /** The room that a liar's choice takes. Messages and bubbles keep clear of it. */
   readonly pickers: readonly Box[];
+  readonly onListPlaced: (places: ListPlaces) => void;
 }
 
 function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageProps) {
@@ -235,7 +238,7 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageP
   );
 }
 
-const STAGE_KEYS = 'Up and Down choose a replica, a client or a message';
+const STAGE_KEYS = 'Up and Down choose a replica, a payment or a message';
 const SANDBOX_KEYS = 'Enter opens it, and Shift+Right delivers the messages';
 
 interface RingStageProps extends DrawnScene {
@@ -244,7 +247,7 @@ interface RingStageProps extends DrawnScene {
   readonly drawReason: (taken: readonly Box[]) => ReactNode;
 }
 
-function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingStageProps) {
+function RingStage({ frame, info, layout, pickers, onListPlaced, telling, drawReason }: RingStageProps) {
   const named = useNamed();
   const { editable } = useGestures();
   const hasTool = useUi((state) => state.activeTool !== null);
@@ -294,8 +297,12 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
       </svg>
       <canvas ref={canvas} className="stage-canvas" role="img" aria-label={named(inFlightWords(frame))} />
       {info.rounds && info.clients === 0 && <RoundClock rounds={info.rounds} at={frame.at} layout={layout} />}
-      <Figures telling={telling} layout={layout} walking={walk.message !== null} />
-      {layout.showsReplies && <ClientReplies frame={frame} layout={layout} hasBubble={!!telling.bubble} />}
+      <Figures
+        telling={telling}
+        layout={layout}
+        walking={walk.message !== null}
+        onListPlaced={onListPlaced}
+      />
       {walk.message !== null && (
         <MessageStop
           flight={walk.message}

@@ -11,8 +11,10 @@ import {
 } from 'react';
 import type { ClientId } from '../../core/kernel/ids.ts';
 import type { FaultTarget } from '../../session/frames/fault-tools.ts';
+import { isSameRequest, type RequestId } from '../../session/frames/requests.ts';
 import { useActions, usePage } from '../store/hooks/use-store.ts';
 import { selectPlaying } from '../store/state/state.ts';
+import { selectCanFollow } from '../store/state/subject.ts';
 import type { Point } from '../widgets/geometry/curve.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
 import { type LinkEnds, linkAt, linkKey } from '../widgets/geometry/link-words.ts';
@@ -41,6 +43,15 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
     hidesMessages ? null : (layer.current?.point(pointOf(event)) ?? null);
   const showLink = (next: LinkEnds | null) =>
     setLink((before) => (before && next && linkKey(before) === linkKey(next) ? before : next));
+  const pickFigure = ({ element, replica, request, selection }: Figure): void => {
+    const state = store.getState();
+    const followed = state.frame?.followed;
+    if (replica !== undefined) onReplica(replica, element);
+    else if (request && !state.activeTool && selectCanFollow(state)) {
+      const isFollowed = followed && 'client' in followed && isSameRequest(followed, request);
+      void actions.follow(isFollowed ? null : request);
+    } else void actions.pickTarget(selection);
+  };
 
   const handlers = {
     onPointerMove(event: ReactPointerEvent) {
@@ -79,15 +90,13 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       // The tooltip would cover what the tool does.
       if (store.getState().activeTool) layer.current?.point(null);
       if (target !== null) void actions.pickTarget({ kind: 'message', id: target.id });
-      else if (figure?.replica !== undefined) onReplica(figure.replica, figure.element);
-      else if (figure !== null) void actions.pickTarget(figure.selection);
+      else if (figure !== null) pickFigure(figure);
       else actions.closeReason();
     },
     onKeyDown(event: KeyboardEvent) {
       const figure = findFigure(event.target);
       if (figure === null || (event.key !== 'Enter' && event.key !== ' ')) return;
-      if (figure.replica === undefined) void actions.pickTarget(figure.selection);
-      else onReplica(figure.replica, figure.element);
+      pickFigure(figure);
       event.preventDefault();
     },
   };
@@ -97,6 +106,8 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
 interface Figure {
   readonly element: Element;
   readonly replica?: number;
+  /** Only a row of the list of payments has one. */
+  readonly request?: RequestId;
   readonly selection: FaultTarget;
 }
 
@@ -106,5 +117,8 @@ function findFigure(target: EventTarget): Figure | null {
   const replica = element.getAttribute('data-replica');
   if (replica !== null)
     return { element, replica: Number(replica), selection: { kind: 'replica', replica: Number(replica) } };
-  return { element, selection: { kind: 'client', client: element.getAttribute('data-client') as ClientId } };
+  const client = element.getAttribute('data-client') as ClientId;
+  const timestamp = element.getAttribute('data-timestamp');
+  const row = timestamp !== null && { request: { client, timestamp: Number(timestamp) } };
+  return { element, ...row, selection: { kind: 'client', client } };
 }

@@ -7,7 +7,7 @@ import { CHECKS, HOME_PROTOCOL, list } from '../../../scripts/page/first-visits.
 
 /** @type {Starts} */
 const HOME = {
-  page: ['src/features/course/home/ui/home.tsx', 'src/app/stage/glyphs/client-column.tsx'],
+  page: ['src/features/course/home/ui/home.tsx', 'src/app/stage/payments/payment-list.tsx'],
   workers: [`src/protocols/${HOME_PROTOCOL}/index.ts`],
 };
 

@@ -82,7 +82,9 @@ export function buildKey(source: BoardSource, digests: Iterable<Digest>): readon
   const sentences = valuesWithPayers(values, run.assembly.application.readOperation);
   return values.map(({ letter, digest }, index) => {
     const withPayer = sentences[index];
-    return { letter, words: words[index] ?? describeUnknown(digest, frame), ...(withPayer && { withPayer }) };
+    const known = words[index];
+    if (known == null) return { letter, words: describeUnknown(digest, frame), isUnknown: true };
+    return { letter, words: known, ...(withPayer && { withPayer }) };
   });
 }
 

@@ -83,6 +83,8 @@ export interface BoardValue {
   readonly words: string;
   /** "account 1 pays 25 USD to account 2". Only among several payers, or many equal payments. */
   readonly withPayer?: string;
+  /** No request is known for it, so the list of payments cannot show it. */
+  readonly isUnknown?: true;
   /** A replica has given it up, and none holds it any more. */
   readonly isLost?: true;
   /**

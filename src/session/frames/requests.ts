@@ -101,12 +101,16 @@ export interface RequestRow extends RequestLabel {
   readonly replicas: readonly ReplicaId[];
   /** The name of the block in `state.place`: "block 5′". Absent for a slot. */
   readonly blockName?: string;
+  /** Sorts the rows by the time of their sending. In a local view, by their arrival at the viewer. */
+  readonly order: number;
   /** By replica. In a local view, those of the other replicas are null. */
   readonly states: readonly (StateAtReplica | null)[];
   /** A local view has none of the following, because only the client knows them. */
   readonly sentAt?: TimeUs;
   /** When the client first sent it again. */
   readonly resentAt?: TimeUs;
+  /** The client has sent it again after a replica had executed it, and no other slot has executed it. */
+  readonly isExecutedOnce?: true;
   /** The replica that the client asks, if it asks no other. */
   readonly onlyReplica?: ReplicaId;
   /** What the client has accepted: "paid", "75 USD". A chain may still discard the request afterwards. */

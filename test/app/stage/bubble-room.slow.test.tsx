@@ -1,4 +1,4 @@
-/** In real runs, a bubble has room for its picture between the seats and the client. */
+/** In real runs, a bubble has room for its picture between the seats and the payments. */
 import { expect, it } from 'vitest';
 import { createLetterLookup } from '../../../src/app/format/values.ts';
 import { computeFences, computeSides } from '../../../src/app/stage/links/sides.ts';
@@ -8,8 +8,8 @@ import { seatBoxes } from '../../../src/app/stage/reason/surroundings.ts';
 import { withoutRepetition } from '../../../src/app/stage/reason/use-reason.ts';
 import { gapTo, intersects } from '../../../src/app/widgets/geometry/boxes.ts';
 import { pointAt } from '../../../src/app/widgets/geometry/curve.ts';
-import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import { partitionOff } from '../../../src/session/frames/fault-tools.ts';
+import { layOutWithList } from '../../support/app/payments.ts';
 import { placeMarks } from '../../support/app/place-marks.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
 
@@ -23,11 +23,11 @@ it.each(['fork-two-colluders', 'lie-hidden-certificate'])('%s', async (id) => {
   const cramped = [];
   for (let press = 0; press < 12; press++) {
     const isOver = (await page.play(1)) === 0;
-    const { frame, info } = page.now();
+    const { frame } = page.now();
     const { reason } = frame.narration;
     const shown = reason && !reason.isRoutine ? [withoutRepetition(reason), reason.quorums ?? []].flat() : [];
     for (const size of shown.length > 0 ? STAGES : []) {
-      const layout = stageLayout(info.replicas, info.clients, ...size, 0, false, true);
+      const layout = layOutWithList(frame, ...size);
       const telling = { frame, slot: 1, letters: createLetterLookup(frame), keepsVotes: true };
       const scene = { frame, layout, taken: seatBoxes(telling, layout, false), focus: null, time: frame.at };
       for (const one of shown) {
@@ -46,8 +46,8 @@ it('a bubble that opens by itself stays off a partition, its losses, the message
   await page.play(3);
   const split = { commands: [partitionOff([2, 3], page.now().frame)] };
   await page.press(page.engine.applyFault(page.now().frame.cursor, split));
-  const { frame, info } = page.now();
-  const layout = stageLayout(info.replicas, info.clients, 1000, 363, 0, false, true);
+  const { frame } = page.now();
+  const layout = layOutWithList(frame, 1000, 363);
   const telling = { frame, slot: 1, letters: createLetterLookup(frame), keepsVotes: true };
   const scene = { frame, layout, taken: seatBoxes(telling, layout, false), focus: null, time: frame.at };
   const { box } = arrangeBubble(withoutRepetition(frame.narration.reason), scene);

@@ -60,17 +60,18 @@ it('a button for the whole network leaves room for one more line of each label',
   }
 });
 
-it.each([3, 5])('on a phone, a button among %i replicas touches no client and no reply', (n) => {
+it.each([3, 5])('on a phone, a button among %i replicas leaves the payments and the foot free', (n) => {
   for (const clients of [1, 3, 6]) {
-    const layout = stageLayout(n, clients, 372, 255, 0, false, true);
+    const empty = stageLayout(n, clients, 372, 255, 0, false, true);
+    const layout = { ...empty, clientLabel: { ...empty.paymentList, bottom: Math.min(220, 60 * clients) } };
     const wanted = layout.replicas.flatMap((near) => [
       { near, width: 65, isOwned: true },
       { near, width: 116, isOwned: false },
     ]);
     for (const button of wanted) {
       const [box] = placeButtons([button], layout, []);
-      expect(layout.replyRow.top - box.bottom).toBeGreaterThan(3);
-      for (const at of layout.clients) expect(gapTo(box, at)).toBeGreaterThan(layout.clientRadius);
+      expect(box.bottom).toBeLessThanOrEqual(layout.foot.top);
+      expect(intersects(inset(box, 2), layout.clientLabel)).toBe(false);
     }
   }
 });
@@ -83,14 +84,14 @@ it('a button leaves room for the last line below large seats', () => {
   expect(intersects(box, { ...label, top: label.bottom - 3, bottom: label.bottom + 5 })).toBe(false);
 });
 
-it('a button with large text keeps clear of the replies and of every replica', () => {
+it('a button with large text keeps clear of the foot and of every replica', () => {
   const layout = stageLayout(3, 1, 820, 640, 30, false, true);
   const height = 37;
   for (const { x, y } of layout.replicas) {
     const wanted = { near: { x: x + 50, y: y + 20 }, width: 210, height, isOwned: false };
     const [box] = placeButtons([wanted], layout, []);
     expect((box.bottom - box.top) * layout.zoom).toBeCloseTo(height);
-    expect(box.bottom).toBeLessThan(layout.replyRow.top);
+    expect(box.bottom).toBeLessThanOrEqual(layout.foot.top);
     for (const at of layout.replicas) expect(gapTo(box, at)).toBeGreaterThan(layout.level.glyph / 2 + 4);
   }
 });

@@ -79,13 +79,11 @@ describe('layout', () => {
     }
   });
 
-  it.each([3, 4, 5, 7])('keeps %i replicas and their words clear of six clients’ letters on a phone', (n) => {
-    const { clients, replicas, labels, level } = stageLayout(n, 6, 372, 255, 0, false, true);
-    for (const { x, y } of clients) {
-      const letter = boxAround({ x: x + 22, y: y - 7 }, 9);
-      expect(labels.filter((label) => intersects(label, letter))).toEqual([]);
-      expect(Math.min(...replicas.map((at) => gapTo(letter, at)))).toBeGreaterThan(level.glyph / 2 + 16);
-    }
+  it.each([3, 4, 5, 7])('keeps %i replicas and their words clear of the payments on a phone', (n) => {
+    const { paymentList, replicas, labels, level } = stageLayout(n, 6, 372, 255, 0, false, true);
+    expect(labels.filter((label) => intersects(label, paymentList))).toEqual([]);
+    expect(Math.min(...replicas.map((at) => gapTo(paymentList, at)))).toBeGreaterThan(level.glyph / 2);
+    expect(stageLayout(n, 0, 372, 255, 0, false, true).replicas).toEqual(replicas);
   });
 
   it('fills the sandbox’s height with ten replicas', () => {
@@ -293,23 +291,11 @@ function closest(marks: readonly { readonly x: number; readonly y: number }[]): 
   return min;
 }
 
-it('gives the clients a column only where the replicas keep their seats', () => {
+it('leaves the replicas their seats beside the payments', () => {
   for (const count of [4, 5, 7]) {
-    const { hasClientColumn, labels, replicas, clientLabel } = stageLayout(
-      count,
-      2,
-      700,
-      370,
-      0,
-      false,
-      true,
-    );
-    expect([hasClientColumn, labels.length]).toEqual([true, count]);
-    expect(Math.min(...replicas.map(({ x }) => x))).toBeGreaterThan(clientLabel.right);
+    const { labels, replicas, paymentList } = stageLayout(count, 2, 700, 370, 0, false, true);
+    expect(labels).toHaveLength(count);
+    expect(Math.min(...replicas.map(({ x }) => x))).toBeGreaterThan(paymentList.right);
   }
-  const low = stageLayout(4, 2, 372, 210, 0, false, true);
-  expect([low.replyRow !== undefined, low.labels.length]).toEqual([true, 4]);
-  expect(stageLayout(4, 2, 372, 255, 0, true, true).labels).toEqual(
-    stageLayout(4, 2, 372, 255, 0, true).labels,
-  );
+  expect(stageLayout(4, 2, 372, 210, 0, false, true).labels).toHaveLength(4);
 });

@@ -55,16 +55,21 @@ test(
       await page.locator('.fault-choice').first().click();
       await expectBelowRing(page, page.locator('.fault-options'));
     },
-    'the letters of two payments leave the name of their payer free': async (page) => {
-      await openRing(page, 1366, 650);
+    'two payments get a row and a letter each, and a click follows one': async (page) => {
+      const expectStill = await openRing(page, 1366, 650);
       await button(page, 'Lie').click();
       await clickOn(page, 0);
-      await expect(page.locator('.stage .client')).toHaveCount(2);
+      const rows = page.locator('.stage .payment');
+      await expect(rows).toHaveCount(2);
       await deliver(page);
-      await expect(page.locator('.client .client-value')).toHaveCount(2);
-      const tag = await stillBox(page.locator('.client .client-value').first());
-      const name = await stillBox(page.locator('.stage').getByText('Alice', { exact: true }));
-      expect(tag.y).toBeGreaterThanOrEqual(name.y + name.height);
+      await expect(rows.locator('.client-value')).toHaveCount(2);
+      await expect(page.locator('.legend-payment')).toHaveCount(0);
+      await rows.last().click();
+      await expect(rows.last()).toHaveAttribute('aria-pressed', 'true');
+      await expect(page.getByRole('button', { name: /^Following .*payment/ })).toBeVisible();
+      await rows.last().press('Enter');
+      await expect(rows.last()).toHaveAttribute('aria-pressed', 'false');
+      await expectStill('a second payment');
     },
     'the board returns when the run has left a message behind': async (page) => {
       await openPage(page);

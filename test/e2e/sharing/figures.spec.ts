@@ -13,7 +13,7 @@ import { expectCursor, moveByKey, savedBy, side, textOf } from '../support/page.
 const MOMENT = '#/pbft/equivocating-primary?at=40&select=R1&open=inspector,timeline&tab=inside';
 
 const FIGURES = [
-  ['Stage', ['R0', 'lying', 'votes for B', 'c0']],
+  ['Stage', ['R0', 'lying', 'votes for B', 'c0', 'proposed in slot 2']],
   ['Ring and board', ['liar', 'USD']],
   ['Timeline', ['R0', 'R3', 'view 0', 'Prepare', 'message']],
   [/^Statechart: Slot/, ['pre-prepared', 'committed']],

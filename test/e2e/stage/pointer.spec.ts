@@ -85,7 +85,7 @@ test(
       await page.keyboard.press('1');
       await expect(hint).toHaveCount(0);
     },
-    'arrows walk replicas, clients and messages; a message can be dropped': async (page) => {
+    'arrows walk replicas, payments and messages; a message can be dropped': async (page) => {
       await openPage(page);
       await round(page);
       await replica(page, 0).focus();
@@ -234,19 +234,17 @@ async function setSpeed(page: Page, notch: string): Promise<void> {
   await button(page, 'More moves').click();
 }
 
-/** Moves the pointer around the edge of the client's column, as an eye would, until its REQUEST answers. */
+/** Moves the pointer along the edge of the payment's row, as an eye would, until its REQUEST answers. */
 async function findRequest(page: Page): Promise<Point> {
-  const client = await stillBox(page.getByRole('button', { name: /^Alice/ }).locator('.ground'));
-  const radius = client.width / 2;
+  const row = await stillBox(page.locator('.payment-frame').first());
   const tip = page.locator('.ring-stage .stage-tip', { hasText: 'REQUEST' });
   // A tooltip that is already open would stay open under the pointer.
   await page.mouse.move(0, 0);
   for (let turn = 0; turn < 24; turn += 1) {
-    const angle = (turn * Math.PI) / 12;
-    const x = client.x + 5 * radius + Math.cos(angle) * 1.6 * radius;
-    const y = client.y + 1.5 * client.height + Math.sin(angle) * 1.6 * radius;
+    const x = row.x + row.width + 20 + 12 * Math.floor(turn / 3);
+    const y = row.y + row.height / 2 + 12 * ((turn % 3) - 1);
     await pointAt(page, x, y);
     if (await tip.isVisible()) return { x, y };
   }
-  throw new Error('expected a REQUEST beside the client, found none');
+  throw new Error('expected a REQUEST beside the payment, found none');
 }

@@ -2,7 +2,7 @@
  * A client collects replies: a wrong one loses or fools it, and missing ones are told, also in the report.
  */
 import { describe, expect, it } from 'vitest';
-import { chooseClient } from '../../../src/app/stage/glyphs/reply-seats.ts';
+import { chooseClient } from '../../../src/app/stage/payments/reply-seats.ts';
 import { protocols } from '../../../src/assembly/protocols.ts';
 import { fooledWords } from '../../../src/session/narration/sentences/replies.ts';
 import { narrated } from '../../support/app/narrated.ts';

@@ -1,4 +1,4 @@
-/** The clients: a figure for each, and beside them what they ask for and how many replies they have. */
+/** The clients of a stage without a list of payments: a figure for each, and what they ask for. */
 
 import { weightOf } from '../../../core/kernel/members.ts';
 import { clientName } from '../../../core/text/display-names.ts';
@@ -40,8 +40,8 @@ interface ClientsProps {
 export function Clients(props: ClientsProps) {
   const named = useNamed();
   const { frame, layout, selected, isQuiet, isLabelCovered, namesReplies, letters, mark } = props;
-  const { clientRadius: half, clientLabel, hasClientColumn } = layout;
-  const hasSeats = hasClientColumn || layout.replyRow !== undefined;
+  const { clientRadius: half, clientLabel } = layout;
+  const hasSeats = layout.replyRow !== undefined;
   const hidden = frame.clients.length - layout.clients.length;
   const hasPeople = frame.names?.clients !== undefined;
   const staying = listStaying(frame, layout);
@@ -57,22 +57,21 @@ export function Clients(props: ClientsProps) {
         // Equal icons are told apart by the letters of their requests.
         const ownLetter = hasIcon && !isAlone ? tagLetter(client) : undefined;
         const letter = letters?.[client.id] ?? ownLetter;
-        const isNamed = hasNameInside(layout, index) || (hidden > 0 && !hasClientColumn);
+        const isNamed = hasNameInside(layout, index) || hidden > 0;
         const name = isNamed && client.request ? clientName(client.onlyAccount, frame.names) : null;
         const face = name ? (
           <text y={4}>{[...name].slice(0, 3).join('')}</text>
         ) : (
           <Sign kind="client" x={0} y={0} />
         );
-        const isInRow = !layout.clientRows && layout.clients.some((other) => other.y === y && other.x !== x);
-        const isTagOnly = hasIcon && letter !== undefined && isInRow && hasClientColumn;
+        const isInRow = layout.clients.some((other) => other.y === y && other.x !== x);
         const tag = placeTag(layout, isInRow, x, name !== null);
         const more = isGroup ? ` and ${hidden} more` : '';
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
           <g
             key={client.id}
-            className={hasClientColumn || hasPeople ? 'client is-outlined' : 'client'}
+            className={hasPeople ? 'client is-outlined' : 'client'}
             fontSize={TEXT}
             transform={`translate(${x} ${y})`}
             role="button"
@@ -90,9 +89,9 @@ export function Clients(props: ClientsProps) {
               y={-half}
               width={2 * half + 6}
               height={2 * half}
-              rx={hasClientColumn || hasPeople ? half / 2 : half}
+              rx={hasPeople ? half / 2 : half}
             />
-            {hasIcon ? !isTagOnly && face : <text y={4}>{isGroup ? `+${hidden + 1}` : client.id}</text>}
+            {hasIcon ? face : <text y={4}>{isGroup ? `+${hidden + 1}` : client.id}</text>}
             {letter && <ValueTag letter={letter} colour={valueColour(frame, letter)} {...tag} />}
           </g>
         );
@@ -105,18 +104,7 @@ export function Clients(props: ClientsProps) {
           const near = { x: (box.left + box.right) / 2, y: 0 };
           return <Label key={client.id} lines={ownLines(client, frame)} box={below} near={near} />;
         })}
-        {layout.clientRows?.map((row, index, all) => {
-          const [client, ...others] = frame.clients.slice(
-            index,
-            index < all.length - 1 ? index + 1 : undefined,
-          );
-          if (client === undefined || layout.movedClients?.has(index)) return null;
-          const lines = others.length === 0 ? ownLines(client, frame) : groupLines([client, ...others]);
-          return (
-            <Label key={client.id} lines={lines} box={row} near={{ x: layout.width, y: row.top + LEADING }} />
-          );
-        })}
-        {!isLabelCovered && !hasClientColumn && staying.length > 0 && (
+        {!isLabelCovered && staying.length > 0 && (
           <Label
             lines={
               isQuiet
@@ -135,23 +123,19 @@ export function Clients(props: ClientsProps) {
   );
 }
 
-/** A long list without a column has no room for names beside its figures, nor has a crowded side of a cut. */
-function hasNameInside(
-  { clients, hasClientColumn, movedClients, clientRadius }: Layout,
-  index: number,
-): boolean {
+/** A crowded side of a cut has no room for a name beside the figure. */
+function hasNameInside({ movedClients, clientRadius }: Layout, index: number): boolean {
   const box = movedClients?.get(index);
-  const hasNoLine = box !== undefined && box.bottom - box.top < 2 * clientRadius + LEADING;
-  return hasNoLine || (!hasClientColumn && clients.length > CLIENTS_SHOWN);
+  return box !== undefined && box.bottom - box.top < 2 * clientRadius + LEADING;
 }
 
 /** The clients that have not moved to a side of a cut. */
-export function listStaying({ clients }: Frame, { movedClients }: Layout): readonly ClientFrame[] {
+function listStaying({ clients }: Frame, { movedClients }: Layout): readonly ClientFrame[] {
   return clients.filter((_, index) => !movedClients?.has(index));
 }
 
 /** A longer name does not fit on a tag, and the board shows it. */
-export function tagLetter({ request }: ClientFrame): string | undefined {
+function tagLetter({ request }: ClientFrame): string | undefined {
   return request?.letter?.length === 1 ? request.letter : undefined;
 }
 
@@ -160,21 +144,7 @@ function ownLines(client: ClientFrame, frame: Frame): LabelLine[] {
   return [{ forms: listNameForms(client, frame), tone: 'strong' }, stateLine(client, [])];
 }
 
-/** The words of the figure that stands for the rest of a long list. */
-function groupLines(clients: readonly ClientFrame[]): LabelLine[] {
-  const waiting = clients.filter(({ request }) => request?.state === 'waiting').length;
-  return [
-    { forms: [`${clients.length} others`], tone: 'strong' },
-    { forms: waiting === 0 ? [] : [`${waiting} waiting`], tone: 'muted' },
-  ];
-}
-
-export function ValueTag({
-  letter,
-  colour,
-  x,
-  y,
-}: Point & { readonly letter: string; readonly colour: string }) {
+function ValueTag({ letter, colour, x, y }: Point & { readonly letter: string; readonly colour: string }) {
   return (
     <g className="client-value" data-colour={colour} transform={`translate(${x} ${y})`}>
       <rect x={-9} y={-7} width={17} height={17} rx={3} />
@@ -187,12 +157,11 @@ export function ValueTag({
 
 /** The tag's place from its client's middle. It clears the next client, and the words above and below. */
 function placeTag(layout: Layout, isInRow: boolean, x: number, hasName: boolean): Point {
-  const { clientRadius: half, hasClientColumn, width } = layout;
+  const { clientRadius: half, width } = layout;
   const aside = half + (hasName ? 10 : 5);
   const isAtEdge = x + aside + half > width;
   if (!isInRow) return { x: isAtEdge ? -aside : aside, y: 4 - half };
-  // A column has no room beside the icon, so the tag takes its place.
-  return hasClientColumn ? { x: 0.5, y: -1.5 } : { x: half - 1, y: half };
+  return { x: half - 1, y: half };
 }
 
 /** It tells how many replies are needed only when the picture does, because a lesson may ask for that. */
@@ -247,7 +216,7 @@ export function clientLines(frame: Frame, rows: number = Infinity): LabelLine[] 
   return lines;
 }
 
-export function cutLines({ id }: ClientFrame, cuts: Frame['cuts']): LabelLine[] {
+function cutLines({ id }: ClientFrame, cuts: Frame['cuts']): LabelLine[] {
   const lost = new Set(cuts.filter((link) => link.includes(id)).flat());
   lost.delete(id);
   const forms = [`cut off from ${endpointNames([...lost])}`, `${formatCount(lost.size, 'link')} cut`];

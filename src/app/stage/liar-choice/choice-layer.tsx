@@ -10,12 +10,11 @@ import {
   useState,
 } from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
-import { listValues } from '../../../session/frames/letters.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import { ValueChip } from '../../parts/value-chip.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { type Box, LEADING } from '../../widgets/geometry/boxes.ts';
-import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { endpointPosition, isCramped, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { InNoticePlace, useNoticePlace } from '../../widgets/notice-place.tsx';
@@ -111,8 +110,8 @@ function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLaye
   const { left, top, right, bottom } = layout.clientLabel;
   const hasKeyCorner =
     isAlone && timing === undefined && !isMatrix && right - left >= KEY_WIDTH && bottom - top >= 2 * LEADING;
-  // In the sandbox, the clients and the board already say what most values pay.
-  const explained = layout.hasClientColumn ? listValues(frame) : [];
+  // The list of payments already says what most values pay.
+  const explained = layout.paymentList && !isCramped(layout) && !isAlone ? (frame.requests?.rows ?? []) : [];
   const unexplained = options.filter(({ letter }) => !explained.some((known) => known.letter === letter));
   const payments = own ? [] : listPayments(unexplained, frame);
   const key = <ValueKey payments={payments} />;

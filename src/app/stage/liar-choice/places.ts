@@ -2,7 +2,7 @@
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { type Box, boxAround, boxWithin, gapTo, intersects } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
-import { endpointPosition, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { endpointPosition, HALO, isCramped, type Layout } from '../../widgets/geometry/geometry.ts';
 import type { Size } from '../../widgets/use-size.ts';
 import { estimateWidth } from '../glyphs/lines.ts';
 import type { NamedOption } from './options.ts';
@@ -91,7 +91,7 @@ export function placePickers(
   const onArrows = placeOnArrows(layout, liar, receivers, size, taken);
   if (onArrows !== null || isAlone) return onArrows ?? placeBeside(layout, receivers, size);
   // On a narrow stage, a place near one receiver is near the others too.
-  if (layout.dock ?? layout.replyRow) return null;
+  if (layout.dock || isCramped(layout)) return null;
   return placeNear(layout, liar, receivers, size, HEAD) ?? placeNear(layout, liar, receivers, size, 0);
 }
 

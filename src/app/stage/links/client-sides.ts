@@ -1,4 +1,7 @@
-/** Moves each client that reaches or asks only one side of a cut to that side. Pure. */
+/**
+ * Moves each client that reaches or asks only one side of a cut to that side. A list of payments says that in
+ * words instead. Pure.
+ */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { type Box, boxAround, boxWithin, gapTo, intersects, LEADING } from '../../widgets/geometry/boxes.ts';
@@ -27,6 +30,7 @@ const GRID = 32;
 const LABEL_WIDTH = 88;
 
 export function findClientSides(frame: Pick<Frame, 'cuts' | 'clients'>, layout: Layout): ClientSides {
+  if (layout.paymentList) return [];
   const sides = computeSides(frame, layout);
   const figures = layout.clients.length;
   const isCrowd = frame.clients.length > figures;
@@ -45,8 +49,7 @@ export function findClientSides(frame: Pick<Frame, 'cuts' | 'clients'>, layout: 
 /** The ring stays where it is, so that a cut moves no replica. */
 export function placeClientsOnSides(layout: Layout, sides: ClientSides): Layout {
   if (sides.every((side) => side === null)) return layout;
-  const { clientRadius } = layout;
-  const usualPlaces = closeRow(layout, sides);
+  const { clients: usualPlaces, clientRadius } = layout;
   const staying = usualPlaces.filter((_, client) => !sides[client]);
   const taken = staying.flatMap((at) => [layout.clientLabel, boxAround(at, clientRadius + HALO)]);
   const tight = {
@@ -68,15 +71,6 @@ export function placeClientsOnSides(layout: Layout, sides: ClientSides): Layout 
     return covering ? shortenLabel(narrow, covering) : narrow;
   });
   return { ...layout, clients, labels, movedClients };
-}
-
-/** The clients that stay in a row move to its middle, where their name and their replies are. */
-function closeRow({ clients, clientRows, hasClientColumn }: Layout, sides: ClientSides): readonly Point[] {
-  const [first, second] = clients;
-  if (!hasClientColumn || clientRows || first === undefined || second === undefined) return clients;
-  const staying = clients.filter((_, client) => !sides[client]);
-  const indent = (clients.length - staying.length) / 2;
-  return clients.map((at) => ({ ...at, x: first.x + (indent + staying.indexOf(at)) * (second.x - first.x) }));
 }
 
 /** A wide label beside its replica may give its far end to a client. */

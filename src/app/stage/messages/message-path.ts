@@ -6,9 +6,9 @@
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import type { Flight } from '../../../session/frames/frame.ts';
 import { type Curve, pointAt } from '../../widgets/geometry/curve.ts';
-import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { endpointPosition, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { legAt } from '../../widgets/geometry/legs.ts';
-import { centreLine, curveForLink, isOuter, pathEnd } from '../../widgets/geometry/link-curves.ts';
+import { centreLine, curveForLink, isOuter } from '../../widgets/geometry/link-curves.ts';
 import type { BurstPosition } from './lanes.ts';
 
 export interface DisplayTime {
@@ -109,7 +109,7 @@ function linkPath(flight: Flight, layout: Layout, options: PathOptions): Message
   const aside =
     Math.min(lane, MAX_ASIDE) * (isOuter(layout, flight.from, flight.to) ? -ASIDE_PITCH : ASIDE_PITCH);
   const pitch = Math.min(GATE_PITCH / length, MAX_TRAIN / Math.max(1, of - 1));
-  const sender = pathEnd(layout, flight.from);
+  const sender = endpointPosition(layout, flight.from);
   const radius = typeof flight.from === 'number' ? layout.level.glyph / 2 : layout.clientRadius;
   const lead = Math.hypot(curve.from.x - sender.x, curve.from.y - sender.y) - radius - HALO;
   return {

@@ -4,6 +4,7 @@ import type { ShownPart, ShownReason } from '../../../session/frames/reason.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { type Box, boxWithin, gapTo } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
+import { isCramped } from '../../widgets/geometry/geometry.ts';
 import { actsAsLeader } from '../glyphs/roles.ts';
 import type { Block } from './blocks.tsx';
 import { drawReason, PADDING } from './content.tsx';
@@ -31,7 +32,7 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: st
   const around = surroundingsOf(speakerOf(reason), scene);
   const widest = around.room.right - around.room.left - 2 * PADDING;
   const usual = layout.dock ? [] : WIDTHS.map((width) => Math.min(width, widest));
-  const widths = (layout.dock ?? layout.replyRow) ? [widest, ...usual] : usual;
+  const widths = layout.dock || isCramped(layout) ? [widest, ...usual] : usual;
   const colourOf = (name: string | undefined) => valueColour(frame, name);
   // An outcome alone only repeats the caption, so it is shown only to somebody who has asked for it.
   const forms = listForms(reason, frame.replicas[reason.replica]?.trigger?.kind === 'quorum').filter(

@@ -4,7 +4,7 @@ import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { type Box, boxAround, boxWithin } from '../../widgets/geometry/boxes.ts';
 import { pointAt } from '../../widgets/geometry/curve.ts';
-import { clientBoxes, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { clientBoxes, HALO, isCramped, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { placeReplicaLabel } from '../glyphs/label.tsx';
 import type { LabelContext } from '../glyphs/replica-lines.ts';
@@ -44,7 +44,7 @@ export function surroundingsOf(speaker: ReplicaId | null, scene: BubbleScene): S
   const { layout, taken } = scene;
   const { foot, level, centre } = layout;
   // On a narrow stage, a bubble stands below the ring.
-  const dock = layout.dock ?? layout.replyRow;
+  const dock = layout.dock ?? (isCramped(layout) ? foot : undefined);
   const room = { ...foot, top: foot.left };
   const fixed = taken.map((box) => ({ box, cost: FORBIDDEN }));
   const dockMiddle = dock && { x: (dock.left + dock.right) / 2, y: foot.bottom };
@@ -107,7 +107,7 @@ function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
   if (frame.clients.length > 0)
     obstacles.push(...clientBoxes(layout).map((box) => ({ box, cost: COST.clientLabel })));
   // Without clients, the clock of the rounds may stand in their place.
-  if (frame.task || layout.hasClientColumn) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
+  if (frame.task || layout.paymentList) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
   if (frame.clients.length > 0 || frame.task)
     obstacles.push(
       ...layout.clients.map((at) => ({ box: boxAround(at, layout.clientRadius + 5), cost: FORBIDDEN })),
@@ -118,7 +118,7 @@ function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
 function messageObstacles(scene: BubbleScene): Obstacle[] {
   const { frame, layout, focus, isAsked } = scene;
   // A bubble that has no room below a small ring would hide most of its messages.
-  const isNarrow = layout.replyRow !== undefined;
+  const isNarrow = isCramped(layout);
   const obstacleOf = (flight: Flight): Obstacle => {
     const at = { x: 0, y: 0 };
     positionOnPath(createWalker(flight, layout), scene, at);

@@ -5,8 +5,13 @@ import type { UiState } from '../state/state.ts';
 export type PicturePart = 'ring' | 'board';
 
 export interface PictureDescription {
-  /** With `people`, the clients get a column only if they have names and the stage has room for it. */
-  readonly clients: 'column' | 'people' | 'corner';
+  /**
+   * The stage has a list of payments, or figures of the clients in its corner. With `people`, it has the list
+   * if the clients have names and the stage has room for it.
+   */
+  readonly clients: 'list' | 'people' | 'corner';
+  /** True if the list of payments stands beside the board, which then does not say what its letters pay. */
+  readonly hasListBeside?: boolean;
   /** True if a narrow stage keeps a place free below its ring, for bubbles and a liar's choice. */
   readonly hasDock: boolean;
   /** The reasons that open a bubble by themselves. `notable` leaves out the routine ones. */
@@ -33,7 +38,7 @@ export const WATCHED_PICTURE: PictureDescription = {
   board: 'plain',
 };
 
-export const SANDBOX_PICTURE: PictureDescription = { ...WATCHED_PICTURE, clients: 'column', hasDock: true };
+export const SANDBOX_PICTURE: PictureDescription = { ...WATCHED_PICTURE, clients: 'list', hasDock: true };
 
 /** Two runs side by side have rings of one size, and no room for bubbles. */
 export const COMPARED_PICTURE: PictureDescription = {

@@ -1,6 +1,7 @@
 /**
- * Computes the positions on the stage: R0 at 12 o'clock, the other replicas clockwise, clients at the upper
- * left, and a box for the words of each. Pure; the SVG picture and the message layer both use it.
+ * Computes the positions on the stage: R0 at 12 o'clock, the other replicas clockwise, the payments or the
+ * clients at the upper left, and a box for the words of each. Pure; the SVG picture and the message layer
+ * both use it.
  */
 
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
@@ -21,19 +22,18 @@ export interface Layout {
   readonly replicas: readonly Point[];
   /** The room for each replica's words. Empty if there is none, as in a crowd. */
   readonly labels: readonly Box[];
+  /** By client: its figure, or the edge of its row in the list of payments. */
   readonly clients: readonly Point[];
   readonly clientRadius: number;
-  /** The room for the clients' words, above them, or their whole column. */
+  /** The room for the clients' words, or the part of the list that its rows fill. */
   readonly clientLabel: Box;
-  /** By client: the room for its words, if the column lists the clients one below the other. */
-  readonly clientRows?: readonly Box[] | undefined;
   /** By client: the room for its figure and its words, if it has moved to its side of a cut. */
   readonly movedClients?: ReadonlyMap<number, Box>;
-  /** True if the clients have a column beside the ring, with seats for replies. */
-  readonly hasClientColumn: boolean;
+  /** The room for the list of payments. Absent if the clients have figures instead. */
+  readonly paymentList?: Box | undefined;
   /** True if replies show their results. */
   readonly showsReplies: boolean;
-  /** Without a column, the seats for replies are here, below the ring. */
+  /** A lesson's own layout may have the seats for replies here, below the ring. */
   readonly replyRow?: Box | undefined;
   /** The distance that messages keep from the replicas, if it is not the usual one. */
   readonly clearance?: number;
@@ -52,10 +52,6 @@ const LINK_SAMPLES = 32;
 
 /** If there are more clients than this, the last glyph stands for the rest. */
 export const CLIENTS_SHOWN = 3;
-/** A stage that shows replies has a figure for up to this many, if it is high enough. */
-const CLIENTS_LISTED = 6;
-/** A client in a list: its height, and the room on its right for the letter of its request. */
-const CLIENT_ROW = { height: 2 * LEADING + 2, tag: 14 } as const;
 /** The room around a replica for its timer, and above that for its crown. */
 export const HALO = 8;
 const CROWN_ROOM = 11;
@@ -65,8 +61,6 @@ const EDGE = 2;
 /** The size of the words on the stage. */
 export const TEXT = 12;
 const CLIENT_RADIUS = 12;
-/** The room beside a long list without a column: for its letters, and for a message on its way to them. */
-const LIST_CLEARANCE = 34;
 /** The room on the left of the clients, if the stage is wide enough. */
 const CLIENT_MARGIN = 16;
 /** How much wider than high the ring may be, and how much higher than wide. */
@@ -94,14 +88,27 @@ const CLIENT_WORDS = [76, 268] as const;
 /** The least sides of a stage on which these words have a second and a third line. */
 const CLIENT_ROWS_FROM = [270, 300] as const;
 
-/** The clients' column. On a stage that is narrower than `from`, it would displace the replicas' seats. */
-const COLUMN = { from: 440, width: 122, leastHeight: 140, height: 168 } as const;
+/** The list of payments takes a quarter of the stage, within these limits. */
+const LIST_WIDTH = [116, 140] as const;
+/** A shorter list leaves the room below it to the ring. `worth` is meant as in {@link LABELS}. */
+const LIST_HEIGHTS = [
+  { height: 270, worth: 1 },
+  { height: 216, worth: 0.93 },
+  { height: 160, worth: 0.75 },
+] as const;
+/** A narrower stage has no room for bubbles and pickers beside its ring. */
+const WIDE_FROM = 440;
 
 const DOCK_HEIGHT = 92;
 
-/** Outside the sandbox, clients get their column only on a stage of this width in CSS px. */
-export function fitsClientColumn(width: number): boolean {
-  return width >= COLUMN.from;
+/** Outside the sandbox, only a wide stage lists the payments. */
+export function isWideStage(width: number): boolean {
+  return width >= WIDE_FROM;
+}
+
+/** True if the payments or the seats for replies leave the ring no room for anything beside it. */
+export function isCramped({ paymentList, replyRow, width }: Layout): boolean {
+  return replyRow !== undefined || (paymentList !== undefined && !isWideStage(width));
 }
 
 /** @param width in CSS px, as are `height` and `minText` */
@@ -112,7 +119,7 @@ export function stageLayout(
   height: number,
   minText = 0,
   hasDock = false,
-  showsReplies = false,
+  listsPayments = false,
 ): Layout {
   // A large box enlarges the figure and its words instead of adding empty space.
   const [wide, high] = replicas <= 5 ? [540, 330] : replicas < CROWD_FROM ? [600, 400] : [640, 520];
@@ -121,29 +128,12 @@ export function stageLayout(
   const footTop = h - EDGE - LEADING * (replicas >= CROWD_FROM ? 2 : 1);
   const foot = { left: EDGE, top: footTop, right: w - EDGE, bottom: h - EDGE };
   const dock = hasDock ? { ...foot, top: foot.bottom - DOCK_HEIGHT } : undefined;
-  const hasClientColumn = showsReplies && w >= COLUMN.from && (dock ?? foot).top >= COLUMN.leastHeight;
-  const aboveFoot = { ...foot, top: foot.top - SEATS_HEIGHT, bottom: foot.top };
-  const replyRow = showsReplies && !hasClientColumn ? (dock ?? aboveFoot) : undefined;
-  const room = { ...foot, top: EDGE, bottom: (replyRow ?? dock ?? foot).top };
+  const room = { ...foot, top: EDGE, bottom: (dock ?? foot).top };
   const level = detailLevel(replicas, Math.min(w, room.bottom) / 2);
-  const left = w < wide - 1 ? EDGE : CLIENT_MARGIN;
-  const { asked, seats, rows } = hasClientColumn
-    ? placeClientColumn(clients, room)
-    : placeClientCorner(clients, { ...room, left }, Math.min(w, h), showsReplies);
-  const clearance = !hasClientColumn && seats.length > CLIENTS_SHOWN ? LIST_CLEARANCE : 0;
-  const figures = seats.map((at) => boxAround(at, CLIENT_RADIUS + 2));
-  const taken =
-    clients === 0 ? [] : [asked, ...figures.map((box) => ({ ...box, right: box.right + clearance }))];
-  const stage = { room, reach: level.glyph / 2 + HALO, taken };
-  const centred = hasClientColumn || clearance > 0 ? [] : candidateRings(stage, replicas);
-  // On a small stage the ring moves aside for the clients.
-  const ringLeft = hasClientColumn ? asked.right + EDGE : left + EDGE + 2 * CLIENT_RADIUS + 4 + clearance;
-  const aside = { ...stage, room: { ...room, left: ringLeft } };
-  const rings = centred.some(isFree)
-    ? centred
-    : candidateRings(aside, replicas).map((ring) => ({ ...ring, room }));
-  const minArea = showsReplies && replicas >= MESH.from ? MESH.minArea : 0;
-  const { seating, labels } = chooseSeating(rings, !level.crowd, minArea);
+  const stage = { room, reach: level.glyph / 2 + HALO };
+  const { asked, seats, seating, labels } = listsPayments
+    ? seatBesideList(stage, replicas, clients)
+    : seatBesideCorner(stage, replicas, clients, w < wide - 1 ? EDGE : CLIENT_MARGIN, Math.min(w, h));
   return {
     width: w,
     height: h,
@@ -154,12 +144,10 @@ export function stageLayout(
     replicas: seating.replicas,
     labels,
     clients: seats,
-    clientRadius: CLIENT_RADIUS,
-    clientLabel: hasClientColumn ? asked : widenBox(asked, seating, labels),
-    clientRows: rows,
-    hasClientColumn,
-    showsReplies,
-    replyRow,
+    clientRadius: listsPayments ? 0 : CLIENT_RADIUS,
+    clientLabel: listsPayments ? asked : widenBox(asked, seating, labels),
+    paymentList: listsPayments ? asked : undefined,
+    showsReplies: listsPayments,
     foot,
     dock,
   };
@@ -168,54 +156,56 @@ export function stageLayout(
 interface ClientPlaces {
   readonly asked: Box;
   readonly seats: readonly Point[];
-  readonly rows?: readonly Box[];
 }
 
-/** The number of figures in a list of this height. */
-function countListed(clients: number, height: number, pitch: number): number {
-  return Math.min(clients, CLIENTS_LISTED, Math.max(CLIENTS_SHOWN, Math.floor(height / pitch)));
+type Stage = Pick<Seating, 'room' | 'reach'>;
+
+/** The list's box does not depend on the payments, so the ring stays still. The list places its own rows. */
+function seatBesideList({ room, reach }: Stage, replicas: number, clients: number): ClientPlaces & Seated {
+  const right = room.left + Math.max(LIST_WIDTH[0], Math.min(LIST_WIDTH[1], room.right / 4));
+  const seats = Array.from({ length: clients }, () => ({ x: right, y: room.top + 2 * LEADING }));
+  const minArea = replicas >= MESH.from ? MESH.minArea : 0;
+  const tries = LIST_HEIGHTS.map(({ height, worth }) => {
+    const asked = { ...room, right, bottom: Math.min(room.bottom, height) };
+    const beside = { room: { ...room, left: right + EDGE }, reach, taken: [asked] };
+    const rings = candidateRings(beside, replicas).map((ring) => ({ ...ring, room }));
+    const seated = chooseSeating(rings, replicas < CROWD_FROM, minArea);
+    return { ...seated, asked, seats, worth: worth * seated.worth };
+  });
+  return tries.reduce((best, next) => (next.worth > best.worth ? next : best));
+}
+
+function seatBesideCorner(
+  { room, reach }: Stage,
+  replicas: number,
+  clients: number,
+  left: number,
+  shortSide: number,
+): ClientPlaces & Seated {
+  const { asked, seats } = placeClientCorner(clients, { ...room, left }, shortSide);
+  const taken = clients === 0 ? [] : [asked, ...seats.map((at) => boxAround(at, CLIENT_RADIUS + 2))];
+  const centred = candidateRings({ room, reach, taken }, replicas);
+  // On a small stage the ring moves aside for the clients.
+  const aside = { room: { ...room, left: left + EDGE + 2 * CLIENT_RADIUS + 4 }, reach, taken };
+  const rings = centred.some(isFree)
+    ? centred
+    : candidateRings(aside, replicas).map((ring) => ({ ...ring, room }));
+  return { asked, seats, ...chooseSeating(rings, replicas < CROWD_FROM, 0) };
 }
 
 /** The clients stand one below the other, under a few lines of words. */
-function placeClientCorner(clients: number, room: Box, shortSide: number, isList: boolean): ClientPlaces {
+function placeClientCorner(clients: number, room: Box, shortSide: number): ClientPlaces {
   const rows = Math.min(
     Math.max(2, clients),
     1 + CLIENT_ROWS_FROM.filter((side) => shortSide >= side).length,
   );
   const asked = { ...room, right: room.left + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING };
   const pitch = 2 * CLIENT_RADIUS + 6;
-  const count = isList
-    ? countListed(clients, room.bottom - asked.bottom, pitch)
-    : Math.min(clients, CLIENTS_SHOWN);
-  const seats = Array.from({ length: count }, (_, index) => ({
+  const seats = Array.from({ length: Math.min(clients, CLIENTS_SHOWN) }, (_, index) => ({
     x: room.left + CLIENT_RADIUS + 4,
     y: asked.bottom + 4 + CLIENT_RADIUS + index * pitch,
   }));
   return { asked, seats };
-}
-
-/** A few clients stand side by side, between a name and the seats for replies. */
-function placeClientColumn(clients: number, room: Box): ClientPlaces {
-  const width = Math.min(COLUMN.width, room.right / 4);
-  const asked = { ...room, right: room.left + width, bottom: Math.min(room.bottom, COLUMN.height) };
-  if (clients > CLIENTS_SHOWN) return placeClientList(clients, { ...room, right: asked.right });
-  const seats = Array.from({ length: clients }, (_, index) => ({
-    x: room.left + width / 2 + (index - (clients - 1) / 2) * (2 * CLIENT_RADIUS + 10),
-    y: room.top + LEADING + 3 + CLIENT_RADIUS,
-  }));
-  return { asked, seats };
-}
-
-/** Each client has a row, with its words on the left, so that no message crosses them. The seats follow. */
-function placeClientList(clients: number, column: Box): ClientPlaces {
-  const count = countListed(clients, column.bottom - column.top, CLIENT_ROW.height);
-  const x = column.right - CLIENT_ROW.tag - CLIENT_RADIUS;
-  const rows = Array.from({ length: count }, (_, index) => {
-    const top = column.top + index * CLIENT_ROW.height;
-    return { left: column.left, top, right: x - CLIENT_RADIUS - 7, bottom: top + 2 * LEADING };
-  });
-  const bottom = Math.min(column.bottom, count * CLIENT_ROW.height + COLUMN.height - 2 * CLIENT_RADIUS);
-  return { asked: { ...column, bottom }, seats: rows.map(({ top }) => ({ x, y: top + LEADING })), rows };
 }
 
 type Ring = Seating & Pick<Layout, 'radii'>;
@@ -251,12 +241,15 @@ function isFree({ replicas, taken, reach }: Ring): boolean {
   return replicas.every((at) => taken.every((box) => gapTo(box, at) >= reach));
 }
 
+interface Seated {
+  readonly seating: Ring;
+  readonly labels: readonly Box[];
+  /** 0 without labels. */
+  readonly worth: number;
+}
+
 /** The best pair of a ring and of room for words. */
-function chooseSeating(
-  all: readonly Ring[],
-  hasWords: boolean,
-  minArea: number,
-): { readonly seating: Ring; readonly labels: readonly Box[] } {
+function chooseSeating(all: readonly Ring[], hasWords: boolean, minArea: number): Seated {
   const free = all.filter(isFree);
   const areaOf = ({ radii }: Ring): number => radii.x * radii.y;
   const rings = free.filter((ring) => areaOf(ring) >= minArea * areaOf(free[0] ?? ring));
@@ -267,12 +260,12 @@ function chooseSeating(
       worth: size.worth * Math.sqrt(areaOf(seating)),
     })),
   );
-  for (const { size, seating } of tries.sort((a, b) => b.worth - a.worth)) {
+  for (const { size, seating, worth } of tries.sort((a, b) => b.worth - a.worth)) {
     const labels = labelBoxes(seating, size.width, size.height);
-    if (labels !== null) return { seating, labels };
+    if (labels !== null) return { seating, labels, worth };
   }
   // `all` is never empty, hence the cast.
-  return { seating: (rings[0] ?? all.at(-1)) as Ring, labels: [] };
+  return { seating: (rings[0] ?? all.at(-1)) as Ring, labels: [], worth: 0 };
 }
 
 /** The box, grown to the right until it would meet a replica or its words. */

@@ -2,7 +2,7 @@
  * Computes the path of each message. Between replicas it keeps to the right of the link, so that the two
  * directions pass each other. A client's path bends around the replicas in its way.
  */
-import { clientNumber, type Endpoint, type ReplicaId } from '../../../core/kernel/ids.ts';
+import { type Endpoint, type ReplicaId } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Curve, linkCurve, type Point, pointAt } from './curve.ts';
 import { endpointPosition, HALO, type Layout } from './geometry.ts';
@@ -70,20 +70,11 @@ function computeLane(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   return { from: at(start), control: at((start + end) / 2), to: at(end) };
 }
 
-/** Messages begin and stop at the edge of the clients' column, so that they cross none of its words. */
-export function pathEnd(layout: Layout, end: Endpoint): Point {
-  const { hasClientColumn, movedClients, clientLabel, clientRadius, clientRows } = layout;
-  const place = endpointPosition(layout, end);
-  const isInColumn = typeof end !== 'number' && hasClientColumn && !movedClients?.has(clientNumber(end));
-  if (!isInColumn) return place;
-  return { x: clientLabel.right, y: clientRows ? place.y : place.y + 2 * clientRadius };
-}
-
 /** The straightest curve of those that hide the mark least. */
 function clientCurve(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const { level, replicas, clientRadius, width, foot } = layout;
-  const a = pathEnd(layout, from);
-  const b = pathEnd(layout, to);
+  const a = endpointPosition(layout, from);
+  const b = endpointPosition(layout, to);
   const reach = (end: Endpoint) => (typeof end === 'number' ? level.glyph / 2 : clientRadius) + ARROW_ROOM;
   const margin = level.mark / 2;
   const isHidden = ({ x, y }: Point) =>

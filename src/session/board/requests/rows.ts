@@ -63,9 +63,11 @@ export function readRow(reader: RequestReader, id: RequestId): RequestRow | null
   const label = labelRequest(source, sent.request);
   if (frame.viewer !== undefined) {
     const state = states[frame.viewer];
-    if (!state || !isKnownHere(state, findContact(notes, frame.viewer))) return null;
+    const contact = findContact(notes, frame.viewer);
+    if (!state || !isKnownHere(state, contact)) return null;
     const letter = findLocalLetter(source, sent.request, state);
-    const row = { ...label, ...(letter && { letter }), state, replicas: [frame.viewer], states };
+    const order = orderLocally(state, contact, frame.cursor);
+    const row = { ...label, ...(letter && { letter }), state, replicas: [frame.viewer], states, order };
     return withBlockName(source, row);
   }
   const resent = notes.find(({ kind }) => kind === 'resent');
@@ -81,11 +83,26 @@ export function readRow(reader: RequestReader, id: RequestId): RequestRow | null
     ...label,
     ...summarise(reader, sent.request, states, notes),
     states,
+    order: sent.cursor,
     sentAt: reader.timeOf(sent),
+    ...(isExecutedOnce(notes) && { isExecutedOnce: true }),
     ...(resent && { resentAt: reader.timeOf(resent) }),
     ...(sent.onlyReplica !== undefined && { onlyReplica: sent.onlyReplica }),
     ...(answer && { answer }),
   });
+}
+
+function isExecutedOnce(notes: readonly RequestNote[]): boolean {
+  const executions = notes.filter((note) => note.kind === 'executed');
+  const [first] = executions;
+  const isResentLater = first && notes.some(({ kind, cursor }) => kind === 'resent' && cursor > first.cursor);
+  return isResentLater === true && executions.every(({ slot }) => slot === first?.slot);
+}
+
+/** The viewer knows its own log, and when the other requests reached it. */
+function orderLocally(state: StateAtReplica, contact: RequestNote | undefined, cursor: number): number {
+  const place = 'place' in state ? state.place : undefined;
+  return place ? place.number : cursor + (contact?.cursor ?? 0);
 }
 
 /** A copied state says that a request is executed, but not what it asked for. */

@@ -3,7 +3,7 @@
  * panel. They take turns in a small window, and beside the protocol's listing.
  */
 import { PanelRight } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { DecisionBoard } from '../../../board/decision-board.tsx';
 import { STAGE_ID } from '../../../parts/skip-to-stage.tsx';
 import { Announcer } from '../../../picture/announcer/announcer.tsx';
@@ -12,7 +12,7 @@ import { Picture } from '../../../picture/picture.tsx';
 import { fillParent, RingPicture } from '../../../picture/ring-picture.tsx';
 import { labOverlays } from '../../../routes/features.ts';
 import { StageFoot } from '../../../stage/stage-foot.tsx';
-import { selectMainPart } from '../../../store/hooks/use-description.ts';
+import { DescriptionContext, selectMainPart, useDescription } from '../../../store/hooks/use-description.ts';
 import { useLectureZoom } from '../../../store/hooks/use-lecture.ts';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import { selectChoices, selectOpenChoice, selectReplyChoices } from '../../../store/state/choosing.ts';
@@ -88,7 +88,7 @@ export function SandboxCards(): ReactNode {
     >
       {hasListing && <AlgorithmCards isAlone={isSmall} />}
       {isPanelAlone ? <Announcer /> : <StageCard only={only} />}
-      {hasBoard && <BoardCard />}
+      {hasBoard && <BoardBesideStage />}
       {(hasSide || isPanelAlone) && (
         <div className="sandbox-side surface" {...(isPanelAlone && { id: STAGE_ID, tabIndex: -1 })}>
           {hasSide && hasQuestion && <QuestionCard />}
@@ -206,6 +206,17 @@ function PictureOrPanel(): ReactNode {
   if (cover === 'lies') return <LieTable />;
   const Panel = labPanels.get(cover) ?? ChangeStory;
   return <Panel />;
+}
+
+function BoardBesideStage(): ReactNode {
+  const hasListBeside = useUi(selectShowsRing);
+  const outer = useDescription();
+  const description = useMemo(() => ({ ...outer, hasListBeside }), [outer, hasListBeside]);
+  return (
+    <DescriptionContext.Provider value={description}>
+      <BoardCard />
+    </DescriptionContext.Provider>
+  );
 }
 
 function BoardCard(): ReactNode {

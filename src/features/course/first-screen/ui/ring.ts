@@ -1,15 +1,13 @@
 /** Fits the ring of a copy to its box. The build has drawn the ring for a few sizes only. */
 import type { Point } from '../../../../app/widgets/geometry/curve.ts';
-import { fitsClientColumn, type Layout, stageLayout } from '../../../../app/widgets/geometry/geometry.ts';
+import { isWideStage, type Layout, stageLayout } from '../../../../app/widgets/geometry/geometry.ts';
 
 /** Takes the nearest drawing, and moves its figures to where the live stage will put them. */
 export function fitRing(stage: Element, drawings: readonly HTMLTemplateElement[]): void {
   const { width, height } = stage.getBoundingClientRect();
   const misfit = ({ dataset }: HTMLElement): number =>
     Math.hypot(Number(dataset.width) - width, Number(dataset.height) - height);
-  const alike = drawings.filter(
-    ({ dataset }) => fitsClientColumn(Number(dataset.width)) === fitsClientColumn(width),
-  );
+  const alike = drawings.filter(({ dataset }) => isWideStage(Number(dataset.width)) === isWideStage(width));
   const [nearest] = alike.toSorted((one, other) => misfit(one) - misfit(other));
   if (nearest === undefined || width * height === 0) return;
   const { content, dataset } = nearest;
@@ -17,7 +15,7 @@ export function fitRing(stage: Element, drawings: readonly HTMLTemplateElement[]
   const replicas = [...stage.querySelectorAll('.replica-figure')];
   const clients = [...stage.querySelectorAll('.client')];
   const layOut = (wide: number, high: number): Layout =>
-    stageLayout(replicas.length, clients.length, wide, high, 0, false, fitsClientColumn(wide));
+    stageLayout(replicas.length, clients.length, wide, high, 0, false, isWideStage(wide));
   const drawn = layOut(Number(dataset.width), Number(dataset.height));
   const live = layOut(width, height);
   for (const svg of stage.querySelectorAll('.stage-svg'))

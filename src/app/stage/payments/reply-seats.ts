@@ -6,6 +6,7 @@ import type { ClientFrame, Frame, ReplyTally, ShownReply } from '../../../sessio
 import { isFooled } from '../../../session/frames/text/clients.ts';
 
 export const MAX_REPLY_SEATS = 4;
+export const SEAT = { pitch: 21, height: 18, padding: 6 } as const;
 
 export interface ReplySeat {
   readonly senders: readonly number[];
