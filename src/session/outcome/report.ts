@@ -31,14 +31,15 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
 
   const faults = listFaults(original.run);
   const sound = await playSound(session, original, played);
-  const usual = readOutcome(sound);
+  const usual = withLettersOf(outcome, readOutcome(sound));
 
   const effects: EffectOfFault[] = [];
   // Each further copy of a run that has reached the limit would probably take just as long.
   const isTooLong = outcome.ending === 'limit' || usual.ending === 'limit';
   const tried = isTooLong ? [] : pickFaults(original.run, faults);
   for (const fault of tried) {
-    const without = faults.length === 1 ? usual : readOutcome(await playWithout(fault));
+    const without =
+      faults.length === 1 ? usual : withLettersOf(outcome, readOutcome(await playWithout(fault)));
     const isMild = outcome.ending === 'finished' && outcome.leaderChanges === without.leaderChanges;
     const longer = isMild ? lengthenDelay(original.run, fault) : null;
     const withLonger = longer && readOutcome(await playWithout(longer));
@@ -67,6 +68,13 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     points: listPoints(played.run, played.run.length),
     consequence: comparison?.differences[0] ?? null,
   };
+}
+
+/** The picture shows the open run, so the letters that only another run hands out would mean nothing. */
+function withLettersOf(shown: Outcome, other: Outcome): Outcome {
+  const letters = new Map(shown.requests.map(({ key, name }) => [key, name]));
+  const requests = other.requests.map((request) => ({ ...request, name: letters.get(request.key) ?? null }));
+  return { ...other, requests };
 }
 
 /** How the open run would end without any fault. */

@@ -14,7 +14,7 @@ import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import { ValueChip } from '../../parts/value-chip.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { type Box, LEADING } from '../../widgets/geometry/boxes.ts';
-import { endpointPosition, isCramped, type Layout } from '../../widgets/geometry/geometry.ts';
+import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { useNamed } from '../../widgets/names.ts';
 import { InNoticePlace, useNoticePlace } from '../../widgets/notice-place.tsx';
@@ -111,8 +111,8 @@ function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLaye
   const hasKeyCorner =
     isAlone && timing === undefined && !isMatrix && right - left >= KEY_WIDTH && bottom - top >= 2 * LEADING;
   // The list of payments already says what most values pay.
-  const explained = layout.paymentList && !isCramped(layout) && !isAlone ? (frame.requests?.rows ?? []) : [];
-  const unexplained = options.filter(({ letter }) => !explained.some((known) => known.letter === letter));
+  const explained = (!isAlone && layout.listedLetters) || [];
+  const unexplained = options.filter(({ letter }) => letter === null || !explained.includes(letter));
   const payments = own ? [] : listPayments(unexplained, frame);
   const key = <ValueKey payments={payments} />;
   // Below a narrow ring, a key of several lines takes the room of the hint.

@@ -32,7 +32,7 @@ export interface PlacedRow extends RowContent {
 }
 
 /** What the rest of the stage must know of the list: where each client's messages end, and what is taken. */
-export type ListPlaces = Pick<Layout, 'clients' | 'clientLabel'>;
+export type ListPlaces = Pick<Layout, 'clients' | 'clientLabel' | 'listedLetters'>;
 
 export interface PlacedList {
   readonly rows: readonly PlacedRow[];
@@ -69,7 +69,9 @@ export function placePayments(frame: Frame, box: Box, selected: ClientId | null 
     return { x: box.right, y: own ? (own.top + own.bottom) / 2 : top + LEADING / 2 };
   });
   const bottom = rest.waiting + rest.answered > 0 || rows.length === 0 ? top + LEADING : top;
-  return { rows, more: rest, moreTop: top, places: { clients, clientLabel: { ...box, bottom } } };
+  const listedLetters = rows.flatMap(({ request }) => request.letter ?? []);
+  const places = { clients, clientLabel: { ...box, bottom }, listedLetters };
+  return { rows, more: rest, moreTop: top, places };
 }
 
 /** A replica cannot know whether a client has its answer. */

@@ -88,7 +88,7 @@ function faultObstacles(scene: BubbleScene): Obstacle[] {
 }
 
 /** The lines below the ring, the links in its middle, crowns, labels and clients. */
-function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
+function figureObstacles({ frame, layout, focus, isAsked }: BubbleScene): Obstacle[] {
   // A list of standing rules may reach into the foot.
   const foot = { box: layout.foot, cost: frame.rules === undefined ? COST.foot : FORBIDDEN };
   const obstacles: Obstacle[] = layout.dock ? [] : [foot];
@@ -107,8 +107,11 @@ function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
   if (frame.clients.length > 0)
     obstacles.push(...clientBoxes(layout).map((box) => ({ box, cost: COST.clientLabel })));
   // Without clients, the clock of the rounds may stand in their place.
-  if (frame.task || layout.paymentList) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
-  if (frame.clients.length > 0 || frame.task)
+  if (frame.task) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
+  // A bubble that the user has asked for may cover the payments if it has no other place.
+  if (layout.paymentList)
+    obstacles.push({ box: layout.clientLabel, cost: isAsked ? COST.message : FORBIDDEN });
+  else if (frame.clients.length > 0 || frame.task)
     obstacles.push(
       ...layout.clients.map((at) => ({ box: boxAround(at, layout.clientRadius + 5), cost: FORBIDDEN })),
     );

@@ -31,6 +31,8 @@ export interface Layout {
   readonly movedClients?: ReadonlyMap<number, Box>;
   /** The room for the list of payments. Absent if the clients have figures instead. */
   readonly paymentList?: Box | undefined;
+  /** The letters that have a row in that list. */
+  readonly listedLetters?: readonly string[];
   /** True if replies show their results. */
   readonly showsReplies: boolean;
   /** A lesson's own layout may have the seats for replies here, below the ring. */
