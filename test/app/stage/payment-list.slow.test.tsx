@@ -64,8 +64,7 @@ describe.each([
   });
 
   it('a client that is cut off says whom it reaches', async () => {
-    const groups = [[0], [1, 2, 3]];
-    const page = await openPayment([{ atMs: 0, do: 'partition', groups, clients: [[0], []] }]);
+    const page = await openPayment([1, 2, 3].map((to) => ({ atMs: 0, do: 'cut', from: 'c0', to })));
     expect((await readStops(page, 2)).at(-1)).toContain('reaches only R0');
   });
 
