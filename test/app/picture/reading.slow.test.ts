@@ -41,7 +41,7 @@ it.each(['first-light', 'raft-first'])(
     const steady = await play(24);
     expect(steady[0].ms).toBeGreaterThan(0);
     expect(steady.slice(12).filter(({ isRoutine, ms }) => isRoutine && ms === 0).length).toBeGreaterThan(9);
-    await page.use('crash', 0);
+    await page.use('crash', page.now().frame.replicas[0].glyph.leaders[0]);
     expect((await play(12)).filter(({ ms }) => ms > 0).length).toBeGreaterThan(1);
   },
 );

@@ -18,6 +18,7 @@ interface PointRowProps {
 export function PointRow({ point, isCurrent, onLeave }: PointRowProps): ReactNode {
   const { store } = usePage();
   const { at, text, repeats, isDeciding, isFuture } = point;
+  const time = inMs(Math.round(at / 1000) * 1000);
   const go = (): void => {
     onLeave?.();
     void goToPoint(store, point);
@@ -29,7 +30,7 @@ export function PointRow({ point, isCurrent, onLeave }: PointRowProps): ReactNod
         aria-current={isCurrent && 'step'}
         onClick={go}
       >
-        <PointNumber point={point} /> <span className="story-time">{inMs(Math.round(at / 1000) * 1000)}</span>{' '}
+        <PointNumber point={point} /> <span className="story-time">{time}</span>{' '}
         <span>
           {isFuture && <span className="visually-hidden">Still to come: </span>}
           {withChips(text)}{' '}
