@@ -54,6 +54,10 @@ export async function endOfInstant(run: PageRun, event: number): Promise<number>
   return end;
 }
 
+export function hasOpenChoice(run: PageRun, cursor: number): boolean {
+  return listOpenChoices(run, cursor).length > 0;
+}
+
 export function withChoices(run: PageRun, frame: Frame): Frame {
   const controlled = listControlled(run, frame.cursor);
   if (controlled.size === 0) return frame;

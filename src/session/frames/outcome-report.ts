@@ -1,6 +1,4 @@
 /** What the engine answers to "How does it end?" */
-import type { TimeUs } from '../../core/kernel/ids.ts';
-import type { WhatDiffers } from './difference.ts';
 import type { Outcome } from './outcome.ts';
 import type { TurningPoint } from './story.ts';
 
@@ -13,7 +11,6 @@ export interface OutcomeReport {
   readonly untried: number;
   /** Of the run played to its end. Those beyond the cursor that the user has seen are its future. */
   readonly points: readonly TurningPoint[];
-  readonly consequence: Consequence | null;
 }
 
 export interface EffectOfFault {
@@ -27,12 +24,6 @@ export interface EffectOfFault {
    * has it too. `spare`: it may only help.
    */
   readonly overlap?: 'enough' | 'spare';
-}
-
-/** The first moment at which a replica acts differently than in the run without faults. */
-export interface Consequence {
-  readonly at: TimeUs;
-  readonly what: WhatDiffers;
 }
 
 /** Of the open run, and of the run beside it. */

@@ -29,6 +29,8 @@ export interface Outcome {
   /** The liars against which honest replicas hold proof, ascending. */
   readonly convicted: readonly ReplicaId[];
   readonly next: NextRequest;
+  /** True if some of the running replicas cannot reach each other. */
+  readonly isSplit: boolean;
   /** The liars that the user plays. They were taken to send what the page offers. */
   readonly playedLiars: readonly ReplicaId[];
   /** Present beside another protocol, whose run may have got other payments from the same tools. */

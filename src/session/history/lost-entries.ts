@@ -1,7 +1,7 @@
 /** The entries that replicas have given up. A state does not remember them, so they are noted on the way. */
 import type { BoardEntry } from '../../core/kernel/board.ts';
 import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
-import { SharedList } from './shared-list.ts';
+import { between, SharedList } from './shared-list.ts';
 
 export interface LostEntry {
   /** The cursor just after the event. */
@@ -27,6 +27,10 @@ export class LostEntries {
       if (value === null || held.get(slot) === value || (stage === 'final' && slot < first)) continue;
       this.lost.push({ cursor, replica, slot, value, wasFinal: stage === 'final' });
     }
+  }
+
+  between(from: number, to: number): readonly LostEntry[] {
+    return between(this.lost, from, to);
   }
 
   /** Oldest first. */

@@ -22,12 +22,13 @@ import { listAcceptances, type ValueAcceptance } from './acceptances.ts';
 import { ArrowLog, type Arrows, findArrowEnd } from './arrows.ts';
 import { BlockLog } from './block-log.ts';
 import { requestsBefore, requestsFor } from './carried-values.ts';
+import { ConditionLog } from './condition-log.ts';
 import { LaneMarkLog } from './lane-mark-log.ts';
 import { createLaneMarks, type LaneMark } from './lane-marks.ts';
 import { lastUpTo } from './last-up-to.ts';
 import { LostEntries } from './lost-entries.ts';
 import { RequestLog } from './request-log.ts';
-import { SharedList } from './shared-list.ts';
+import { between, SharedList } from './shared-list.ts';
 import { StepClock, type StepEdge } from './step-clock.ts';
 import { receivedMessage } from './taken-in.ts';
 import type { TimelineMark } from './timeline-mark.ts';
@@ -82,6 +83,7 @@ export class RunLog {
   values: ValueLog;
   blocks = new BlockLog();
   lost = new LostEntries();
+  condition = new ConditionLog();
   requests: RequestLog;
   acceptances = new SharedList<ValueAcceptance>();
   private standings = new SharedList<FaultsFromCursor>();
@@ -216,6 +218,7 @@ export class RunLog {
     copy.values = this.values.upTo(cursor);
     copy.blocks = this.blocks.upTo(cursor);
     copy.lost = this.lost.upTo(cursor);
+    copy.condition = this.condition.upTo(cursor);
     copy.requests = this.requests.upTo(cursor);
     copy.acceptances = cut(this.acceptances, (acceptance) => acceptance.cursor, cursor);
     copy.standings = cut(this.standings, (standing) => standing.cursor, cursor);
@@ -386,9 +389,4 @@ function cut<T>(list: SharedList<T>, key: (item: T) => number, limit: number): S
 
 function marksUpTo(marks: readonly TimelineMark[], limit: number): number {
   return lastUpTo(marks, ({ cursor }) => cursor, limit) + 1;
-}
-
-function between<T extends { readonly cursor: number }>(list: SharedList<T>, from: number, to: number): T[] {
-  const key = ({ cursor }: T): number => cursor;
-  return list.slice(list.countUpTo(key, from), list.countUpTo(key, to));
 }

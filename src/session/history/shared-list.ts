@@ -66,3 +66,13 @@ export class SharedList<T> implements Iterable<T> {
     return copy;
   }
 }
+
+/** The items that the events `from` … `to` − 1 have added. */
+export function between<T extends { readonly cursor: number }>(
+  list: SharedList<T>,
+  from: number,
+  to: number,
+): T[] {
+  const key = ({ cursor }: T): number => cursor;
+  return list.slice(list.countUpTo(key, from), list.countUpTo(key, to));
+}

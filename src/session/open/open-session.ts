@@ -6,7 +6,7 @@
 import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import { type StartWorker, WorkerHost } from '../../core/run/worker-host.ts';
 import type { Commentary, Scenario } from '../../core/scenario/types.ts';
-import { TurningPoints } from '../captions/turning-points.ts';
+import { WrittenMoments } from '../captions/written-moments.ts';
 import type { Followed } from '../frames/narration.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
 import type { NarratorsOf } from '../run/narrator.ts';
@@ -41,7 +41,7 @@ export class OpenSession {
   private readonly keeping: RetentionLimits;
   private readonly narratorsOf: NarratorsOf;
   private readonly commentaryOf: CommentaryOf;
-  private readonly turningPoints = new WeakMap<PageRun, TurningPoints>();
+  private readonly writtenMoments = new WeakMap<PageRun, WrittenMoments>();
   private viewer: ReplicaId | null = null;
   /** The runs whose hidden liar was named in a challenge. */
   private readonly named = new Set<string>();
@@ -76,8 +76,13 @@ export class OpenSession {
   }
 
   /** What the scenario tells about the open run. Null in a local view, because no replica knows it. */
-  get told(): TurningPoints | null {
-    return this.view === null ? (this.turningPoints.get(this.run) ?? null) : null;
+  get told(): WrittenMoments | null {
+    return this.view === null ? (this.writtenMoments.get(this.run) ?? null) : null;
+  }
+
+  /** What the scenario tells about the open run as it was before the user's first act. */
+  loadFirstCommentary(): Promise<Commentary> {
+    return commentaryFor({ ...this.run.session, interventions: [] }, this.commentaryOf);
   }
 
   /** Null shows everything, unless a liar is hidden. */
@@ -130,7 +135,7 @@ export class OpenSession {
     run.withBoard = (frame) => boards.withBoard(run, frame, undefined, this.pinnedSlot);
     run.withNamedRequests = (frame) => boards.withNamedRequests(run, frame);
     run.narrators = await this.narratorsOf(run.assembly.plan);
-    this.turningPoints.set(run, new TurningPoints(run, await commentary));
+    this.writtenMoments.set(run, new WrittenMoments(run, await commentary));
     return run;
   }
 

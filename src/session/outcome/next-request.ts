@@ -8,6 +8,7 @@ import { summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import { hasChangedRules } from '../../core/run/changed-thresholds.ts';
 import { everyone, isJoined, linkedGroups } from '../../core/sim/world/connected.ts';
 import { membersNow } from '../../core/sim/world/membership.ts';
+import type { TraceWorld } from '../../core/sim/world/trace-world.ts';
 import type { NextRequest } from '../frames/outcome.ts';
 import { findQuorum, needsQuorum } from '../verdicts/obstacle.ts';
 
@@ -47,6 +48,11 @@ function isBlocked({ engine, plan }: Assembly, from: Endpoint, to: Endpoint): bo
 export function lacksQuorum(assembly: Assembly): boolean {
   const { world } = assembly.engine.state.monitor;
   return !hasChangedRules(assembly) && needsQuorum(world) && findQuorum(world) === null;
+}
+
+export function isSplit(world: TraceWorld): boolean {
+  const running = everyone(world).filter(world.isUp);
+  return running.some((one) => running.some((other) => one !== other && !world.isOpenLink(one, other)));
 }
 
 /** The replica that most of this group take for their leader. Undefined where leaders take turns anyway. */

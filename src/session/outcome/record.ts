@@ -15,7 +15,7 @@ import { taskOf } from '../frames/task.ts';
 import { alarmHeadline } from '../history/text/alarms.ts';
 import { findQuorum } from '../verdicts/obstacle.ts';
 import { outcomeLimits } from './limits.ts';
-import { judgeNextRequest } from './next-request.ts';
+import { isSplit, judgeNextRequest } from './next-request.ts';
 import { readRequests } from './requests.ts';
 
 /** @param ending by default, the run is taken to be over as it stands */
@@ -59,6 +59,7 @@ export function readRecord(assembly: Assembly, ending: Ending = judgeRest(assemb
     violations,
     convicted: [...new Set(monitor.accusations().map(({ replica }) => replica))].sort((a, b) => a - b),
     next: judgeNextRequest(assembly),
+    isSplit: isSplit(world),
     playedLiars: [],
     isHolding: agenda.find((item) => isEnvelope(item) && isHeldBack(item, now)) !== undefined,
     client: client !== undefined && others.length === 0 ? { id: client } : null,

@@ -1,7 +1,6 @@
 /** Plays the open run with all its faults, with none, and without each of a few. */
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import { isSameProtocol } from '../branches/beside.ts';
-import { compareWithout } from '../branches/compare.ts';
 import { shareLetters } from '../branches/shared-letters.ts';
 import { listFaults, type RunFault } from '../branches/without/faults.ts';
 import { simulateWithout } from '../branches/without/run-without.ts';
@@ -11,6 +10,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { listPoints } from '../story/tell.ts';
+import { loadScript } from '../story/written.ts';
 import { type Aspect, isMoreImportant, listDifferences } from './model/aspects.ts';
 import { combineFaults, lengthenDelay, pickFaults } from './other-faults.ts';
 import { type PlayedCopy, playToEnd } from './play-to-end.ts';
@@ -22,6 +22,7 @@ interface PlayedOpenRun extends PlayedCopy {
 }
 
 export async function reportOutcome(session: OpenSession): Promise<OutcomeReport> {
+  const script = await loadScript(session);
   const played = await playOpenRun(session);
   const outcome = readOutcome(played);
   // This copy stands in for the open run, which `simulateWithout` would otherwise extend.
@@ -30,8 +31,7 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     playBeside(session, played, (await simulateWithout(original, fault)).run);
 
   const faults = listFaults(original.run);
-  const sound = await playSound(session, original, played);
-  const usual = withLettersOf(outcome, readOutcome(sound));
+  const usual = withLettersOf(outcome, readOutcome(await playSound(session, original, played)));
 
   const effects: EffectOfFault[] = [];
   // Each further copy of a run that has reached the limit would probably take just as long.
@@ -59,14 +59,12 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     effects[index] = { ...effect, overlap: isEnough ? 'enough' : 'spare' };
   }
 
-  const comparison = sound === played ? null : await compareWithout(played.run, sound.run, 0);
   return {
     outcome,
     usual,
     effects,
     untried: faults.length - tried.length,
-    points: listPoints(played.run, played.run.length),
-    consequence: comparison?.differences[0] ?? null,
+    points: listPoints(played.run, script, played.run.length),
   };
 }
 

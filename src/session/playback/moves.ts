@@ -17,15 +17,10 @@ import type { Arrival, PlayheadMove } from './move.ts';
 import { isSettled, isSpent, watchForEnd } from './outlook.ts';
 import { anyActivity, lastExecution, roundBack, watchRound } from './round.ts';
 
-export async function moveFrom(
-  run: PageRun,
-  cursor: number,
-  move: PlayheadMove,
-  isPoint?: WantedAt,
-): Promise<Arrival> {
+export async function moveFrom(run: PageRun, cursor: number, move: PlayheadMove): Promise<Arrival> {
   const turns =
     move.kind === 'turn' ? run.narrators.map(({ turnsAt }) => turnsAt(run, move.target ?? 0)) : [];
-  const isTurn: WantedAt = isPoint ?? ((index) => turns.some((isAt) => isAt(index)));
+  const isTurn: WantedAt = (index) => turns.some((isAt) => isAt(index));
   // No backward move passes the start, unless the playhead is already before it.
   if (move.back === true) {
     const start = Math.min(cursor, startCursor(run));

@@ -3,7 +3,7 @@
 import { verdictName } from '../../core/scenario/migrations/renamed-verdicts.ts';
 import type { CaptionName } from '../../core/scenario/questions.ts';
 import { endingViolation } from '../../core/sim/monitor.ts';
-import type { TurningPoints } from '../captions/turning-points.ts';
+import type { WrittenMoments } from '../captions/written-moments.ts';
 import { isAllDone } from '../frames/all-done.ts';
 import { limits } from '../limits.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -51,7 +51,7 @@ async function playToViolation(copy: PageRun): Promise<number> {
 
 async function findCaption(
   copy: PageRun,
-  points: TurningPoints,
+  points: WrittenMoments,
   index: number | null,
 ): Promise<number | null> {
   if (index === null) return null;

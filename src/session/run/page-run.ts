@@ -283,7 +283,9 @@ export class PageRun {
     const version = versionAfter(event, assembly.host);
     if (event.kind === 'replica') {
       noteLosses(this, event, version?.state?.protocol);
-      log.requests.addStep(event, recording.stateAt(event.replica, event.index), version?.state ?? null);
+      const before = recording.stateAt(event.replica, event.index);
+      log.requests.addStep(event, before, version?.state ?? null);
+      log.condition.add(event, before?.protocol, assembly);
     }
     recording.add(event);
     this.pacer?.countEvent();

@@ -1,23 +1,84 @@
-/** Lists the turning points of a run. */
+/** Lists the turning points of a run: its written moments, and then the changes of its condition. */
 import type { Story, TurningPoint } from '../frames/story.ts';
+import { lastUpTo } from '../history/last-up-to.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { describeChange, NOTHING_CHANGED } from './lines.ts';
+import { type Line, type Occurrence, readStory } from './reader.ts';
+import { findScriptEnd, listWritten, loadScript, type Script } from './written.ts';
 
-export function tellPast({ run }: OpenSession, cursor: number): Story {
-  return { points: listPoints(run, cursor), remark: null };
+export async function tellPast(session: OpenSession, upTo: number): Promise<Story> {
+  const script = await loadScript(session);
+  const { run } = session;
+  const cursor = Math.min(upTo, findOpenChoice(session) ?? upTo);
+  // A run that was opened at this cursor has not finished its last instant yet.
+  await run.extend(() => readStory(run, cursor).read >= cursor);
+  await session.told?.settle(cursor);
+  const isQuiet = cursor > findScriptEnd(run, script) && hasChangedNothing(run, cursor);
+  return { points: listPoints(run, script, cursor), remark: isQuiet ? NOTHING_CHANGED : null };
 }
 
-export function listPoints(run: PageRun, upTo: number): TurningPoint[] {
-  return run.recording.log.marks
-    .filter(({ kind, cursor }) => cursor <= upTo && kind !== 'fault' && kind !== 'commit')
-    .map(({ kind, cursor, at, text }) => ({
-      id: `${cursor - 1} ${kind}`,
-      event: cursor - 1,
-      cursor,
-      at,
-      text,
-      repeats: 0,
-      isHarm: kind === 'violation',
-      isDeciding: false,
-    }));
+/** @param run the open run, or a copy of it */
+export function listPoints(run: PageRun, script: Script, upTo: number): readonly TurningPoint[] {
+  const lines = listLines(run, script, upTo);
+  const written = listWritten(run, script).filter(({ cursor }) => cursor <= upTo);
+  const isAt = ({ cursor }: TurningPoint, [first]: Line): boolean => first.cursor === cursor;
+  // A written moment may tell a harm in its own words.
+  const harms = lines.filter(([{ change }]) => change.kind === 'harm');
+  const points = [
+    ...written.map((point) => ({ ...point, isHarm: harms.some((line) => isAt(point, line)) })),
+    ...lines
+      .filter((line) => !written.some((point) => isAt(point, line)))
+      .map((line) => describeLine(run, line, upTo)),
+  ];
+  return points.sort((a, b) => a.cursor - b.cursor);
+}
+
+/** The cursors of the turning points that are known so far, in no particular order. */
+export function listCursors(run: PageRun, script: Script): readonly number[] {
+  const firsts = listLines(run, script, run.length).map(([first]) => first);
+  return [...listWritten(run, script), ...firsts].map(({ cursor }) => cursor);
+}
+
+/** Where the script tells the run, only harm is added. */
+function listLines(run: PageRun, script: Script, upTo: number): readonly Line[] {
+  const end = findScriptEnd(run, script);
+  const isTold = ({ change, event }: Occurrence): boolean => event >= end || change.kind === 'harm';
+  return readStory(run, upTo).lines.flatMap((line): readonly Line[] => {
+    const start = line.findIndex(isTold);
+    const first = line[start];
+    if (first === undefined || first.cursor > upTo) return [];
+    return [start === 0 ? line : [first, ...line.slice(start + 1)]];
+  });
+}
+
+function describeLine(run: PageRun, line: Line, upTo: number): TurningPoint {
+  const [{ change, event, cursor }] = line;
+  return {
+    id: `${event} ${change.kind}`,
+    event,
+    cursor,
+    at: run.recording.log.index.timeOf(event),
+    text: describeChange(change, { run, cursor }),
+    repeats: lastUpTo(line, (occurrence) => occurrence.cursor, upTo),
+    isHarm: change.kind === 'harm',
+    isDeciding: false,
+  };
+}
+
+/** The user may still change what the liar sends, so the past ends before that instant. */
+function findOpenChoice({ run, choices, branches }: OpenSession): number | undefined {
+  const { seen } = branches.current;
+  return choices?.hasOpenChoice(run, seen) ? run.recording.log.index.instantStart(seen - 1) : undefined;
+}
+
+/** True if a client has got an answer since the first fault, and there has been no trouble. */
+function hasChangedNothing(run: PageRun, cursor: number): boolean {
+  const { firstFault = cursor, lines } = readStory(run, cursor);
+  const answer = run.recording.log.work.acceptances.findLast((acceptance) => acceptance.cursor <= cursor);
+  if (answer === undefined || answer.cursor <= firstFault) return false;
+  const since = lines.filter(([first]) => first.cursor >= firstFault && first.cursor <= cursor);
+  return since.every(
+    ([{ change }]) => change.kind === 'decision' || (change.kind === 'leader' && change.isFirst),
+  );
 }

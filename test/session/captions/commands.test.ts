@@ -1,6 +1,6 @@
 /** A caption can wait for a command that the trace holds as a `submit`. */
 import { expect, it } from 'vitest';
-import { TurningPoints } from '../../../src/session/captions/turning-points.ts';
+import { WrittenMoments } from '../../../src/session/captions/written-moments.ts';
 import { pageSession, runTo, scenarioFrom } from '../../support/pages.ts';
 
 const commands = [
@@ -21,7 +21,7 @@ it.each([
     captions: [{ on, say: 'Now.' }],
   });
   const run = await runTo(pageSession({ scenario, commands: [] }), 1000);
-  const times = new TurningPoints(run, scenario)
+  const times = new WrittenMoments(run, scenario)
     .cursors()
     .map((from) => run.recording.slice(from - 1, from)[0]?.at);
   expect(times).toEqual([atMs * 1000]);

@@ -50,10 +50,10 @@ it('tells what the crash of the leader costs, and leaves the open run as it is',
   const { cursor } = page.now().frame;
   const readOpenRun = async () => (await page.engine.move(cursor, { kind: 'event', target: cursor })).info;
   const before = await readOpenRun();
-  const { outcome, usual, consequence } = await ask(page.engine);
+  const { outcome, usual, points } = await ask(page.engine);
   expect([inMs(outcome), outcome.leaderChanges]).toEqual([820, 1]);
   expect([inMs(usual), usual.leaderChanges]).toEqual([100, 0]);
-  expect(consequence).toMatchObject({ at: 20_000, what: { replica: 0 } });
+  expect(points.at(-1)).toMatchObject({ at: 820_000 });
   expect(await readOpenRun()).toEqual(before);
 
   good(await page.engine.leaveOutFault(cursor, '1'));

@@ -102,8 +102,9 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
   ['no harm', 'every invariant holds', ({ own }) => own.invariants.length === 0],
   [
     'invariant',
-    String.raw`the invariant “(\S+)” fails at ${TIME}(?:, as (?:does one other|do \d+ others))?`,
-    ({ own }, name, time) => own.invariants.some(({ property, at }) => property === name && isTime(time, at)),
+    String.raw`(?:an invariant fails|(\d+) invariants fail, the first) at ${TIME}(?:, because [^.,]*)?`,
+    ({ own }, count = '1', time) =>
+      own.invariants.length >= Number(count) && own.invariants.some(({ at }) => isTime(time, at)),
   ],
   ['unknown', 'the end is unknown(?:, because the run is too long to try beyond [^.]*)?', () => true],
   [
@@ -123,6 +124,14 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
     'unanswered',
     String.raw`the run is stuck, and (?:client c\d never gets an answer|${WHAT} (?:is|are) never answered)`,
     ({ own }, what = 'one request') => listOpen(own).length === countRequests(what),
+  ],
+  [
+    'unanswered',
+    `the run is stuck without a quorum, because (?:${WHO} (?:is|are) down)?[^.]*?, ` +
+      String.raw`so (?:client c\d never gets an answer|${WHAT} (?:is|are) never answered)`,
+    ({ own }, who, what = 'one request') =>
+      listOpen(own).length === countRequests(what) &&
+      (who === undefined || isTrueOfEach(who, own, ({ isUp }) => !isUp)),
   ],
   ['unanswered', 'no honest replica (?:ever )?de(?:cide|liver)s', ({ own }) => own.decisions.length === 0],
   [
@@ -226,13 +235,13 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
   ['no change', 'the leader is not replaced', ({ own }) => own.leaders.length === 0],
   [
     'election',
-    String.raw`R(\d+) is elected instead of R(\d+)`,
+    String.raw`R(\d+) (?:is|was) elected instead of R(\d+)`,
     ({ own, other }, id, usual) =>
       `${[own.lastLeader?.replica, other.lastLeader?.replica]}` === `${[id, usual]}`,
   ],
   [
     'election',
-    String.raw`R(\d+) leads \w+ (\d+) instead of \w+ (\d+)`,
+    String.raw`R(\d+) (?:leads|led) \w+ (\d+) instead of \w+ (\d+)`,
     ({ own, other }, id, view, usual) =>
       `${[own.lastLeader?.replica, own.lastLeader?.view, other.lastLeader?.view]}` === `${[id, view, usual]}`,
   ],

@@ -12,6 +12,7 @@ import {
   listUnanswered,
   type Outcome,
   type RequestOutcome,
+  type Violation,
 } from '../../frames/outcome.ts';
 import { markValue } from '../../narration/text/values.ts';
 import { type Aspect, listOwnPayments, pairRequests } from '../model/aspects.ts';
@@ -38,6 +39,8 @@ export function describeResult(outcome: Outcome, usual: Outcome | null): string 
 /** True if `describeResult` already says this. */
 export function isInResult(aspect: Aspect, outcome: Outcome): boolean {
   const { did, ending, requests } = outcome;
+  // Nobody asks about a further request while an earlier one waits.
+  if (aspect === 'next') return ending !== 'finished';
   if (aspect === 'delay') return did !== null || ending !== 'finished' || requests.length === 1;
   if (did === null) return ['harm', 'unknown-end', 'unanswered'].includes(aspect);
   if (aspect === 'behind') return ending === 'unanswered' || listDecided(outcome).length === 0;
@@ -114,18 +117,19 @@ export function nameRequests(requests: readonly RequestOutcome[]): string {
 function describeHarm(outcome: Outcome): string {
   const harm = findHarm(outcome);
   if (harm === null) return 'no guarantee is violated';
-  const reason = harm.headline === null ? '' : `, because ${lowerInitial(harm.headline)}`;
-  return `a guarantee is violated at ${formatTime(harm.at)}${reason}`;
+  return `a guarantee is violated at ${formatTime(harm.at)}${describeReason(harm)}`;
 }
 
 function describeInvariants({ violations }: Outcome): string {
   const [first, ...others] = violations.filter(({ isHarm }) => !isHarm);
   if (first === undefined) return 'every invariant holds';
-  const rest =
-    others.length === 0
-      ? ''
-      : `, as ${plural(others.length, 'does one other', `do ${others.length} others`)}`;
-  return `the invariant “${first.property}” fails at ${formatTime(first.at)}${rest}`;
+  const subject =
+    others.length === 0 ? 'an invariant fails' : `${others.length + 1} invariants fail, the first`;
+  return `${subject} at ${formatTime(first.at)}${describeReason(first)}`;
+}
+
+function describeReason({ headline }: Violation): string {
+  return headline === null ? '' : `, because ${lowerInitial(headline)}`;
 }
 
 function describeAnswers(outcome: Outcome, usual: Outcome | null): string {
@@ -191,7 +195,19 @@ function describeStuck(outcome: Outcome): string {
     client !== null && requests.length === 1
       ? `client ${client.id} never gets an answer`
       : `${nameRequests(open)} ${plural(open.length, 'is', 'are')} never answered`;
-  return `the run is stuck, and ${result}`;
+  const causes = outcome.next.kind === 'no-quorum' ? listObstacles(outcome) : [];
+  if (causes.length === 0) return `the run is stuck, and ${result}`;
+  return `the run is stuck without a quorum, because ${joinWithAnd(causes)}, so ${result}`;
+}
+
+function listObstacles({ replicas, isSplit }: Outcome): readonly string[] {
+  const down = replicas.filter(({ status }) => status === 'crashed').map(({ id }) => id);
+  const paused = replicas.filter(({ status }) => status === 'paused').map(({ id }) => id);
+  return [
+    ...(down.length > 0 ? [about(down, 'is down', 'are down')] : []),
+    ...(paused.length > 0 ? [about(paused, 'is paused', 'are paused')] : []),
+    ...(isSplit ? ['the network is split'] : []),
+  ];
 }
 
 function describeLoss({ requests }: Outcome): string {
@@ -253,7 +269,8 @@ function describeSpared(own: Outcome, ids: readonly ReplicaId[], one: string, ma
   return down.length > 0 ? about(down, 'is down', 'are down') : about(liars, 'lies', 'lie');
 }
 
-function describeLeader({ leaders, leaderChanges, isLeaderUnstable, replicas, viewWord }: Outcome): string {
+function describeLeader(outcome: Outcome): string {
+  const { leaders, leaderChanges, isLeaderUnstable, replicas, viewWord } = outcome;
   if (isLeaderUnstable) return 'the leader is deposed again and again';
   const leader = leaders.at(-1);
   if (leaderChanges === 0 || leader === undefined) return 'the leader is not replaced';
@@ -261,19 +278,27 @@ function describeLeader({ leaders, leaderChanges, isLeaderUnstable, replicas, vi
   const count = leaderChanges === 1 ? '' : `, after ${formatLeaderChanges(leaderChanges)}`;
   // Where leaders take turns by slot, somebody else may lead by now.
   if (leader.slot > 0) return `R${leader.replica} took over in ${place} of slot ${leader.slot}${count}`;
+  if (!isInOffice(leader.replica, outcome)) return `R${leader.replica} took over in ${place}${count}`;
   const change = `R${leader.replica} is the new leader in ${place}${count}`;
   const former = leaders.findLast(({ replica }) => replica !== leader.replica)?.replica;
   if (former === undefined || !replicas[former]?.isCutOff) return change;
   return `${change}, while the old leader R${former} is cut off and can commit nothing`;
 }
 
+/** False if the last leader is down, or if the others may have left its view because the run is stuck. */
+function isInOffice(leader: ReplicaId, { replicas, ending }: Outcome): boolean {
+  return replicas[leader]?.status !== 'crashed' && ending !== 'stuck';
+}
+
 /** Nobody is replaced, but an election has another winner, or has to be repeated. */
-function describeElection({ leaders, viewWord }: Outcome, other: Outcome | null): string {
+function describeElection(own: Outcome, other: Outcome | null): string {
+  const { leaders, viewWord } = own;
   const ours = leaders.at(-1);
   const theirs = other?.leaders.at(-1);
   if (ours === undefined || theirs === undefined) return 'nobody is elected';
-  if (ours.replica !== theirs.replica) return `R${ours.replica} is elected instead of R${theirs.replica}`;
-  return `R${ours.replica} leads ${viewWord} ${ours.view} instead of ${viewWord} ${theirs.view}`;
+  const [is, leads] = isInOffice(ours.replica, own) ? ['is', 'leads'] : ['was', 'led'];
+  if (ours.replica !== theirs.replica) return `R${ours.replica} ${is} elected instead of R${theirs.replica}`;
+  return `R${ours.replica} ${leads} ${viewWord} ${ours.view} instead of ${viewWord} ${theirs.view}`;
 }
 
 function describeConviction({ convicted, replicas, at }: Outcome): string {

@@ -1,5 +1,5 @@
 /**
- * Finds the turning points of a run: the moments at which its scenario has a caption. Each caption is looked
+ * Finds the written moments of a run: those at which its scenario has a caption. Each caption is looked
  * for after the one before it, so one that never happens also silences the rest. A caption appears when the
  * instant of its event is complete, and stays until the next event that is not routine.
  */
@@ -18,7 +18,7 @@ import type { RunLog } from '../history/run-log.ts';
 import { isActivity } from '../playback/round.ts';
 import type { PageRun } from '../run/page-run.ts';
 
-interface TurningPoint {
+interface WrittenMoment {
   readonly text: string;
   /** The first cursor that shows it. */
   readonly from: number;
@@ -26,11 +26,12 @@ interface TurningPoint {
   until: number | null;
 }
 
-export class TurningPoints {
+export class WrittenMoments {
   private readonly run: PageRun;
   private readonly captions: readonly Caption[];
   private readonly conclusion: string | undefined;
-  private readonly found: TurningPoint[] = [];
+  private readonly end: number;
+  private readonly found: WrittenMoment[] = [];
   /** The number of events that were examined. */
   private read = 0;
   /** How often the event of the next caption has happened. */
@@ -38,7 +39,9 @@ export class TurningPoints {
   /** The time of the instant whose end shows the next caption. */
   private due: TimeUs | null;
 
-  constructor(run: PageRun, { captions = [], conclusion }: Commentary) {
+  /** @param end it examines only the events before this cursor */
+  constructor(run: PageRun, { captions = [], conclusion }: Commentary, end = Infinity) {
+    this.end = end;
     this.run = run;
     this.captions = captions;
     this.conclusion = conclusion;
@@ -46,8 +49,8 @@ export class TurningPoints {
   }
 
   /** The same captions, for a copy of the run. */
-  forCopy(run: PageRun): TurningPoints {
-    return new TurningPoints(run, { captions: this.captions });
+  forCopy(run: PageRun): WrittenMoments {
+    return new WrittenMoments(run, { captions: this.captions });
   }
 
   /** The place of a caption among all of them. Null if none has this name. */
@@ -74,7 +77,7 @@ export class TurningPoints {
     };
   }
 
-  /** The cursors of the turning points in the events so far, ascending. */
+  /** The cursors of the moments in the events so far, ascending. */
   cursors(): readonly number[] {
     this.readOn();
     return this.found.map(({ from }) => from);
@@ -95,9 +98,10 @@ export class TurningPoints {
     const { run, found, captions } = this;
     const idle = new Set(run.assembly.manifest.idleTypes);
     const isOver = (): boolean => found.length === captions.length && found.at(-1)?.until !== null;
-    if (isOver()) return;
+    if (isOver() || (this.read >= this.end && this.due === null)) return;
     for (const event of run.recording.read(this.read)) {
-      if (this.due !== null && event.at > this.due) this.appear();
+      if (this.due !== null && (event.at > this.due || event.index >= this.end)) this.appear();
+      if (event.index >= this.end) return;
       this.read = event.index + 1;
       const [last, next] = [found.at(-1), captions[found.length]];
       if (last?.until === null && isActivity(event, idle)) last.until = this.read;

@@ -1,0 +1,47 @@
+/** What the watchers of a story share: the condition of the run, and the instant that they are reading. */
+import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
+import type { ConditionNote } from '../history/condition-log.ts';
+import type { RequestNote } from '../history/request-log.ts';
+import type { LoggedExecution } from '../history/work-log.ts';
+import type { Change, Trouble } from './changes.ts';
+import type { Health } from './health.ts';
+
+export interface Condition {
+  health: Health;
+  /** The cursor just after the last command that began a fault; 0 before the first. */
+  lastFault: number;
+  /** True from the first fault or timeout on. Only then can a replica be behind, or a payment late. */
+  isDisturbed: boolean;
+  /** The last cursor at which all waiting payments were held up; 0 if they never were. */
+  heldUpAt: number;
+  /** False until the first election is won, in a protocol that begins with one. */
+  hasLeader: boolean;
+  /** Once honest replicas disagree, none of them is ahead of another. */
+  hasForked: boolean;
+  /** The replicas that lack a payment, because they were away or have fallen behind. */
+  readonly behind: Set<ReplicaId>;
+  /** The absences that are over, the oldest first. */
+  readonly ended: { readonly trouble: Trouble; readonly at: TimeUs }[];
+}
+
+/** One command, or the other events of one time, with what the logs of the run have noted about them. */
+export interface Instant {
+  readonly from: number;
+  readonly to: number;
+  readonly at: TimeUs;
+  readonly notes: readonly ConditionNote[];
+  readonly requests: readonly RequestNote[];
+  /** Of honest replicas. */
+  readonly executions: readonly LoggedExecution[];
+  isHonest(replica: ReplicaId): boolean;
+  /**
+   * @param cursor the one just after the event that made the change
+   * @param trouble changes with the same name are one line with a count
+   */
+  tell(change: Change, cursor: number, trouble?: string): void;
+}
+
+/** Follows one part of the condition, and tells where that changes. */
+export interface Watcher {
+  read(instant: Instant): void;
+}

@@ -1,0 +1,244 @@
+/** Puts each change of a run's condition into one line. */
+
+import { isDigest } from '../../core/kernel/form.ts';
+import { PRETENCE_RULE } from '../../core/kernel/lie.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import { fill } from '../../core/text/fill.ts';
+import { endpointNames, joinWithAnd, plural, wholeSentence } from '../../core/text/names.ts';
+import type { Violation } from '../frames/outcome.ts';
+import { taskOf } from '../frames/task.ts';
+import { valueNameAt } from '../history/block-names.ts';
+import { formatTime } from '../outcome/text/outcome.ts';
+import type { Change, Trouble } from './changes.ts';
+import {
+  about,
+  countWord,
+  inSlot,
+  nameReplicas,
+  nameRequest,
+  nameValue,
+  nameValues,
+  nameView,
+  type Source,
+} from './names.ts';
+
+type Of<Kind> = Extract<Change, { kind: Kind }>;
+
+export const NOTHING_CHANGED = 'So far, the faults have not changed the course of the run.';
+
+/** What a replica with each trouble is, or what its messages are. */
+const TROUBLES: Readonly<Record<Trouble['kind'], { readonly state: string; readonly ofMessages?: true }>> = {
+  down: { state: 'down' },
+  paused: { state: 'paused' },
+  silent: { state: 'silent' },
+  muted: { state: 'dropped', ofMessages: true },
+  'cut-off': { state: 'cut off' },
+  delayed: { state: 'delayed', ofMessages: true },
+  lying: { state: 'lying' },
+  behind: { state: 'behind' },
+};
+
+export function describeChange(change: Change, source: Source): string {
+  return wholeSentence(describe(change, source));
+}
+
+function describe(change: Change, source: Source): string {
+  const { manifest } = source.run.assembly;
+  switch (change.kind) {
+    case 'harm':
+    case 'invariant':
+      return describeViolation(change.violation, source);
+    case 'no-quorum':
+      return describeNoQuorum(change);
+    case 'quorum':
+      return 'a quorum can form again';
+    case 'timeout':
+      return describeTimeout(change, source);
+    case 'empty-view':
+      return describeEmptyView(change, source);
+    case 'leader':
+      return describeTakeover(change, source);
+    case 'unstable':
+      return 'the leader is replaced yet again';
+    case 'rule':
+      return describeRule(change, source);
+    case 'equivocation':
+      return describeEquivocation(change, source);
+    case 'lie':
+      return describeLie(change);
+    case 'lie-fails':
+      return describeFailedLie(change, source);
+    case 'proposal':
+      return `R${change.replica} proposes ${nameValue(change.value, source, false)}`;
+    case 'decision':
+      return describeDecision(change, source);
+    case 'all-decided':
+      return `every honest replica that runs has now ${taskOf(manifest)?.did}`;
+    case 'behind':
+      return about(
+        change.who,
+        `{who} {falls|fall} behind: {it|they} cannot execute ${nameValue(change.value, source)} yet`,
+      );
+    case 'caught-up':
+      return about(
+        change.who,
+        `{who} {catches|catch} up${change.isCopied ? ' by copying the state of the others' : ''}`,
+      );
+    case 'corrupted':
+      return about(
+        change.who,
+        '{who} goes on with its corrupted ledger, so its state hash differs from the others',
+      );
+    case 'repaired':
+      return about(change.who, '{who} {has|have} a sound state again');
+    case 'ignored':
+      return `R${change.replica} gets ${nameRequest(change.request, source)}, but ignores it`;
+    case 'held-back':
+      return `R${change.replica} holds back its proposal of ${nameRequest(change.request, source)}`;
+    case 'resent':
+      return describeResend(change);
+    case 'discarded':
+      return describeDiscard(change, source);
+    case 'abandoned':
+      return `${nameValue(change.block, source)} is left behind, as the chain goes on without it`;
+    case 'answer':
+      return `${nameRequest(change.request, source)} is answered after ${formatTime(change.wait)}`;
+    case 'late':
+      return describeLateness(change, source);
+  }
+}
+
+function describeViolation({ headline, property, isHarm }: Violation, source: Source): string {
+  const words = headline ?? (isHarm ? 'a guarantee is violated' : 'an invariant of the protocol fails');
+  if (property !== 'agreement') return words;
+  const verdict = source.run.assembly.engine.state.monitor.violationOf(property);
+  const { first, second, value, other } = verdict?.template?.because ?? {};
+  if (!isDigest(value) || !isDigest(other)) return words;
+  const [one, another] = [value, other].map((digest) => nameValue(digest, source));
+  return one === another ? words : `${words}: R${first} has ${one}, but R${second} has ${another}`;
+}
+
+function describeNoQuorum({ causes, needed }: Of<'no-quorum'>): string {
+  const clauses = [...groupBy(causes, ({ kind }) => kind)].map(([kind, alike]) => {
+    if (kind === 'cut-off' && alike.length > 1) return 'the network is split';
+    const who = alike.map(({ replica }) => replica);
+    return describeTrouble(kind, nameReplicas(who), { isPlural: who.length > 1 });
+  });
+  const reason = clauses.length === 0 ? '' : `, because ${joinWithAnd(clauses)}`;
+  return `no quorum of ${needed} can form${reason}`;
+}
+
+function describeTimeout(change: Of<'timeout'>, source: Source): string {
+  const { who, reach, cause, leader, isOver = false } = change;
+  const view = nameView(change, source);
+  if (reach === 'futile')
+    return about(who, '{who} {times|time} out, but without a quorum that does not help');
+  const timeout = about(who, `${describeTimers(change, source)} in ${view}`);
+  if (cause !== undefined && who.includes(cause.replica)) {
+    const why = describeTrouble(cause.kind, who.length === 1 ? 'it' : `R${cause.replica}`, { isOver });
+    return `${timeout}, because ${why}`;
+  }
+  if (reach === 'lone' && cause === undefined) return timeout;
+  if (leader === undefined)
+    return about(who, `nobody leads ${view}, so {who} {starts|start} another election`);
+  if (cause === undefined) return who.includes(leader) ? timeout : `${timeout}, which R${leader} leads`;
+  if (cause.kind === 'lying' && cause.replica === leader)
+    return `${timeout}, which the liar R${leader} leads`;
+  const role = cause.replica === leader ? 'leader' : 'next leader';
+  return `${timeout}, because ${describeTrouble(cause.kind, `the ${role} R${cause.replica}`, { isOver })}`;
+}
+
+/** Where the delays vary, the first timeout does not show yet whether others follow. */
+function describeTimers({ who, reach, cause }: Of<'timeout'>, { run }: Source): string {
+  const { manifest, plan } = run.assembly;
+  const isAlone = plan.network.delay.min === plan.network.delay.max || who.includes(cause?.replica ?? -1);
+  if (reach === 'lone' && isAlone) return 'only {who} {times|time} out';
+  const isFirst = who.length === 1 && manifest.cluster.campaignRule === undefined;
+  return isFirst ? '{who} is the first to time out' : '{who} {times|time} out';
+}
+
+function describeTrouble(
+  kind: Trouble['kind'],
+  subject: string,
+  { isPlural = false, isOver = false },
+): string {
+  const { state, ofMessages } = TROUBLES[kind];
+  const [is, are] = isOver ? ['was', 'were'] : ['is', 'are'];
+  if (!ofMessages) return `${subject} ${isPlural ? are : is} ${state}`;
+  return `${subject === 'it' ? 'its messages' : `the messages of ${subject}`} ${are} ${state}`;
+}
+
+function describeEmptyView(change: Of<'empty-view'>, source: Source): string {
+  const { kind, replica } = change.cause;
+  const cause = describeTrouble(kind, `the leader R${replica}`, {});
+  return `${nameView(change, source)} is wasted, because ${cause}`;
+}
+
+function describeTakeover({ leader, isFirst, carried }: Of<'leader'>, source: Source): string {
+  const view = nameView(leader, source);
+  if (isFirst) return `R${leader.replica} is elected as the leader of ${view}`;
+  const hasName = carried !== undefined && valueNameAt(source.run, carried, source.cursor) !== null;
+  const again = hasName ? `, and must propose ${nameValue(carried, source)} again` : '';
+  return `R${leader.replica} takes over as the leader of ${view}${again}`;
+}
+
+function describeRule({ says, who, because }: Of<'rule'>, source: Source): string {
+  // Only a caption knows these blanks of a rule.
+  const general = { value: because.digest ?? 'a value', lockedOn: 'a value', sender: 'a replica', sends: '' };
+  const blanks = { ...general, ...because };
+  return fill(about(who, says), blanks, (digest) => nameValue(digest, source));
+}
+
+function describeEquivocation({ liar, type, versions }: Of<'equivocation'>, source: Source): string {
+  const [one, other] = versions.map(
+    ({ value, receivers }) => `${nameValue(value, source, type !== null)} to ${nameReplicas(receivers)}`,
+  );
+  if (type === null) return `R${liar} lies: it proposes ${one}, but ${other}`;
+  return `R${liar} lies: it sends a ${type} for ${one}, but for ${other}`;
+}
+
+function describeFailedLie({ winner, slot }: Of<'lie-fails'>, source: Source): string {
+  if (winner === null) return 'the lie causes no fork: neither version is decided in that place';
+  const decision = `${nameValue(winner, source)} is decided${inSlot(winner, slot, source)}`;
+  return `the lie causes no fork: only ${decision}`;
+}
+
+function describeLie({ liar, rule, because }: Of<'lie'>): string {
+  if (rule === PRETENCE_RULE)
+    return `R${liar} acts as the leader of ${because.claim}, although nobody has elected it`;
+  const to = Array.isArray(because.to) ? endpointNames(because.to) : because.to;
+  return rule === 'lie/told'
+    ? `R${liar} lies: it sends a false ${because.type} to ${to}`
+    : `R${liar} withholds its ${because.type} from ${to}`;
+}
+
+function describeDecision({ who, value, slot, without }: Of<'decision'>, source: Source): string {
+  const { manifest } = source.run.assembly;
+  const name = value === null ? 'on no value' : nameValue(value, source);
+  const task = taskOf(manifest);
+  if (task)
+    return about(who, `{who} ${task.did === 'decided' ? '{decides|decide}' : '{delivers|deliver}'} ${name}`);
+  const verb = manifest.cluster.work ? 'confirmed' : 'decided';
+  const decision = `${name} is ${verb}${inSlot(value, slot, source)}`;
+  return without.length === 0 ? decision : `the others go on without ${nameReplicas(without)}: ${decision}`;
+}
+
+function describeResend({ requests, isExecuted }: Of<'resent'>): string {
+  const [first] = requests;
+  const who =
+    first && requests.length === 1 ? `client ${first.client}` : `${countWord(requests.length)} clients`;
+  const [has, asks] = requests.length === 1 ? ['has', 'asks'] : ['have', 'ask'];
+  if (!isExecuted) return `${who} ${has} no answer, and now ${asks} all replicas`;
+  const payments = plural(requests.length, 'the payment is', 'the payments are');
+  return `${who} ${has} no answer and ${asks} again, although ${payments} executed`;
+}
+
+function describeDiscard({ who, values }: Of<'discarded'>, source: Source): string {
+  const entries = `${plural(values.length, 'entry', 'entries')} ${nameValues(values, source)}`;
+  return about(who, `{who} {discards|discard} {its|their} ${entries}`);
+}
+
+function describeLateness({ request, wait, count }: Of<'late'>, source: Source): string {
+  if (count === 1) return `${nameRequest(request, source)} is answered late, after ${formatTime(wait)}`;
+  return `${countWord(count)} payments have been answered late, after up to ${formatTime(wait)}`;
+}

@@ -1,0 +1,199 @@
+/**
+ * Keeps the condition of a run, and notes where it changes. It reads the logs of the run once, instant by
+ * instant, and never looks ahead, so a turning point depends only on the events before it.
+ */
+import { affects } from '../../core/kernel/commands/traits.ts';
+import { isSameData } from '../../core/kernel/crypto/canonical.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import type { CommandEvent } from '../../core/kernel/trace.ts';
+import { beginsFault } from '../frames/action-kind.ts';
+import type { Violation } from '../frames/outcome.ts';
+import { between } from '../history/shared-list.ts';
+import { listViolations } from '../outcome/record.ts';
+import { membersAtCursor } from '../run/members-at.ts';
+import type { PageRun } from '../run/page-run.ts';
+import type { Change } from './changes.ts';
+import type { Condition, Instant, Watcher } from './condition.ts';
+import { listAbsent, readHealth } from './health.ts';
+import { DecisionWatcher } from './watchers/decisions.ts';
+import { hasTimeouts, LeaderWatcher } from './watchers/leaders.ts';
+import { PaymentWatcher } from './watchers/payments.ts';
+import { ProposalWatcher } from './watchers/proposals.ts';
+import { ReplicaWatcher } from './watchers/replicas.ts';
+
+export interface Occurrence {
+  readonly change: Change;
+  readonly event: number;
+  /** Just after the last news of its instant. */
+  readonly cursor: number;
+}
+
+/** A change, and then the times that it has come again. */
+export type Line = [Occurrence, ...Occurrence[]];
+
+const FORKS = ['agreement', 'prefix', 'total-order'];
+
+const readers = new WeakMap<PageRun, StoryReader>();
+
+/** The reader of a run, which has read all complete instants that begin before the cursor. */
+export function readStory(run: PageRun, cursor: number): StoryReader {
+  const reader = readers.get(run) ?? new StoryReader(run);
+  readers.set(run, reader);
+  reader.readUpTo(cursor);
+  return reader;
+}
+
+export class StoryReader {
+  /** In the order of their first events. */
+  readonly lines: Line[] = [];
+  /** The cursor just after the first fault. */
+  firstFault: number | undefined;
+  /** The number of events that it has read. */
+  read = 0;
+  private readonly run: PageRun;
+  private readonly condition: Condition;
+  private readonly watchers: readonly Watcher[];
+  private readonly troubles = new Map<string, Line>();
+  private readonly rules = new Set<string>();
+  private hasInvariant = false;
+
+  constructor(run: PageRun) {
+    this.run = run;
+    const health = readHealth(run, 0, null);
+    this.condition = {
+      health,
+      lastFault: 0,
+      isDisturbed: false,
+      heldUpAt: 0,
+      hasLeader: run.assembly.manifest.cluster.campaignRule === undefined,
+      hasForked: false,
+      behind: new Set(),
+      ended: [],
+    };
+    this.watchers = [LeaderWatcher, ProposalWatcher, DecisionWatcher, ReplicaWatcher, PaymentWatcher].map(
+      (Watching) => new Watching(run, this.condition),
+    );
+  }
+
+  readUpTo(cursor: number): void {
+    if (this.read >= cursor) return;
+    const { commands, index } = this.run.recording.log;
+    const violations = listViolations(this.run.assembly);
+    while (this.read < cursor) {
+      const from = this.read;
+      const command = commands.at(commands.countUpTo((event) => event.index, from - 1));
+      // A move stops at a violation, and the user may act anywhere, also within an instant.
+      const breaks = violations.filter(({ event }) => event >= from).map(({ event }) => event + 1);
+      if (command !== undefined) breaks.push(Math.max(from + 1, command.index));
+      const to = Math.min(index.cursorAt(index.timeOf(from)), ...breaks);
+      if (to === this.run.length && !breaks.includes(to) && !this.isInstantOver()) return;
+      const broken = violations.filter(({ event }) => event === to - 1);
+      this.readInstant(from, to, command?.index === from ? command : undefined, broken);
+      this.read = to;
+    }
+  }
+
+  private isInstantOver(): boolean {
+    const { engine } = this.run.assembly;
+    return this.run.ended !== null || (engine.atRest && engine.nextTime !== engine.state.now);
+  }
+
+  private readInstant(
+    from: number,
+    to: number,
+    command: CommandEvent | undefined,
+    broken: readonly Violation[],
+  ): void {
+    const { log } = this.run.recording;
+    const told: { change: Change; cursor: number; trouble: string | undefined }[] = [];
+    const liars = log.standingAt(to)?.faults.lied ?? [];
+    const isHonest = (replica: number): boolean => !liars.includes(replica);
+    const instant: Instant = {
+      from,
+      to,
+      at: log.index.timeOf(from),
+      notes: between(log.condition.notes, from, to),
+      requests: log.requests.notesBetween(from, to),
+      executions: between(log.work.executions, from, to).filter(({ replica }) => isHonest(replica)),
+      isHonest,
+      tell: (change, cursor, trouble) => told.push({ change, cursor, trouble }),
+    };
+    if (command !== undefined) this.readCommand(command, instant);
+    this.readViolations(broken, instant);
+    for (const watcher of this.watchers) watcher.read(instant);
+    this.readRules(instant);
+    if (told.length === 0) return;
+    const news = [...told, ...instant.notes, ...instant.executions];
+    const end = news.reduce((last, { cursor }) => Math.max(last, cursor), 0);
+    // A harm comes last, because the other changes of its instant have led to it.
+    told.sort(
+      (a, b) => a.cursor - b.cursor || Number('violation' in a.change) - Number('violation' in b.change),
+    );
+    for (const { change, cursor, trouble } of told)
+      this.add({ change, event: cursor - 1, cursor: end }, trouble);
+  }
+
+  private add(occurrence: Occurrence, trouble: string | undefined): void {
+    const key = trouble === undefined ? undefined : `${occurrence.change.kind} ${trouble}`;
+    const known = key === undefined ? undefined : this.troubles.get(key);
+    if (known !== undefined) {
+      known.push(occurrence);
+      return;
+    }
+    const line: Line = [occurrence];
+    this.lines.push(line);
+    if (key !== undefined) this.troubles.set(key, line);
+  }
+
+  private readCommand({ command, refused }: CommandEvent, instant: Instant): void {
+    const { condition, run } = this;
+    const cursor = instant.to;
+    if (refused !== null || affects(command, 'client') || command.do === 'choose') return;
+    if (beginsFault(command)) {
+      this.firstFault ??= cursor;
+      condition.lastFault = cursor;
+      condition.isDisturbed = true;
+    }
+    if (affects(command, 'message')) return;
+    const hadQuorum = condition.health.hasQuorum;
+    const absent = listAbsent(condition.health);
+    condition.health = readHealth(run, cursor, condition.health);
+    for (const trouble of absent)
+      if (!condition.health.troubles.includes(trouble)) condition.ended.push({ trouble, at: instant.at });
+    if (condition.health.hasQuorum === hadQuorum) return;
+    condition.heldUpAt = cursor;
+    const needed = membersAtCursor(run, cursor).now.quorum;
+    instant.tell(
+      hadQuorum ? { kind: 'no-quorum', causes: listAbsent(condition.health), needed } : { kind: 'quorum' },
+      cursor,
+    );
+  }
+
+  /** Each harm is told. Of the invariants, which only lead to harm, the first is enough. */
+  private readViolations([violation]: readonly Violation[], instant: Instant): void {
+    if (violation === undefined) return;
+    const { monitor } = this.run.assembly.engine.state;
+    if (!violation.isHarm && (this.hasInvariant || monitor.isOutnumbered(violation.property))) return;
+    this.hasInvariant = true;
+    this.condition.hasForked ||= FORKS.includes(violation.property);
+    instant.tell({ kind: violation.isHarm ? 'harm' : 'invariant', violation }, instant.to);
+  }
+
+  /** A protocol without timeouts has other turning points. Its key rules tell them, each once. */
+  private readRules(instant: Instant): void {
+    if (instant.notes.length === 0 || hasTimeouts(this.run.assembly.manifest)) return;
+    const keys = instant.notes
+      .filter((note) => note.kind === 'rule')
+      .filter(
+        ({ words, because }) => words.isKey && words.kind !== 'decision' && because.case !== 'abandons',
+      );
+    for (const [says, notes] of groupBy(keys, ({ words }) => words.says)) {
+      if (this.rules.has(says)) continue;
+      this.rules.add(says);
+      const [{ because, cursor }] = notes;
+      const alike = notes.filter((note) => isSameData({ ...note.because, self: 0 }, { ...because, self: 0 }));
+      const who = [...new Set(alike.map(({ replica }) => replica))];
+      instant.tell({ kind: 'rule', says, who, because }, cursor);
+    }
+  }
+}

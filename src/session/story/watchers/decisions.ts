@@ -1,0 +1,61 @@
+/** Follows the decisions that are news: the first one, and the first one without a replica. */
+import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import type { LoggedExecution } from '../../history/work-log.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import type { Trouble } from '../changes.ts';
+import type { Condition, Instant, Watcher } from '../condition.ts';
+import { listAbsent } from '../health.ts';
+
+export class DecisionWatcher implements Watcher {
+  private readonly condition: Condition;
+  private readonly hasInputs: boolean;
+  private decidedSlot: Slot = 0;
+  /** The absences without which the others are known to go on. */
+  private readonly survived = new Set<Trouble>();
+  /** Only in a protocol with inputs. */
+  private readonly deciders = new Set<ReplicaId>();
+
+  constructor(run: PageRun, condition: Condition) {
+    this.condition = condition;
+    this.hasInputs = run.assembly.manifest.spec?.values !== undefined;
+  }
+
+  read(instant: Instant): void {
+    const decision = instant.executions.find(
+      ({ slot, commands }) => slot > this.decidedSlot && (this.hasInputs || commands.length > 0),
+    );
+    if (decision !== undefined) this.readDecision(decision, instant);
+    if (this.hasInputs) this.readDeciders(instant);
+  }
+
+  private readDecision({ slot, digest, cursor }: LoggedExecution, instant: Instant): void {
+    const { health, isDisturbed, hasForked } = this.condition;
+    const isFirst = this.decidedSlot === 0;
+    this.decidedSlot = slot;
+    if (hasForked) return;
+    const alike = instant.executions.filter((other) => other.slot === slot && other.digest === digest);
+    const who = alike.map(({ replica }) => replica);
+    const absent = health.hasQuorum ? listAbsent(health) : [];
+    // A replica whose messages are dropped still hears the others, and decides with them.
+    const isWithout = absent.every(({ kind, replica }) => kind === 'muted' || !who.includes(replica));
+    const isSurvival = isWithout && absent.some((trouble) => !this.survived.has(trouble));
+    const isOpening = isFirst && (this.hasInputs || !isDisturbed);
+    if (!isSurvival && !isOpening) return;
+    for (const trouble of absent) this.survived.add(trouble);
+    const without = isSurvival ? absent.map(({ replica }) => replica) : [];
+    instant.tell({ kind: 'decision', who, slot, value: digest ?? null, without }, cursor);
+  }
+
+  /** With a single decision, the story ends when the last honest replica has made it. */
+  private readDeciders(instant: Instant): void {
+    const newcomers = instant.executions.filter(({ replica }) => !this.deciders.has(replica));
+    const last = newcomers.at(-1);
+    if (last === undefined) return;
+    const isFirst = this.deciders.size === 0;
+    for (const { replica } of newcomers) this.deciders.add(replica);
+    const isComplete = this.condition.health.troubles.every(
+      (trouble, id) => this.deciders.has(id) || !instant.isHonest(id) || trouble?.kind === 'down',
+    );
+    if (isComplete && !isFirst) instant.tell({ kind: 'all-decided' }, last.cursor);
+  }
+}

@@ -1,0 +1,173 @@
+/** Follows the views that time out, and the leaders that take over. */
+import { isDigest } from '../../../core/kernel/form.ts';
+import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { Manifest } from '../../../core/kernel/protocol.ts';
+import type { Leader } from '../../../core/sim/leadership.ts';
+import type { ConditionNote } from '../../history/condition-log.ts';
+import { markAt } from '../../playback/moves.ts';
+import { membersAtCursor } from '../../run/members-at.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import type { TimedOut, Trouble } from '../changes.ts';
+import type { Condition, Instant, Watcher } from '../condition.ts';
+import { isAbsence } from '../health.ts';
+
+type TimeoutNote = Extract<ConditionNote, { kind: 'timeout' }>;
+
+interface ViewTimeouts {
+  readonly who: Set<ReplicaId>;
+  readonly firstAt: TimeUs;
+  /** True once enough replicas have timed out to end the view. */
+  hasFailed: boolean;
+}
+
+/** After one fault, this many new leaders are named. Further ones are counted. */
+const LEADERS_NAMED = 2;
+
+export function hasTimeouts({ narration = {} }: Manifest): boolean {
+  return Object.values(narration).some((row) => row?.says !== undefined && row.kind === 'timeout');
+}
+
+/** How far apart the copies of one broadcast may arrive. */
+function findSpread({ assembly: { plan } }: PageRun): TimeUs {
+  return plan.network.delay.max - plan.network.delay.min;
+}
+
+export class LeaderWatcher implements Watcher {
+  private readonly run: PageRun;
+  private readonly condition: Condition;
+  /** By slot and view. */
+  private readonly views = new Map<string, ViewTimeouts>();
+  /** A number for each trouble, so that one that comes again after a cure starts a new line. */
+  private readonly causes = new Map<Trouble, number>();
+  private leader: Leader | undefined;
+  private changes = { since: 0, count: 0 };
+  /** Where the clock ends views: the open one, and what was wrong with its leader when it began. */
+  private turn: { readonly view: number; readonly trouble: Trouble | undefined } | undefined;
+  private readonly isClocked: boolean;
+
+  constructor(run: PageRun, condition: Condition) {
+    this.run = run;
+    this.condition = condition;
+    const { manifest } = run.assembly;
+    this.isClocked = manifest.board?.kind === 'tree' && !manifest.cluster.work && !hasTimeouts(manifest);
+  }
+
+  read(instant: Instant): void {
+    if (this.isClocked) this.readTurns(instant);
+    if (instant.notes.length === 0) return;
+    const timeouts = instant.notes.filter((note) => note.kind === 'timeout');
+    const honest = timeouts.filter(({ replica }) => instant.isHonest(replica));
+    for (const [place, notes] of groupBy(honest, ({ slot, view }) => `${slot} ${view}`))
+      this.readTimeouts(place, notes, instant);
+    for (const note of instant.notes) if (note.kind === 'leader') this.readLeader(note, instant);
+  }
+
+  private readTimeouts(place: string, notes: readonly [TimeoutNote, ...TimeoutNote[]], instant: Instant) {
+    const { condition } = this;
+    const [{ view, slot, leader, cursor }] = notes;
+    // The first election replaces nobody.
+    if (leader === undefined && view === 0 && condition.health.hasQuorum) return;
+    const known = getOrInsert(
+      this.views,
+      place,
+      (): ViewTimeouts => ({ who: new Set(), firstAt: instant.at, hasFailed: false }),
+    );
+    const isNew = known.who.size === 0;
+    for (const { replica } of notes) known.who.add(replica);
+    if (known.hasFailed) return;
+    // The leader's own timer may run out too, but it has not waited for itself.
+    const followers = [...known.who].filter((id) => id !== leader);
+    const who = followers.length > 0 ? followers : [...known.who];
+    const explanation = this.explain(notes[0], who);
+    const { reach, cause } = explanation;
+    if (reach === 'lone' && !isNew) return;
+    known.hasFailed = reach !== 'lone';
+    condition.isDisturbed = true;
+    if (known.hasFailed) condition.heldUpAt = cursor;
+    // Timers that one broadcast has started run out soon after each other, and one line tells them all.
+    if (!isNew && instant.at - known.firstAt <= findSpread(this.run)) return;
+    const trouble = cause ? this.nameCause(cause) : condition.lastFault;
+    instant.tell({ kind: 'timeout', ...explanation, who, view, slot, leader }, cursor, `${reach} ${trouble}`);
+  }
+
+  private explain(
+    note: TimeoutNote,
+    who: readonly ReplicaId[],
+  ): Pick<TimedOut, 'reach' | 'cause' | 'isOver'> {
+    const { health, behind } = this.condition;
+    const { leader, because, cursor } = note;
+    if (!health.hasQuorum) return { reach: 'futile' };
+    const own = who.map((id) => health.troubles[id]);
+    if (own.every(isAbsence)) return { reach: 'lone', cause: own[0] };
+    // In a chain, the votes go to the next leader.
+    const awaited = [leader, because.to].filter((id) => typeof id === 'number');
+    const troubles = awaited.map((id) => health.troubles[id]);
+    const absence = troubles.find(isAbsence);
+    if (absence !== undefined) return { reach: 'view', cause: absence };
+    const pastOfLeader = this.findPastAbsence(awaited, note);
+    const pastOfOwn = who.length === 1 ? this.findPastAbsence(who, note) : undefined;
+    const members = membersAtCursor(this.run, cursor).now;
+    // Where a timeout begins an election, one replica is enough to end a view.
+    const isElection = this.run.assembly.manifest.cluster.campaignRule !== undefined;
+    if (!isElection && weightOf(members, who) <= members.faults)
+      return pastOfOwn
+        ? { reach: 'lone', cause: pastOfOwn, isOver: true }
+        : { reach: 'lone', cause: troubles[0] };
+    const past = pastOfLeader ?? pastOfOwn;
+    if (past !== undefined) return { reach: 'view', cause: past, isOver: true };
+    const laggard = awaited.find((id) => behind.has(id));
+    const lag = laggard === undefined ? undefined : ({ kind: 'behind', replica: laggard } as const);
+    return { reach: 'view', cause: troubles.find(Boolean) ?? lag };
+  }
+
+  /** An absence of one of these replicas that has ended while the timer was running. */
+  private findPastAbsence(replicas: readonly ReplicaId[], { cursor }: TimeoutNote): Trouble | undefined {
+    // The cause of a timeout is the event that started its timer.
+    const { index } = this.run.recording.log;
+    const startedAt = index.timeOf(index.causeOf(cursor - 1));
+    return this.condition.ended.findLast(
+      ({ trouble, at }) => at >= startedAt && replicas.includes(trouble.replica),
+    )?.trouble;
+  }
+
+  private nameCause(cause: Trouble): string {
+    const number = cause.kind === 'behind' ? 0 : getOrInsert(this.causes, cause, () => this.causes.size);
+    return `${cause.kind} ${cause.replica} ${number}`;
+  }
+
+  private readLeader({ leader, cursor }: Extract<ConditionNote, { kind: 'leader' }>, instant: Instant): void {
+    const { lastFault } = this.condition;
+    const isFirst = this.leader === undefined && leader.slot === 0;
+    this.leader = leader;
+    this.condition.hasLeader = true;
+    // Everybody knows the first leader, unless it has to be elected.
+    if (isFirst && leader.view === 0) return;
+    if (this.changes.since !== lastFault) this.changes = { since: lastFault, count: 0 };
+    // Where leaders take turns by slot, the count of the timeouts tells the further ones.
+    if (++this.changes.count > (leader.slot > 0 ? 1 : LEADERS_NAMED)) {
+      if (leader.slot === 0) instant.tell({ kind: 'unstable' }, cursor, `${lastFault}`);
+      return;
+    }
+    const takeover = instant.notes.find((note) => note.kind === 'rule' && note.cursor === cursor);
+    const carried = takeover?.kind === 'rule' ? takeover.because.digest : undefined;
+    instant.tell({ kind: 'leader', leader, isFirst, ...(isDigest(carried) && { carried }) }, cursor);
+  }
+
+  /** No timer tells that such a view has failed, but its leader was absent from its start to its end. */
+  private readTurns(instant: Instant): void {
+    const { health } = this.condition;
+    for (let event = instant.from; event < instant.to; event++) {
+      const { kind, number: view = 0, leaders = [] } = markAt(this.run, event) ?? {};
+      if (kind !== 'view') continue;
+      const { trouble: cause, view: last = 0 } = this.turn ?? {};
+      this.turn = { view, trouble: health.troubles[leaders[0] ?? -1] };
+      if (!cause || !isAbsence(cause) || health.troubles[cause.replica] !== cause) continue;
+      if (!health.hasQuorum) continue;
+      this.condition.heldUpAt = event + 1;
+      instant.tell({ kind: 'empty-view', view: last, cause }, event + 1, this.nameCause(cause));
+    }
+  }
+}

@@ -1,0 +1,151 @@
+/** Follows the payments that are ignored, sent again, discarded or late. */
+import { isDigest } from '../../../core/kernel/form.ts';
+import type { Digest, TimeUs } from '../../../core/kernel/ids.ts';
+import type { Request } from '../../../core/kernel/message.ts';
+import { requestName } from '../../../core/replica/say/seen.ts';
+import type { RequestNote } from '../../history/request-log.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import type { Condition, Instant, Watcher } from '../condition.ts';
+
+interface Waiting {
+  readonly request: Request;
+  readonly sentAt: TimeUs;
+  isLate: boolean;
+}
+
+/** A payment is also late if it takes this many times as long as any before the first fault. */
+const LATE_FACTOR = 2;
+
+export class PaymentWatcher implements Watcher {
+  private readonly run: PageRun;
+  private readonly condition: Condition;
+  private readonly waiting = new Map<string, Waiting>();
+  /** The late payments that were answered while other late ones still wait. */
+  private answered: { readonly request: Request; readonly wait: TimeUs }[] = [];
+  private usualWait: TimeUs | undefined;
+  private heldUpAt = 0;
+  private readonly discarded = new Set<Digest>();
+
+  constructor(run: PageRun, condition: Condition) {
+    this.run = run;
+    this.condition = condition;
+  }
+
+  read(instant: Instant): void {
+    const { condition } = this;
+    for (const note of instant.requests) this.readNote(note, instant);
+    this.readResends(instant);
+    this.readDiscarded(instant);
+    this.readAbandoned(instant);
+    if (condition.heldUpAt > this.heldUpAt)
+      for (const payment of this.waiting.values()) payment.isLate = true;
+    this.heldUpAt = condition.heldUpAt;
+  }
+
+  private readNote(note: RequestNote, instant: Instant): void {
+    const { request, cursor } = note;
+    const { health } = this.condition;
+    if (note.kind === 'sent')
+      this.waiting.set(requestName(request), { request, sentAt: instant.at, isLate: !health.hasQuorum });
+    if (note.kind === 'answered') this.readAnswer(note, instant);
+    if (note.kind !== 'ignored' && note.kind !== 'held-back') return;
+    const { kind, replica } = note;
+    // A proposal without a time is part of a secret chain or a script.
+    if (health.troubles[replica]?.kind !== 'lying' || (note.kind === 'held-back' && note.until === null))
+      return;
+    instant.tell({ kind, replica, request }, cursor, `${replica}`);
+  }
+
+  private readAnswer({ request, cursor }: RequestNote, instant: Instant): void {
+    const payment = this.waiting.get(requestName(request));
+    if (payment === undefined) return;
+    this.waiting.delete(requestName(request));
+    const wait = instant.at - payment.sentAt;
+    const { isDisturbed, lastFault, hasForked } = this.condition;
+    if (!isDisturbed) {
+      if (this.usualWait === undefined) instant.tell({ kind: 'answer', request, wait }, cursor);
+      this.usualWait = Math.max(this.usualWait ?? 0, wait);
+      return;
+    }
+    // How long miners take is a matter of chance.
+    const isSlow =
+      !this.run.assembly.manifest.cluster.work && wait > LATE_FACTOR * (this.usualWait ?? Infinity);
+    if (hasForked || (!payment.isLate && !isSlow)) return;
+    this.answered.push({ request, wait });
+    for (const { isLate } of this.waiting.values()) if (isLate) return;
+    const longest = this.answered.reduce((one, other) => (other.wait > one.wait ? other : one));
+    instant.tell({ kind: 'late', ...longest, count: this.answered.length }, cursor, `${lastFault}`);
+    this.answered = [];
+  }
+
+  /** A resend is news if the payment is executed already, or if most replicas have not had it yet. */
+  private readResends(instant: Instant): void {
+    const { isDisturbed, hasLeader, health, lastFault } = this.condition;
+    const resends = instant.requests.filter(({ kind }) => kind === 'resent');
+    if (resends.length === 0 || !isDisturbed || !hasLeader || !health.hasQuorum) return;
+    const { requests: log, replicas } = this.run.recording.log;
+    const histories = resends.map((note) => ({ ...note, notes: log.notesOf(note.request, note.cursor) }));
+    const unheard = histories.filter(({ notes }) => {
+      const reached = new Set(notes.flatMap((note) => ('replica' in note ? note.replica : [])));
+      const isAimed = notes.some((note) => note.kind === 'sent' && note.onlyReplica !== undefined);
+      return reached.size <= 1 && replicas > 2 && !isAimed && !notes.some(({ kind }) => kind === 'executed');
+    });
+    const patience = 2 * this.run.assembly.plan.network.delay.max;
+    const executed = histories.filter(({ notes }) =>
+      notes.some(
+        ({ kind, cursor }) =>
+          kind === 'executed' && instant.at - this.run.recording.log.index.timeOf(cursor - 1) > patience,
+      ),
+    );
+    for (const group of [unheard, executed]) {
+      const [first] = group;
+      if (first === undefined) continue;
+      const requests = group.map(({ request }) => request);
+      const isExecuted = group === executed;
+      instant.tell({ kind: 'resent', requests, isExecuted }, first.cursor, `${isExecuted} ${lastFault}`);
+      this.markLate(requests);
+    }
+  }
+
+  private readDiscarded(instant: Instant): void {
+    const entries = this.run.recording.log.lost
+      .between(instant.from, instant.to)
+      .filter(
+        ({ replica, value, cursor }) =>
+          instant.isHonest(replica) && this.requestsIn(value, cursor).length > 0,
+      );
+    const [first] = entries;
+    if (first === undefined) return;
+    const who = [...new Set(entries.map(({ replica }) => replica))];
+    const values = [...new Set(entries.map(({ value }) => value))];
+    if (values.every((value) => this.discarded.has(value))) return;
+    for (const value of values) this.discarded.add(value);
+    instant.tell({ kind: 'discarded', who, values }, first.cursor, `${this.condition.lastFault}`);
+  }
+
+  private readAbandoned(instant: Instant): void {
+    if (this.condition.hasForked) return;
+    for (const note of instant.notes) {
+      if (note.kind !== 'rule' || note.because.case !== 'abandons' || !instant.isHonest(note.replica))
+        continue;
+      const block = note.because.left;
+      if (!isDigest(block) || this.discarded.has(block)) continue;
+      this.discarded.add(block);
+      const requests = this.requestsIn(block, note.cursor);
+      if (requests.length === 0 || !this.condition.health.hasQuorum) continue;
+      this.markLate(requests);
+      instant.tell({ kind: 'abandoned', block }, note.cursor, `${this.condition.lastFault}`);
+    }
+  }
+
+  private markLate(requests: readonly Request[]): void {
+    for (const request of requests) {
+      const payment = this.waiting.get(requestName(request));
+      if (payment !== undefined) payment.isLate = true;
+    }
+  }
+
+  private requestsIn(value: Digest, cursor: number): readonly Request[] {
+    return this.run.recording.log.values.names.findOwn(value, cursor)?.requests ?? [];
+  }
+}
