@@ -10,7 +10,7 @@ import { createInk, type Ink, prepareCanvas } from '../drawing/ink.ts';
 import { playheadPosition } from '../drawing/playhead.ts';
 import type { Scene } from '../scene/scene.ts';
 import { scrubberView } from '../scene/view.ts';
-import { drawLabels, drawMessages, faultsInSight, hasOverview } from './draw.ts';
+import { drawLabels, drawMessages, hasOverview } from './draw.ts';
 
 interface ScrubberElements {
   readonly messages: HTMLCanvasElement;
@@ -30,8 +30,6 @@ export interface Painting {
 const OVERVIEW_REACH = 12;
 /** The playhead snaps to the edge of a phase from this distance, CSS px. */
 const SNAP = 8;
-/** The room for the number of a turning point, CSS px. */
-const MARK_WIDTH = 21;
 
 export class ScrubberLayer {
   painting: Painting | null = null;
@@ -77,27 +75,6 @@ export class ScrubberLayer {
     const x = scene.view.applyX(scene.axis.map.position(time));
     element.hidden = x < scene.geometry.head || x > scene.geometry.along;
     element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
-  }
-
-  /** Moves each child to its time. A mark makes room for a fault and for later marks, or is hidden. */
-  placeMarks(parent: HTMLElement, marks: readonly { readonly at: TimeUs }[], zoom: number): void {
-    const scene = this.painting?.scene;
-    if (!scene?.axis.map) return;
-    const { head, along, pitch } = scene.geometry;
-    // A strip has one lane, which the marks share with the faults.
-    const faults = pitch > 0 ? [] : faultsInSight(scene).map((fault) => fault.along);
-    let free = along - MARK_WIDTH / 2;
-    for (const [index, { at }] of [...marks.entries()].reverse()) {
-      const element = parent.children[index];
-      if (!(element instanceof HTMLElement)) continue;
-      const wanted = scene.view.applyX(scene.axis.map.position(at));
-      let x = Math.min(wanted, free);
-      for (const fault of faults.toSorted((a, b) => b - a))
-        if (Math.abs(fault - x) < MARK_WIDTH) x = Math.max(head, fault - MARK_WIDTH);
-      element.hidden = x < head || wanted > along || wanted - x > 3 * MARK_WIDTH;
-      element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
-      if (!element.hidden) free = x - MARK_WIDTH;
-    }
   }
 
   isOnOverview(y: number): boolean {

@@ -13,8 +13,8 @@ import type { Frame } from '../../../session/frames/frame.ts';
 import { laneMarkWords } from '../../../session/history/text/lane-marks.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
-import { useTurningPoints } from '../../store/hooks/use-turning-points.ts';
-import type { UiState } from '../../store/state/state.ts';
+import { selectPanelView, type UiState } from '../../store/state/state.ts';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { registerTips, type Tip } from '../../widgets/tips.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import { storyInSight } from '../drawing/draw-marks.ts';
@@ -23,7 +23,6 @@ import { useSceneInput } from '../use-scene-input.ts';
 import { phaseWords } from '../words.ts';
 import { faultsInSight, hasOverview } from './draw.ts';
 import { type Painting, ScrubberLayer } from './layer.ts';
-import { PointMarks } from './point-marks.tsx';
 import './scrubber.css';
 
 /** The least time between two paintings, and what each message in flight adds to it, ms. */
@@ -31,6 +30,8 @@ const [PAUSE_MS, PER_MESSAGE_MS] = [120, 0.1];
 /** A screen reader hears this many marks, the latest ones. */
 const MAX_SPOKEN = 12;
 const OVERVIEW_TIP = 'This bar stands for the whole run.';
+
+const PointMarks = lazyPart(() => import('./point-marks.tsx'), 'PointMarks');
 
 export function Scrubber(): ReactNode {
   const { info, frame } = useThrottledRun();
@@ -62,6 +63,16 @@ function useThrottledRun(): Pick<UiState, 'info' | 'frame'> {
   return shown;
 }
 
+/** A first visit loads the code of the story only once the visitor moves the playhead, or sees the story. */
+function useShowsPoints(): boolean {
+  const cursor = useUi(({ landed }) => landed?.cursor);
+  const seesStory = useUi((state) => selectPanelView(state) === 'story');
+  const [opening] = useState(cursor);
+  const [shows, setShows] = useState(false);
+  if (!shows && (seesStory || cursor !== opening)) setShows(true);
+  return shows;
+}
+
 interface DiagramProps {
   readonly info: RunInfo;
   readonly frame: Frame;
@@ -75,10 +86,7 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
   const playhead = useRef<HTMLDivElement>(null);
   const labels = useRef<HTMLCanvasElement>(null);
   const difference = useRef<HTMLSpanElement>(null);
-  const marks = useRef<HTMLDivElement>(null);
-  const { points: told } = useTurningPoints();
-  // The diagram ends with the last event that is simulated.
-  const points = useMemo(() => told.filter(({ cursor }) => cursor <= info.length), [told, info.length]);
+  const showsPoints = useShowsPoints();
   const differsAt = useUi(({ beside }) => beside?.comparison?.differences[0]?.at ?? null);
   const [layer] = useState(() => new ScrubberLayer());
   const size = useSize(box);
@@ -96,7 +104,6 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
     const elements = { messages: messages.current, playhead: playhead.current, labels: labels.current, zoom };
     const painting = layer.paint(elements, input.current, clock.time(), flags);
     if (difference.current !== null && differsAt !== null) layer.placeAt(difference.current, differsAt, zoom);
-    if (marks.current !== null) layer.placeMarks(marks.current, points, zoom);
     if (painting === null) return;
     // These are written directly, because another render would ask for another painting.
     box.current?.setAttribute('aria-label', applyNames(describe(painting), frame.names));
@@ -109,8 +116,8 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
   useEffect(() => registerTips(box.current, () => (layer.painting ? listTips(layer.painting) : [])), [layer]);
   useEffect(() => clock.subscribe(loop.invalidate), [loop, clock]);
   useEffect(() => {
-    if (differsAt !== null || points.length > 0) loop.invalidate();
-  }, [loop, differsAt, points]);
+    if (differsAt !== null) loop.invalidate();
+  }, [loop, differsAt]);
   const follow = ({ currentTarget, nativeEvent: { offsetX, offsetY } }: PointerEvent<HTMLElement>): void => {
     const time = layer.dragTime(offsetX / zoom);
     if (time !== null) scrubTo(time, 'time');
@@ -137,7 +144,7 @@ function Diagram({ info, frame }: DiagramProps): ReactNode {
       <canvas ref={messages} data-zoom={zoom} />
       <div ref={playhead} className="scrubber-playhead" />
       <canvas ref={labels} data-zoom={zoom} />
-      <PointMarks ref={marks} points={points} />
+      {showsPoints && <PointMarks layer={layer} zoom={zoom} />}
       {differsAt !== null && (
         <span ref={difference} className="scrubber-difference" hidden>
           ≠
