@@ -16,7 +16,6 @@ import { useIsLaterTerm, useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { UiState } from '../store/state/state.ts';
 import { selectIsNarrated, selectToldSlot } from '../store/state/subject.ts';
-import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { minimalText } from '../widgets/least-text.ts';
 import { useMeasuredNames } from '../widgets/measured-names.ts';
@@ -360,8 +359,7 @@ function Sheet({ title, foot, size, height, inset = 0, children, ...props }: She
   const bottom = top + height;
   const whole = Math.floor(size.height + Math.max(0, height - room));
   const lineHeight = LEGEND_LINE_HEIGHT * small;
-  const hasRing = useUi(({ info }) => (info?.replicas ?? 0) < MATRIX_FROM);
-  const values = useDescription().hasListBeside && hasRing ? foot.key.filter(needsNote) : foot.key;
+  const values = useDescription().hasListBeside ? foot.key.filter(needsNote) : foot.key;
   // A lesson's large text has little room, and its caption says who pays.
   const key = size.isLarge ? values.map(({ withPayer: _withPayer, ...value }) => value) : values;
   const lines = Math.floor((whole + 2 - bottom) / lineHeight);

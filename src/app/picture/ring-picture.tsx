@@ -1,6 +1,6 @@
 /** The layout of a picture, with the ring in it. Home uses it alone, and so loads no board. */
 
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { PictureCard, useOpenCard } from '../card/open-card.ts';
 import { type Gestures, GesturesContext } from '../stage/gestures/gestures.ts';
 import { Stage } from '../stage/stage.tsx';
@@ -41,9 +41,10 @@ export function RingPicture({
   const listsRules = useUi((state) => selectKeepsBack(state) && !gestures.editable);
   const main = useUi(selectMainPart);
   const description = useDescription();
+  const [hasListBeside, setListBeside] = useState(false);
   const withRing = useMemo(
-    () => ({ ...description, hasRing: true, hasListBeside: description.clients === 'list' }),
-    [description],
+    () => ({ ...description, hasRing: true, hasListBeside }),
+    [description, hasListBeside],
   );
   const card = useOpenCard(gestures.editable);
   const beside = card === null ? board : <PictureCard id={card}>{board}</PictureCard>;
@@ -52,7 +53,11 @@ export function RingPicture({
       <div className="picture" data-main={board ? main : undefined} data-in-view>
         <div className="picture-parts" ref={fillParent} data-figure={board ? 'Ring and board' : undefined}>
           <div className="picture-ring">
-            <Stage isAlone={isAlone} replacesBoard={card !== null || valueKey !== undefined} />
+            <Stage
+              isAlone={isAlone}
+              replacesBoard={card !== null || valueKey !== undefined}
+              onListed={setListBeside}
+            />
             {listsRules && <RuleList />}
             {valueKey}
             {children}

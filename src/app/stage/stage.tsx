@@ -3,7 +3,15 @@
  * everything except the canvas, which redraws itself whenever the clock moves.
  */
 
-import { type ReactNode, type RefObject, useContext, useMemo, useRef, useState } from 'react';
+import {
+  type ReactNode,
+  type RefObject,
+  useContext,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { endpointName } from '../../core/text/names.ts';
 import { takesMessages } from '../../session/frames/fault-tools.ts';
 import { focusSlot } from '../../session/frames/focus.ts';
@@ -65,7 +73,12 @@ type StageProps = Pick<LabelContext, 'replacesBoard'> & {
   readonly isAlone: boolean;
 };
 
-export function Stage(props: StageProps) {
+interface ListReport {
+  /** Learns whether the stage lists the payments. */
+  readonly onListed?: (listsPayments: boolean) => void;
+}
+
+export function Stage({ onListed, ...props }: StageProps & ListReport) {
   const frame = useShownFrame();
   const info = useUi((state) => state.info);
   const isLoading = useUi((state) => state.frame === null && Object.keys(state.notices).length === 0);
@@ -82,7 +95,11 @@ export function Stage(props: StageProps) {
   const hasPeople = frame?.names?.clients !== undefined;
   const showsPeople = description.clients === 'people' && hasPeople && isWideStage(size?.width ?? 0);
   const hasRing = info !== null && info.replicas < MATRIX_FROM;
-  const listsPayments = (description.clients === 'list' || showsPeople) && hasRing && !frame?.task;
+  // A lesson with labels of its own draws the people.
+  const ownLabels = useContext(OwnLabelsContext);
+  const listsPayments =
+    (description.clients === 'list' || showsPeople) && hasRing && !frame?.task && !ownLabels;
+  useLayoutEffect(() => onListed?.(listsPayments), [onListed, listsPayments]);
   const hasSandboxDock = description.hasDock && size !== null && (hasChoiceDock || needsDock(size));
   const hasTaskChoice = useUi((state) => state.taskChoice !== null);
   const hasDock = hasSandboxDock || (hasTaskChoice && crowded === shape);
@@ -93,7 +110,7 @@ export function Stage(props: StageProps) {
   const [replicas, clients] = [info?.replicas ?? 0, info?.clients || (info?.rounds ? 1 : 0)];
   // Every answer of the engine is a new object. The text keeps the layout while the links are the same.
   const graph = JSON.stringify(info?.neighbours ?? null);
-  const layOut = useContext(OwnLabelsContext)?.layOut ?? stageLayout;
+  const layOut = ownLabels?.layOut ?? stageLayout;
   const usualLayout = useMemo(
     () =>
       size === null || replicas === 0

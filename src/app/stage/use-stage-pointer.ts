@@ -47,7 +47,7 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
     const state = store.getState();
     const followed = state.frame?.followed;
     if (replica !== undefined) onReplica(replica, element);
-    else if (request && !state.activeTool && selectCanFollow(state)) {
+    else if (request && editable && !state.activeTool && selectCanFollow(state)) {
       const isFollowed = followed && 'client' in followed && isSameRequest(followed, request);
       void actions.follow(isFollowed ? null : request);
     } else void actions.pickTarget(selection);
@@ -86,7 +86,9 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       if (stroke.wasDrawn()) return;
       const figure = findFigure(event.target);
       // Where replicas are answers, moves or targets, a message beside one must not take its click.
-      const target = (editable && !store.getState().activeTool) || figure === null ? under(event) : null;
+      // Neither must one that has just left the row of a payment.
+      const prefersMessage = editable && !store.getState().activeTool && !figure?.request;
+      const target = prefersMessage || figure === null ? under(event) : null;
       // The tooltip would cover what the tool does.
       if (store.getState().activeTool) layer.current?.point(null);
       if (target !== null) void actions.pickTarget({ kind: 'message', id: target.id });

@@ -66,7 +66,6 @@ test(
       await expect(page.locator('.legend-payment')).toHaveCount(0);
       await rows.last().click();
       await expect(rows.last()).toHaveAttribute('aria-pressed', 'true');
-      await expect(page.getByRole('button', { name: /^Following .*payment/ })).toBeVisible();
       await rows.last().press('Enter');
       await expect(rows.last()).toHaveAttribute('aria-pressed', 'false');
       await expectStill('a second payment');

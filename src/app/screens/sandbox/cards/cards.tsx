@@ -25,6 +25,7 @@ import {
 } from '../../../store/state/state.ts';
 import { Stages } from '../../../tools/branches/stages.tsx';
 import { Button } from '../../../widgets/button.tsx';
+import { MATRIX_FROM } from '../../../widgets/geometry/level.ts';
 import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
 import { useMedia } from '../../../widgets/use-media.ts';
 import { CardSwitch, EnlargeButton } from './card-buttons.tsx';
@@ -209,7 +210,7 @@ function PictureOrPanel(): ReactNode {
 }
 
 function BoardBesideStage(): ReactNode {
-  const hasListBeside = useUi(selectShowsRing);
+  const hasListBeside = useUi((state) => selectShowsRing(state) && (state.info?.replicas ?? 0) < MATRIX_FROM);
   const outer = useDescription();
   const description = useMemo(() => ({ ...outer, hasListBeside }), [outer, hasListBeside]);
   return (
