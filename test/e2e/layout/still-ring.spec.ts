@@ -64,6 +64,7 @@ test(
       await deliver(page);
       await expect(rows.locator('.client-value')).toHaveCount(2);
       await expect(page.locator('.legend-payment')).toHaveCount(0);
+      await page.evaluate(() => quorumscope.store.getState().actions.setSkipsRoutine(true));
       await rows.last().click();
       await expect(rows.last()).toHaveAttribute('aria-pressed', 'true');
       await rows.last().press('Enter');

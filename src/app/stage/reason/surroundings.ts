@@ -82,7 +82,7 @@ function faultObstacles(scene: BubbleScene): Obstacle[] {
   const drops = fateMarks(scene, Number.POSITIVE_INFINITY).filter(({ kind }) => kind === 'dropped');
   const boxes = [
     ...[...fencePoints, ...drops.slice(0, MAX_AVOIDED)].map((at) => boxAround(at, FAULT_REACH)),
-    ...(frame.clients.length > 0 ? clientBoxes(layout) : []),
+    ...(frame.clients.length > 0 && !layout.paymentList ? clientBoxes(layout) : []),
   ];
   return boxes.map((box) => ({ box, cost: isAsked ? COST.message : FORBIDDEN }));
 }
@@ -108,9 +108,9 @@ function figureObstacles({ frame, layout, focus, isAsked }: BubbleScene): Obstac
     obstacles.push(...clientBoxes(layout).map((box) => ({ box, cost: COST.clientLabel })));
   // Without clients, the clock of the rounds may stand in their place.
   if (frame.task) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
-  // A bubble that the user has asked for may cover the payments if it has no other place.
-  if (layout.paymentList)
-    obstacles.push({ box: layout.clientLabel, cost: isAsked ? COST.message : FORBIDDEN });
+  // A bubble that is asked for, or explains a violation, may cover the payments if it has no other place.
+  const listCost = isAsked || frame.broken ? COST.message : FORBIDDEN;
+  if (layout.paymentList) obstacles.push({ box: layout.clientLabel, cost: listCost });
   else if (frame.clients.length > 0 || frame.task)
     obstacles.push(
       ...layout.clients.map((at) => ({ box: boxAround(at, layout.clientRadius + 5), cost: FORBIDDEN })),
