@@ -3,10 +3,13 @@ import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import type { ConditionNote } from '../history/condition-log.ts';
 import type { RequestNote } from '../history/request-log.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
+import type { PageRun } from '../run/page-run.ts';
 import type { Change, Trouble } from './changes.ts';
 import type { Health } from './health.ts';
 
 export interface Condition {
+  /** After an act, the new run takes the place of the one whose past it shares. */
+  run: PageRun;
   health: Health;
   /** The cursor just after the last command that began a fault; 0 before the first. */
   lastFault: number;

@@ -9,9 +9,11 @@ import type { CommandEvent } from '../../core/kernel/trace.ts';
 import { beginsFault } from '../frames/action-kind.ts';
 import type { Violation } from '../frames/outcome.ts';
 import { between } from '../history/shared-list.ts';
+import type { OpenSession } from '../open/open-session.ts';
 import { listViolations } from '../outcome/record.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { isSameRun } from '../run/session-data.ts';
 import type { Change } from './changes.ts';
 import type { Condition, Instant, Watcher } from './condition.ts';
 import { listAbsent, readHealth } from './health.ts';
@@ -34,6 +36,7 @@ export type Line = [Occurrence, ...Occurrence[]];
 const FORKS = ['agreement', 'prefix', 'total-order'];
 
 const readers = new WeakMap<PageRun, StoryReader>();
+const lastRuns = new WeakMap<OpenSession, PageRun>();
 
 /** The reader of a run, which has read all complete instants that begin before the cursor. */
 export function readStory(run: PageRun, cursor: number): StoryReader {
@@ -43,6 +46,18 @@ export function readStory(run: PageRun, cursor: number): StoryReader {
   return reader;
 }
 
+/** An act makes a new run. It takes over the reader of the run before, so a long past is read only once. */
+export function passReaderOn(session: OpenSession): void {
+  const { run } = session;
+  const before = lastRuns.get(session);
+  lastRuns.set(session, run);
+  if (before === undefined || readers.has(run)) return;
+  const reader = readers.get(before);
+  if (!reader?.moveTo(run)) return;
+  readers.delete(before);
+  readers.set(run, reader);
+}
+
 export class StoryReader {
   /** In the order of their first events. */
   readonly lines: Line[] = [];
@@ -50,7 +65,6 @@ export class StoryReader {
   firstFault: number | undefined;
   /** The number of events that it has read. */
   read = 0;
-  private readonly run: PageRun;
   private readonly condition: Condition;
   private readonly watchers: readonly Watcher[];
   private readonly troubles = new Map<string, Line>();
@@ -58,9 +72,9 @@ export class StoryReader {
   private hasInvariant = false;
 
   constructor(run: PageRun) {
-    this.run = run;
     const health = readHealth(run, 0, null);
     this.condition = {
+      run,
       health,
       lastFault: 0,
       isDisturbed: false,
@@ -71,8 +85,21 @@ export class StoryReader {
       ended: [],
     };
     this.watchers = [LeaderWatcher, ProposalWatcher, DecisionWatcher, ReplicaWatcher, PaymentWatcher].map(
-      (Watching) => new Watching(run, this.condition),
+      (Watching) => new Watching(this.condition),
     );
+  }
+
+  get run(): PageRun {
+    return this.condition.run;
+  }
+
+  /** Goes on in another run, if that has all the events that were read so far. */
+  moveTo(run: PageRun): boolean {
+    const { read, run: old } = this;
+    if (run.length < read || !isSameRun(old.session, run.session)) return false;
+    if (run.traceHashAt(read) !== old.traceHashAt(read)) return false;
+    this.condition.run = run;
+    return true;
   }
 
   readUpTo(cursor: number): void {

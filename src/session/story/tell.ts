@@ -4,12 +4,13 @@ import { lastUpTo } from '../history/last-up-to.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { describeChange, NOTHING_CHANGED } from './lines.ts';
-import { type Line, type Occurrence, readStory } from './reader.ts';
+import { type Line, type Occurrence, passReaderOn, readStory } from './reader.ts';
 import { findScriptEnd, listWritten, loadScript, type Script } from './written.ts';
 
 export async function tellPast(session: OpenSession, upTo: number): Promise<Story> {
   const script = await loadScript(session);
   const { run } = session;
+  passReaderOn(session);
   const cursor = Math.min(upTo, findOpenChoice(session) ?? upTo);
   // A run that was opened at this cursor has not finished its last instant yet.
   await run.extend(() => readStory(run, cursor).read >= cursor);

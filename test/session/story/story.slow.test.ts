@@ -164,7 +164,7 @@ it('tells nothing while a liar is hidden', async () => {
   expect(await tell(page)).toBeNull();
 });
 
-it('reads only the new instants after a Deliver, and no events, however long the run is', async () => {
+it('reads only the new instants after an act and a Deliver, and no events, however long the run is', async () => {
   const page = await openOwn('paxos', { protocol: { id: 'paxos', replicas: 3 }, workload: { count: 1010 } });
   await page.use('crash', 2);
   while (page.session.run.recording.log.work.acceptances.length < 1000)
@@ -173,6 +173,7 @@ it('reads only the new instants after a Deliver, and no events, however long the
     );
   await tell(page);
   const from = page.now().frame.cursor;
+  await page.act([{ do: 'pay' }]);
   await page.play(1);
   const instants = vi.spyOn(ReplicaWatcher.prototype, 'read');
   const looks = vi.spyOn(Recording.prototype, 'glance');

@@ -1,7 +1,6 @@
 /** Follows the decisions that are news: the first one, and the first one without a replica. */
 import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
-import type { PageRun } from '../../run/page-run.ts';
 import type { Trouble } from '../changes.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 import { listAbsent } from '../health.ts';
@@ -15,9 +14,9 @@ export class DecisionWatcher implements Watcher {
   /** Only in a protocol with inputs. */
   private readonly deciders = new Set<ReplicaId>();
 
-  constructor(run: PageRun, condition: Condition) {
+  constructor(condition: Condition) {
     this.condition = condition;
-    this.hasInputs = run.assembly.manifest.spec?.values !== undefined;
+    this.hasInputs = condition.run.assembly.manifest.spec?.values !== undefined;
   }
 
   read(instant: Instant): void {

@@ -36,7 +36,6 @@ function findSpread({ assembly: { plan } }: PageRun): TimeUs {
 }
 
 export class LeaderWatcher implements Watcher {
-  private readonly run: PageRun;
   private readonly condition: Condition;
   /** By slot and view. */
   private readonly views = new Map<string, ViewTimeouts>();
@@ -48,10 +47,9 @@ export class LeaderWatcher implements Watcher {
   private turn: { readonly view: number; readonly trouble: Trouble | undefined } | undefined;
   private readonly isClocked: boolean;
 
-  constructor(run: PageRun, condition: Condition) {
-    this.run = run;
+  constructor(condition: Condition) {
     this.condition = condition;
-    const { manifest } = run.assembly;
+    const { manifest } = condition.run.assembly;
     this.isClocked = manifest.board?.kind === 'tree' && !manifest.cluster.work && !hasTimeouts(manifest);
   }
 
@@ -88,7 +86,7 @@ export class LeaderWatcher implements Watcher {
     condition.isDisturbed = true;
     if (known.hasFailed) condition.heldUpAt = cursor;
     // Timers that one broadcast has started run out soon after each other, and one line tells them all.
-    if (!isNew && instant.at - known.firstAt <= findSpread(this.run)) return;
+    if (!isNew && instant.at - known.firstAt <= findSpread(this.condition.run)) return;
     const trouble = cause ? this.nameCause(cause) : condition.lastFault;
     instant.tell({ kind: 'timeout', ...explanation, who, view, slot, leader }, cursor, `${reach} ${trouble}`);
   }
@@ -109,9 +107,9 @@ export class LeaderWatcher implements Watcher {
     if (absence !== undefined) return { reach: 'view', cause: absence };
     const pastOfLeader = this.findPastAbsence(awaited, note);
     const pastOfOwn = who.length === 1 ? this.findPastAbsence(who, note) : undefined;
-    const members = membersAtCursor(this.run, cursor).now;
+    const members = membersAtCursor(this.condition.run, cursor).now;
     // Where a timeout begins an election, one replica is enough to end a view.
-    const isElection = this.run.assembly.manifest.cluster.campaignRule !== undefined;
+    const isElection = this.condition.run.assembly.manifest.cluster.campaignRule !== undefined;
     if (!isElection && weightOf(members, who) <= members.faults)
       return pastOfOwn
         ? { reach: 'lone', cause: pastOfOwn, isOver: true }
@@ -126,7 +124,7 @@ export class LeaderWatcher implements Watcher {
   /** An absence of one of these replicas that has ended while the timer was running. */
   private findPastAbsence(replicas: readonly ReplicaId[], { cursor }: TimeoutNote): Trouble | undefined {
     // The cause of a timeout is the event that started its timer.
-    const { index } = this.run.recording.log;
+    const { index } = this.condition.run.recording.log;
     const startedAt = index.timeOf(index.causeOf(cursor - 1));
     return this.condition.ended.findLast(
       ({ trouble, at }) => at >= startedAt && replicas.includes(trouble.replica),
@@ -160,7 +158,7 @@ export class LeaderWatcher implements Watcher {
   private readTurns(instant: Instant): void {
     const { health } = this.condition;
     for (let event = instant.from; event < instant.to; event++) {
-      const { kind, number: view = 0, leaders = [] } = markAt(this.run, event) ?? {};
+      const { kind, number: view = 0, leaders = [] } = markAt(this.condition.run, event) ?? {};
       if (kind !== 'view') continue;
       const { trouble: cause, view: last = 0 } = this.turn ?? {};
       this.turn = { view, trouble: health.troubles[leaders[0] ?? -1] };

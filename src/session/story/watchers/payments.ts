@@ -4,7 +4,6 @@ import type { Digest, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import { requestName } from '../../../core/replica/say/seen.ts';
 import type { RequestNote } from '../../history/request-log.ts';
-import type { PageRun } from '../../run/page-run.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 
 interface Waiting {
@@ -17,7 +16,6 @@ interface Waiting {
 const LATE_FACTOR = 2;
 
 export class PaymentWatcher implements Watcher {
-  private readonly run: PageRun;
   private readonly condition: Condition;
   private readonly waiting = new Map<string, Waiting>();
   /** The late payments that were answered while other late ones still wait. */
@@ -26,8 +24,7 @@ export class PaymentWatcher implements Watcher {
   private heldUpAt = 0;
   private readonly discarded = new Set<Digest>();
 
-  constructor(run: PageRun, condition: Condition) {
-    this.run = run;
+  constructor(condition: Condition) {
     this.condition = condition;
   }
 
@@ -69,7 +66,7 @@ export class PaymentWatcher implements Watcher {
     }
     // How long miners take is a matter of chance.
     const isSlow =
-      !this.run.assembly.manifest.cluster.work && wait > LATE_FACTOR * (this.usualWait ?? Infinity);
+      !this.condition.run.assembly.manifest.cluster.work && wait > LATE_FACTOR * (this.usualWait ?? Infinity);
     if (hasForked || (!payment.isLate && !isSlow)) return;
     this.answered.push({ request, wait });
     for (const { isLate } of this.waiting.values()) if (isLate) return;
@@ -83,18 +80,19 @@ export class PaymentWatcher implements Watcher {
     const { isDisturbed, hasLeader, health, lastFault } = this.condition;
     const resends = instant.requests.filter(({ kind }) => kind === 'resent');
     if (resends.length === 0 || !isDisturbed || !hasLeader || !health.hasQuorum) return;
-    const { requests: log, replicas } = this.run.recording.log;
+    const { requests: log, replicas } = this.condition.run.recording.log;
     const histories = resends.map((note) => ({ ...note, notes: log.notesOf(note.request, note.cursor) }));
     const unheard = histories.filter(({ notes }) => {
       const reached = new Set(notes.flatMap((note) => ('replica' in note ? note.replica : [])));
       const isAimed = notes.some((note) => note.kind === 'sent' && note.onlyReplica !== undefined);
       return reached.size <= 1 && replicas > 2 && !isAimed && !notes.some(({ kind }) => kind === 'executed');
     });
-    const patience = 2 * this.run.assembly.plan.network.delay.max;
+    const patience = 2 * this.condition.run.assembly.plan.network.delay.max;
     const executed = histories.filter(({ notes }) =>
       notes.some(
         ({ kind, cursor }) =>
-          kind === 'executed' && instant.at - this.run.recording.log.index.timeOf(cursor - 1) > patience,
+          kind === 'executed' &&
+          instant.at - this.condition.run.recording.log.index.timeOf(cursor - 1) > patience,
       ),
     );
     for (const group of [unheard, executed]) {
@@ -108,7 +106,7 @@ export class PaymentWatcher implements Watcher {
   }
 
   private readDiscarded(instant: Instant): void {
-    const entries = this.run.recording.log.lost
+    const entries = this.condition.run.recording.log.lost
       .between(instant.from, instant.to)
       .filter(
         ({ replica, value, cursor }) =>
@@ -146,6 +144,6 @@ export class PaymentWatcher implements Watcher {
   }
 
   private requestsIn(value: Digest, cursor: number): readonly Request[] {
-    return this.run.recording.log.values.names.findOwn(value, cursor)?.requests ?? [];
+    return this.condition.run.recording.log.values.names.findOwn(value, cursor)?.requests ?? [];
   }
 }

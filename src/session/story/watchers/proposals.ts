@@ -10,7 +10,6 @@ import { summariseFaults } from '../../../core/kernel/verdicts/tolerance.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
 import { limits } from '../../limits.ts';
 import { citesOf, isOrdering, listSendings, styleOf } from '../../narration/replica-facts.ts';
-import type { PageRun } from '../../run/page-run.ts';
 import type { Trouble, Version } from '../changes.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 
@@ -24,20 +23,18 @@ interface Liar {
 }
 
 export class ProposalWatcher implements Watcher {
-  private readonly run: PageRun;
   private readonly condition: Condition;
   private readonly liars = new Map<Trouble, Liar>();
   private hasProposal = false;
   /** The two-faced proposal whose place is not decided yet. */
   private open: { readonly message: MessageSummary; readonly versions: readonly Version[] } | undefined;
 
-  constructor(run: PageRun, condition: Condition) {
-    this.run = run;
+  constructor(condition: Condition) {
     this.condition = condition;
   }
 
   read(instant: Instant): void {
-    const { recording } = this.run;
+    const { recording } = this.condition.run;
     const { health, isDisturbed } = this.condition;
     this.readOutcome(instant);
     const seeksProposal = !this.hasProposal && !isDisturbed && instant.to < limits.eventsPerSection;
@@ -61,8 +58,8 @@ export class ProposalWatcher implements Watcher {
   }
 
   private readProposal({ sent, replica, index }: ReplicaEvent, instant: Instant): void {
-    const { manifest } = this.run.assembly;
-    const { values } = this.run.recording.log;
+    const { manifest } = this.condition.run.assembly;
+    const { values } = this.condition.run.recording.log;
     for (const { message } of listSendings(manifest, sent)) {
       if (styleOf(manifest, message)?.hue !== 'proposal') continue;
       // A message with several entries is named after its last one.
@@ -78,7 +75,7 @@ export class ProposalWatcher implements Watcher {
   }
 
   private readLie(liar: Liar, event: ReplicaEvent, instant: Instant): void {
-    const { manifest } = this.run.assembly;
+    const { manifest } = this.condition.run.assembly;
     const cursor = event.index + 1;
     liar.steps++;
     for (const { message, others } of listSendings(manifest, event.sent)) {
@@ -131,8 +128,8 @@ export class ProposalWatcher implements Watcher {
   private readOutcome(instant: Instant): void {
     if (this.open === undefined) return;
     const { message, versions } = this.open;
-    const { log } = this.run.recording;
-    const { manifest } = this.run.assembly;
+    const { log } = this.condition.run.recording;
+    const { manifest } = this.condition.run.assembly;
     const isVersion = (digest: Digest | null | undefined): boolean =>
       versions.some(({ value }) => value === digest);
     const decision =
@@ -146,7 +143,8 @@ export class ProposalWatcher implements Watcher {
     if (decision === undefined) return;
     this.open = undefined;
     const standing = log.standingAt(decision.cursor);
-    if (standing === undefined || hasChangedRules(this.run.assembly) || manifest.cluster.work) return;
+    if (standing === undefined || hasChangedRules(this.condition.run.assembly) || manifest.cluster.work)
+      return;
     if (summariseFaults(manifest, standing.members.now, standing.faults).agreement.broken.length > 0) return;
     const winner = isVersion(decision.digest) ? (decision.digest ?? null) : null;
     instant.tell({ kind: 'lie-fails', winner, slot: decision.slot }, decision.cursor);

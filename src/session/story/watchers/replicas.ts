@@ -2,7 +2,6 @@
 import type { Digest, ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
-import type { PageRun } from '../../run/page-run.ts';
 import type { Trouble } from '../changes.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 
@@ -30,7 +29,6 @@ const DELAYS_TO_LAG = 4;
 const DEAF: readonly (Trouble['kind'] | undefined)[] = ['down', 'paused', 'cut-off'];
 
 export class ReplicaWatcher implements Watcher {
-  private readonly run: PageRun;
   private readonly condition: Condition;
   private readonly replicas: readonly Progress[];
   private readonly settled: Settled[] = [];
@@ -39,8 +37,7 @@ export class ReplicaWatcher implements Watcher {
   private damaged: readonly ReplicaId[] = [];
   private readonly diverged = new Set<ReplicaId>();
 
-  constructor(run: PageRun, condition: Condition) {
-    this.run = run;
+  constructor(condition: Condition) {
     this.condition = condition;
     this.replicas = condition.health.troubles.map(() => ({ slot: 0, lacks: 0, awayAt: 0, isTold: false }));
   }
@@ -84,7 +81,7 @@ export class ReplicaWatcher implements Watcher {
   /** That a replica misses payments while it is away is no news. It then gets some time to fetch them. */
   private readLags(instant: Instant): void {
     const { behind, health, lastFault } = this.condition;
-    const { network, options } = this.run.assembly.plan;
+    const { network, options } = this.condition.run.assembly.plan;
     const who: ReplicaId[] = [];
     let missed: Settled | undefined;
     for (const [id, progress] of this.replicas.entries()) {
@@ -108,7 +105,7 @@ export class ReplicaWatcher implements Watcher {
   }
 
   private readDamage(instant: Instant): void {
-    const damaged = this.run.recording.log.standingAt(instant.to)?.faults.damaged ?? [];
+    const damaged = this.condition.run.recording.log.standingAt(instant.to)?.faults.damaged ?? [];
     const repaired = this.damaged.filter((id) => !damaged.includes(id));
     this.damaged = damaged;
     for (const id of repaired) this.diverged.delete(id);
