@@ -83,6 +83,8 @@ export function Figures({ telling, layout, walking, onListPlaced }: FiguresProps
         />
       ))}
       {layout.replyRow && !telling.bubble && (
+        // biome-ignore lint/a11y/noAriaHiddenOnFocusable: it takes no focus, and the client tells its
+        // replies.
         <g fontSize={TEXT} aria-hidden="true">
           <ReplyRow frame={frame} row={layout.replyRow} />
         </g>

@@ -82,13 +82,13 @@ function isFinished(kind: RequestRow['state']['kind'], { viewer }: Frame): boole
 /** The first row gets all that it needs. Then as many as possible get their state, and then their details. */
 function fitRows(choices: readonly (readonly RowContent[])[], room: number): readonly RowContent[] {
   const kept: RowContent[] = [];
-  const fit = (index: number, forms: readonly RowContent[]): void => {
+  const takeLargest = (index: number, forms: readonly RowContent[]): void => {
     const taken = kept.reduce((sum, row, other) => sum + (other === index ? 0 : measureRow(row)), 0);
     const fitting = forms.find((form) => taken + measureRow(form) <= room);
     if (fitting !== undefined && index <= kept.length) kept[index] = fitting;
   };
-  for (const [index, forms] of choices.entries()) fit(index, index === 0 ? forms : forms.slice(-1));
-  for (const [index, forms] of choices.entries()) fit(index, forms);
+  for (const [index, forms] of choices.entries()) takeLargest(index, index === 0 ? forms : forms.slice(-1));
+  for (const [index, forms] of choices.entries()) takeLargest(index, forms);
   return kept;
 }
 

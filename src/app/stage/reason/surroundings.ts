@@ -56,7 +56,12 @@ export function surroundingsOf(speaker: ReplicaId | null, scene: BubbleScene): S
     room,
     replicas: layout.replicas,
     reach: level.glyph / 2 + HALO,
-    obstacles: [...fixed, ...figureObstacles(scene), ...messageObstacles(scene), ...faultObstacles(scene)],
+    obstacles: [
+      ...fixed,
+      ...figureObstacles(scene, scene.isAsked || speaker === null),
+      ...messageObstacles(scene),
+      ...faultObstacles(scene),
+    ],
     speaker: dock || speaker === null ? null : (layout.replicas[speaker] ?? null),
     fixedAt: dockMiddle ?? (level.crowd || speaker === null ? centre : null),
   };
@@ -88,7 +93,7 @@ function faultObstacles(scene: BubbleScene): Obstacle[] {
 }
 
 /** The lines below the ring, the links in its middle, crowns, labels and clients. */
-function figureObstacles({ frame, layout, focus, isAsked }: BubbleScene): Obstacle[] {
+function figureObstacles({ frame, layout, focus }: BubbleScene, mayCoverList: boolean): Obstacle[] {
   // A list of standing rules may reach into the foot.
   const foot = { box: layout.foot, cost: frame.rules === undefined ? COST.foot : FORBIDDEN };
   const obstacles: Obstacle[] = layout.dock ? [] : [foot];
@@ -108,8 +113,8 @@ function figureObstacles({ frame, layout, focus, isAsked }: BubbleScene): Obstac
     obstacles.push(...clientBoxes(layout).map((box) => ({ box, cost: COST.clientLabel })));
   // Without clients, the clock of the rounds may stand in their place.
   if (frame.task) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
-  // A bubble that is asked for, or explains a violation, may cover the payments if it has no other place.
-  const listCost = isAsked || frame.broken ? COST.message : FORBIDDEN;
+  // A bubble that is asked for, or shows two quorums, may cover the payments if it has no other place.
+  const listCost = mayCoverList ? COST.message : FORBIDDEN;
   if (layout.paymentList) obstacles.push({ box: layout.clientLabel, cost: listCost });
   else if (frame.clients.length > 0 || frame.task)
     obstacles.push(

@@ -2,7 +2,7 @@
  * Computes the path of each message. Between replicas it keeps to the right of the link, so that the two
  * directions pass each other. A client's path bends around the replicas in its way.
  */
-import { type Endpoint, type ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Curve, linkCurve, type Point, pointAt } from './curve.ts';
 import { endpointPosition, HALO, type Layout } from './geometry.ts';
