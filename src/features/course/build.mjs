@@ -56,6 +56,7 @@ export const build = {
     'src/features/course/challenges/ui/contents.ts',
     'src/features/course/pages/ui/contents.ts',
     'src/features/course/path/ui/contents.ts',
+    'src/features/course/path/ui/details.ts',
     'src/features/course/path/ui/headings.ts',
   ],
   listVisits: (ids, protocols) => [

@@ -5,7 +5,7 @@ import { PageRun } from '../../../session/run/page-run.ts';
 import { readSession } from '../../../session/run/page-session.ts';
 import { ENDINGS, PAYMENT_COSTS } from '../pages/model/endings.ts';
 import { isSequel, SEQUEL } from '../path/model/curriculum.ts';
-import { learningPaths } from '../path/ui/contents.ts';
+import { learningPaths } from '../path/ui/details.ts';
 import { claimHolds } from '../script/service/script-state.ts';
 
 const SEAT_CLAIMS = {

@@ -5,6 +5,7 @@ import { Breadcrumbs } from '../../../../app/parts/breadcrumbs.tsx';
 import { Cards } from '../../../../app/parts/cards.tsx';
 import { CORE_ENDING, summaryHash } from '../../path/model/curriculum.ts';
 import { stepsOnPath } from '../../path/model/step-path.ts';
+import { lessonDetails } from '../../path/ui/details.ts';
 import { missedSteps } from '../../path/ui/lesson-progress.ts';
 import { routes } from '../../path/ui/routes.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
@@ -84,11 +85,11 @@ export function enterAtTop(main: HTMLElement | null): void {
   main?.focus({ preventScroll: true });
 }
 
-function Summary({ outline: { title, summary, steps } }: LessonEntry) {
+function Summary({ outline: { id, title, steps } }: LessonEntry) {
   return (
     <article className="surface box">
       <h3>{title}</h3>
-      <p className="flex-fill">{keepFormulasWhole(summary)}</p>
+      <p className="flex-fill">{keepFormulasWhole(lessonDetails[id]?.summary ?? '')}</p>
       <ul className="chapter-terms flex-row" aria-label="Terms">
         <li className="hint" aria-hidden>
           Terms

@@ -1,7 +1,7 @@
 /** The learning paths, with what this browser has done. */
 import type { NavEntry } from '../../../../app/routes/entry.ts';
 import { SEQUEL } from '../../path/model/curriculum.ts';
-import { learningPaths } from '../../path/ui/contents.ts';
+import { learningPaths } from '../../path/ui/details.ts';
 import { type LessonEntry, lessonEntries, summariseLessons } from './course.ts';
 
 /** A path is left out if it needs a lesson of a lab that has been removed. */

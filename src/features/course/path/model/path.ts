@@ -38,7 +38,7 @@ export interface LessonOutline extends CourseFile {
   }[];
 }
 
-export type ListedLesson = Omit<LessonOutline, 'text'>;
+export type ListedLesson = Omit<LessonOutline, 'text' | 'summary' | 'paper'>;
 
 /** A lesson, on its own scenarios or with another seed or number of replicas. */
 export interface LessonRef {

@@ -10,6 +10,7 @@ import { challengeEntries } from '../../pages/ui/entries.ts';
 import { learningPathEntries } from '../../pages/ui/learning-paths.ts';
 import { listSteps } from '../../pages/ui/lesson-text.ts';
 import { offeredSteps } from '../../path/model/step-path.ts';
+import { lessonDetails } from '../../path/ui/details.ts';
 
 const CORE = new Set(coreLessons().map(({ outline }) => outline.id));
 
@@ -31,7 +32,7 @@ function listScreens(): readonly Searchable[] {
         ...lesson,
         isCore: CORE.has(lesson.outline.id),
         terms: offeredSteps(lesson.outline.steps).flatMap(({ terms }) => terms),
-        about: `${lesson.outline.summary} ${lesson.outline.paper}`,
+        about: Object.values(lessonDetails[lesson.outline.id] ?? {}).join(' '),
       })),
     ),
     ...asKind('course', learningPathEntries()),
