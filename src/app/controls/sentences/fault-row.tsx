@@ -38,7 +38,7 @@ export function FaultRow({ sentence, isNewest, onLeave }: FaultRowProps): ReactN
     void removeFault(key);
   };
   return (
-    <li className={isNewest ? 'fault-row is-newest' : 'fault-row'}>
+    <li className="fault-row" data-pinned={isNewest || undefined}>
       <Icon size={16} />
       <p>
         <span className="fault-sentence">

@@ -17,7 +17,7 @@ import { Substitutes } from '../rules/substitutes.tsx';
 import { FaultRow } from '../sentences/fault-row.tsx';
 import { isFault, listOlderLines, mergeLines } from './lines.ts';
 import { PointRow } from './point-row.tsx';
-import { useScrollToNews } from './use-scroll-to-news.ts';
+import { shrinkPinnedFault, useScrollToNews } from './use-scroll-to-news.ts';
 import '../../widgets/controls.css';
 import './story.css';
 
@@ -88,7 +88,7 @@ function Lines({ points, remark, onLeave }: LinesProps): ReactNode {
       tabIndex={-1}
       data-not-in-figure
     >
-      <div className="story-list-body" ref={body}>
+      <div className="story-list-body" ref={body} onScroll={shrinkPinnedFault}>
         <div className="story-list-head flex-wrap">
           {hasOwn && points === null && <h2>Your faults</h2>}
           {hasPrepared && (

@@ -1,5 +1,5 @@
-/** Scrolls the story to its new lines, but no further than keeps the line of the playhead in view. */
-import { type RefObject, useEffect, useRef } from 'react';
+/** Scrolls the story to its new lines, and keeps the newest fault and the line of the playhead in view. */
+import { type RefObject, type UIEvent, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { usePage } from '../../store/hooks/use-store.ts';
 import { getOutcomeStore } from '../../store/playback/outcome-store.ts';
@@ -20,15 +20,26 @@ export function useScrollToNews(lineCount: number, current?: string): RefObject<
   return body;
 }
 
-/** The newest fault sticks to an edge of the list, where it must cover neither that line nor the focus. */
+/** Tells the pinned fault how far the next line has scrolled beneath it. */
+export function shrinkPinnedFault({ currentTarget: list }: UIEvent<HTMLElement>): void {
+  const fault = list.querySelector<HTMLElement>('[data-pinned]');
+  const next = fault?.nextElementSibling?.getBoundingClientRect();
+  const scrolled = fault && next ? fault.getBoundingClientRect().bottom - next.top : 0;
+  fault?.style.setProperty('--scrolled', `${Math.max(0, scrolled)}px`);
+}
+
+/** The newest fault is pinned to an edge of the list, where it must cover neither that line nor the focus. */
 function showCurrentLine(list: HTMLElement): void {
-  const covered = list.querySelector('.is-newest')?.clientHeight ?? 0;
-  list.style.scrollPaddingBlock = `${covered}px`;
+  const fault = list.querySelector('[data-pinned]');
+  const height = fault?.clientHeight ?? 0;
+  // The fault's icon is as high as its first line, which is all that stays at the top.
+  const firstLine = fault?.querySelector('svg')?.clientHeight ?? 0;
+  list.style.scrollPaddingBlock = `${firstLine}px ${height}px`;
   const line = list.querySelector('[aria-current="step"]')?.getBoundingClientRect();
   if (line === undefined) return;
-  const isAfterFault = list.querySelector('.is-newest ~ li > [aria-current="step"]') !== null;
+  const isAfterFault = list.querySelector('[data-pinned] ~ li > [aria-current="step"]') !== null;
   const { top, bottom } = list.getBoundingClientRect();
-  const roomAbove = line.top - top - (isAfterFault ? covered : 0);
-  const hiddenBelow = line.bottom - bottom + (isAfterFault ? 0 : covered);
+  const roomAbove = line.top - top - (isAfterFault ? firstLine : 0);
+  const hiddenBelow = line.bottom - bottom + (isAfterFault ? 0 : height);
   list.scrollTop += Math.min(roomAbove, Math.max(0, hiddenBelow));
 }

@@ -54,7 +54,7 @@ export function PointMarks({ layer, zoom }: PointMarksProps): ReactNode {
   );
 }
 
-/** Moves each child to the time of its point. It gives way to the left for a fault and for later marks. */
+/** Moves each child to the time of its point. It makes room for a fault and for later marks. */
 function placeMarks(parent: HTMLElement, points: readonly ShownPoint[], scene: Scene, zoom: number): void {
   const { head, along, pitch } = scene.geometry;
   // A strip has one lane, which the marks share with the faults.
@@ -66,8 +66,11 @@ function placeMarks(parent: HTMLElement, points: readonly ShownPoint[], scene: S
     if (!(element instanceof HTMLElement) || !scene.axis.map) continue;
     const wanted = scene.view.applyX(scene.axis.map.position(at));
     let x = Math.min(wanted, free);
-    for (const fault of faults) if (Math.abs(fault - x) < MARK_WIDTH) x = fault - MARK_WIDTH;
-    element.hidden = x < head || wanted > along || wanted - x > MAX_SHIFT;
+    for (const fault of faults) {
+      const hasRoomBefore = fault - MARK_WIDTH >= head;
+      if (Math.abs(fault - x) < MARK_WIDTH) x = fault + (hasRoomBefore ? -MARK_WIDTH : MARK_WIDTH);
+    }
+    element.hidden = x < head || x > free || wanted > along || wanted - x > MAX_SHIFT;
     element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
     if (!element.hidden) free = x - MARK_WIDTH;
   }
