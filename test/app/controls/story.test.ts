@@ -43,6 +43,11 @@ it('shows nothing after the moment at which a class predicts', async () => {
   expect(await list(cursor)).toMatchObject([{ at: 0 }]);
 });
 
+it('leaves a point in the future while the engine keeps it out of the past, as at an open choice', () => {
+  const report = { points: [{ id: 'lie', cursor: 9 }] };
+  expect(listShownPoints({ points: [] }, { reached: 9, report }, null)).toMatchObject([{ isFuture: true }]);
+});
+
 it('puts a fault after the turning point at which the user has caused it', async () => {
   const { actions, engine, list, askForEnd } = await crashLeader();
   await actions.move({ kind: 'turn' });

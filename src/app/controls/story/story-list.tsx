@@ -69,7 +69,9 @@ function Lines({ points, remark, onLeave }: LinesProps): ReactNode {
   const showsEnd = useUi(selectShowsEnd);
   const hasOwn = useUi(({ info }) => info?.hasFaults.own === true);
   const hasPrepared = useUi(({ info }) => info?.hasFaults.prepared === true);
-  const current = useUi(({ landed }) => points?.findLast(({ cursor }) => cursor <= (landed?.cursor ?? 0)));
+  const current = useUi(({ landed }) =>
+    points?.findLast(({ cursor, isFuture }) => !isFuture && cursor <= (landed?.cursor ?? 0)),
+  );
   // Until somebody unfolds its script, a prepared run need not load the code that reads sentences.
   const faults = useFaultSentences(hasOwn || (hasPrepared && showsPrepared), showsPrepared);
   const { own, prepared } = faults ?? NO_SENTENCES;

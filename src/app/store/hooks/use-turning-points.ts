@@ -11,7 +11,9 @@ import { usePage, useUi } from './use-store.ts';
 export interface ShownPoint extends TurningPoint {
   /** Its place in the story, from 1. The list and the marks under the playhead share it. */
   readonly number: number;
-  /** True if the playhead has never been there. */
+  /**
+   * True if only the outcome tells it: the playhead has never been there, or a liar's choice is still open.
+   */
   readonly isFuture: boolean;
 }
 
@@ -54,6 +56,6 @@ export function listShownPoints(
   return [...past, ...later].map((point, index) => ({
     ...point,
     number: index + 1,
-    isFuture: point.cursor > reached,
+    isFuture: index >= past.length,
   }));
 }
