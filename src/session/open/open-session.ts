@@ -80,9 +80,8 @@ export class OpenSession {
     return this.view === null ? (this.writtenMoments.get(this.run) ?? null) : null;
   }
 
-  /** What the scenario tells about the open run as it was before the user's first act. */
-  loadFirstCommentary(): Promise<Commentary> {
-    return commentaryFor({ ...this.run.session, interventions: [] }, this.commentaryOf);
+  loadCommentary(session: PageSession): Promise<Commentary> {
+    return commentaryFor(session, this.commentaryOf);
   }
 
   /** Null shows everything, unless a liar is hidden. */
@@ -118,7 +117,7 @@ export class OpenSession {
     if (session.interventions.length > 0) this.lastAct ??= await import('../run/last-act.ts');
     const isLive = this.usesWorkers(session);
     if (!isLive) this.workers?.close();
-    const commentary = commentaryFor(session, this.commentaryOf);
+    const commentary = this.loadCommentary(session);
     const [run, boards, narration] = await Promise.all([
       PageRun.begin(session, isLive ? this.workers : null, after, this.keeping),
       import('../board/board-of.ts'),

@@ -15,8 +15,12 @@ import { PageRun } from '../run/page-run.ts';
  * The cursor of the named caption, or else of the violation or the conclusion. Null if the run does not reach
  * it. Plays a copy, because the open run would then show its future.
  */
-export async function findDecidingMoment(session: OpenSession, moment?: CaptionName): Promise<number | null> {
-  const { run, branches, told } = session;
+export async function findDecidingMoment(
+  session: OpenSession,
+  moment?: CaptionName,
+  told: WrittenMoments | null = session.told,
+): Promise<number | null> {
+  const { run, branches } = session;
   if (told === null) return null;
   const copy = await PageRun.begin(run.session, null, null);
   const points = told.forCopy(copy);

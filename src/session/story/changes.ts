@@ -16,6 +16,8 @@ export interface Trouble {
 export interface Version {
   readonly value: Digest;
   readonly receivers: readonly ReplicaId[];
+  /** True if all of them are down. */
+  readonly isUnheard: boolean;
 }
 
 type Who = { readonly who: readonly ReplicaId[] };
@@ -24,6 +26,8 @@ export interface TimedOut extends Timeout, Who {
   readonly kind: 'timeout';
   /** `lone`: the others go on without them. `futile`: no quorum can form anyway. */
   readonly reach: 'view' | 'lone' | 'futile';
+  /** True if other replicas are still waiting in this view. */
+  readonly areFirst: boolean;
   readonly cause?: Trouble | undefined;
   /** True if the cause has ended during the wait. */
   readonly isOver?: boolean;
@@ -33,6 +37,9 @@ export type Change =
   | { readonly kind: 'harm' | 'invariant'; readonly violation: Violation }
   | { readonly kind: 'no-quorum'; readonly causes: readonly Trouble[]; readonly needed: number }
   | { readonly kind: 'quorum' }
+  /** With a liar, the faults may exceed what the protocol tolerates although a quorum runs. */
+  | { readonly kind: 'unsafe' | 'unsure'; readonly causes: readonly Trouble[] }
+  | { readonly kind: 'lost-candidate'; readonly cause: Trouble }
   | TimedOut
   /** In a protocol whose views end by the clock. */
   | { readonly kind: 'empty-view'; readonly view: number; readonly cause: Trouble }
@@ -60,7 +67,12 @@ export type Change =
   | ({ readonly kind: 'caught-up'; readonly isCopied: boolean } & Who)
   | ({ readonly kind: 'corrupted' | 'repaired' } & Who)
   | { readonly kind: 'ignored' | 'held-back'; readonly replica: ReplicaId; readonly request: Request }
-  | { readonly kind: 'resent'; readonly requests: readonly Request[]; readonly isExecuted: boolean }
+  | {
+      readonly kind: 'resent';
+      readonly requests: readonly Request[];
+      readonly isExecuted: boolean;
+      readonly cause: Trouble | undefined;
+    }
   | ({ readonly kind: 'discarded'; readonly values: readonly Digest[] } & Who)
   | { readonly kind: 'abandoned'; readonly block: Digest }
   | { readonly kind: 'answer'; readonly request: Request; readonly wait: TimeUs }

@@ -17,8 +17,8 @@ export interface Condition {
   isDisturbed: boolean;
   /** The last cursor at which all waiting payments were held up; 0 if they never were. */
   heldUpAt: number;
-  /** False until the first election is won, in a protocol that begins with one. */
-  hasLeader: boolean;
+  /** The last replica that took office, where a leader stays until it fails. */
+  leader: ReplicaId | undefined;
   /** Once honest replicas disagree, none of them is ahead of another. */
   hasForked: boolean;
   /** The replicas that lack a payment, because they were away or have fallen behind. */

@@ -52,6 +52,12 @@ function describe(change: Change, source: Source): string {
       return describeNoQuorum(change);
     case 'quorum':
       return 'a quorum can form again';
+    case 'unsafe':
+      return `safety is no longer guaranteed, because ${describeTroubles(change.causes)}`;
+    case 'unsure':
+      return `progress is no longer guaranteed, because ${describeTroubles(change.causes)}`;
+    case 'lost-candidate':
+      return `${describeTroubles([change.cause])} in the middle of its election`;
     case 'timeout':
       return describeTimeout(change, source);
     case 'empty-view':
@@ -77,7 +83,7 @@ function describe(change: Change, source: Source): string {
     case 'behind':
       return about(
         change.who,
-        `{who} {falls|fall} behind: {it|they} cannot execute ${nameValue(change.value, source)} yet`,
+        `{who} {is|are} behind, and {has|have} not executed ${nameValue(change.value, source)} yet`,
       );
     case 'caught-up':
       return about(
@@ -100,7 +106,7 @@ function describe(change: Change, source: Source): string {
     case 'discarded':
       return describeDiscard(change, source);
     case 'abandoned':
-      return `${nameValue(change.block, source)} is left behind, as the chain goes on without it`;
+      return `${nameValue(change.block, source)} is left behind, so its payment needs another block`;
     case 'answer':
       return `${nameRequest(change.request, source)} is answered after ${formatTime(change.wait)}`;
     case 'late':
@@ -119,22 +125,28 @@ function describeViolation({ headline, property, isHarm }: Violation, source: So
 }
 
 function describeNoQuorum({ causes, needed }: Of<'no-quorum'>): string {
-  const clauses = [...groupBy(causes, ({ kind }) => kind)].map(([kind, alike]) => {
+  const reason = causes.length === 0 ? '' : `, because ${describeTroubles(causes)}`;
+  return `no quorum of ${needed} can form${reason}`;
+}
+
+function describeTroubles(troubles: readonly Trouble[]): string {
+  const clauses = [...groupBy(troubles, ({ kind }) => kind)].map(([kind, alike]) => {
     if (kind === 'cut-off' && alike.length > 1) return 'the network is split';
     const who = alike.map(({ replica }) => replica);
     return describeTrouble(kind, nameReplicas(who), { isPlural: who.length > 1 });
   });
-  const reason = clauses.length === 0 ? '' : `, because ${joinWithAnd(clauses)}`;
-  return `no quorum of ${needed} can form${reason}`;
+  return joinWithAnd(clauses);
 }
 
 function describeTimeout(change: Of<'timeout'>, source: Source): string {
   const { who, reach, cause, leader, isOver = false } = change;
   const view = nameView(change, source);
-  if (reach === 'futile')
-    return about(who, '{who} {times|time} out, but without a quorum that does not help');
-  const timeout = about(who, `${describeTimers(change, source)} in ${view}`);
-  if (cause !== undefined && who.includes(cause.replica)) {
+  const isOwn = cause !== undefined && who.includes(cause.replica);
+  // A line cannot know whether the others will time out too.
+  const verb = change.areFirst && !isOwn ? '{is|are} the first to time out' : '{times|time} out';
+  const timeout = about(who, `{who} ${verb} in ${view}`);
+  if (reach === 'futile') return `${timeout}, while there is still no quorum`;
+  if (isOwn) {
     const why = describeTrouble(cause.kind, who.length === 1 ? 'it' : `R${cause.replica}`, { isOver });
     return `${timeout}, because ${why}`;
   }
@@ -146,15 +158,6 @@ function describeTimeout(change: Of<'timeout'>, source: Source): string {
     return `${timeout}, which the liar R${leader} leads`;
   const role = cause.replica === leader ? 'leader' : 'next leader';
   return `${timeout}, because ${describeTrouble(cause.kind, `the ${role} R${cause.replica}`, { isOver })}`;
-}
-
-/** Where the delays vary, the first timeout does not show yet whether others follow. */
-function describeTimers({ who, reach, cause }: Of<'timeout'>, { run }: Source): string {
-  const { manifest, plan } = run.assembly;
-  const isAlone = plan.network.delay.min === plan.network.delay.max || who.includes(cause?.replica ?? -1);
-  if (reach === 'lone' && isAlone) return 'only {who} {times|time} out';
-  const isFirst = who.length === 1 && manifest.cluster.campaignRule === undefined;
-  return isFirst ? '{who} is the first to time out' : '{who} {times|time} out';
 }
 
 function describeTrouble(
@@ -177,6 +180,8 @@ function describeEmptyView(change: Of<'empty-view'>, source: Source): string {
 function describeTakeover({ leader, isFirst, carried }: Of<'leader'>, source: Source): string {
   const view = nameView(leader, source);
   if (isFirst) return `R${leader.replica} is elected as the leader of ${view}`;
+  const before = nameView({ view: leader.view - 1 }, source);
+  if (leader.slot > 0) return `${before} decides nothing, so R${leader.replica} takes over in ${view}`;
   const hasName = carried !== undefined && valueNameAt(source.run, carried, source.cursor) !== null;
   const again = hasName ? `, and must propose ${nameValue(carried, source)} again` : '';
   return `R${leader.replica} takes over as the leader of ${view}${again}`;
@@ -190,9 +195,10 @@ function describeRule({ says, who, because }: Of<'rule'>, source: Source): strin
 }
 
 function describeEquivocation({ liar, type, versions }: Of<'equivocation'>, source: Source): string {
-  const [one, other] = versions.map(
-    ({ value, receivers }) => `${nameValue(value, source, type !== null)} to ${nameReplicas(receivers)}`,
-  );
+  const [one, other] = versions.map(({ value, receivers, isUnheard }) => {
+    const version = `${nameValue(value, source, type !== null)} to ${nameReplicas(receivers)}`;
+    return isUnheard ? `${version} (down)` : version;
+  });
   if (type === null) return `R${liar} lies: it proposes ${one}, but ${other}`;
   return `R${liar} lies: it sends a ${type} for ${one}, but for ${other}`;
 }
@@ -223,12 +229,13 @@ function describeDecision({ who, value, slot, without }: Of<'decision'>, source:
   return without.length === 0 ? decision : `the others go on without ${nameReplicas(without)}: ${decision}`;
 }
 
-function describeResend({ requests, isExecuted }: Of<'resent'>): string {
+function describeResend({ requests, isExecuted, cause }: Of<'resent'>): string {
   const [first] = requests;
   const who =
     first && requests.length === 1 ? `client ${first.client}` : `${countWord(requests.length)} clients`;
   const [has, asks] = requests.length === 1 ? ['has', 'asks'] : ['have', 'ask'];
-  if (!isExecuted) return `${who} ${has} no answer, and now ${asks} all replicas`;
+  const why = cause ? `, as ${describeTrouble(cause.kind, `the leader R${cause.replica}`, {})}` : '';
+  if (!isExecuted) return `${who} ${has} no answer${why}, and now ${asks} all replicas`;
   const payments = plural(requests.length, 'the payment is', 'the payments are');
   return `${who} ${has} no answer and ${asks} again, although ${payments} executed`;
 }

@@ -6,6 +6,7 @@ import { affects } from '../../core/kernel/commands/traits.ts';
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { CommandEvent } from '../../core/kernel/trace.ts';
+import { summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import { beginsFault } from '../frames/action-kind.ts';
 import type { Violation } from '../frames/outcome.ts';
 import { between } from '../history/shared-list.ts';
@@ -14,7 +15,7 @@ import { listViolations } from '../outcome/record.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { isSameRun } from '../run/session-data.ts';
-import type { Change } from './changes.ts';
+import type { Change, Trouble } from './changes.ts';
 import type { Condition, Instant, Watcher } from './condition.ts';
 import { listAbsent, readHealth } from './health.ts';
 import { DecisionWatcher } from './watchers/decisions.ts';
@@ -68,8 +69,8 @@ export class StoryReader {
   private readonly condition: Condition;
   private readonly watchers: readonly Watcher[];
   private readonly troubles = new Map<string, Line>();
-  private readonly rules = new Set<string>();
-  private hasInvariant = false;
+  /** The kinds of change, and the sentences of key rules, that are told only the first time. */
+  private readonly toldOnce = new Set<string>();
 
   constructor(run: PageRun) {
     const health = readHealth(run, 0, null);
@@ -79,7 +80,7 @@ export class StoryReader {
       lastFault: 0,
       isDisturbed: false,
       heldUpAt: 0,
-      hasLeader: run.assembly.manifest.cluster.campaignRule === undefined,
+      leader: undefined,
       hasForked: false,
       behind: new Set(),
       ended: [],
@@ -156,8 +157,11 @@ export class StoryReader {
     told.sort(
       (a, b) => a.cursor - b.cursor || Number('violation' in a.change) - Number('violation' in b.change),
     );
+    // The end of a lie already tells its decision.
+    const endsLie = told.some(({ change }) => change.kind === 'lie-fails');
     for (const { change, cursor, trouble } of told)
-      this.add({ change, event: cursor - 1, cursor: end }, trouble);
+      if (!endsLie || change.kind !== 'decision')
+        this.add({ change, event: cursor - 1, cursor: end }, trouble);
   }
 
   private add(occurrence: Occurrence, trouble: string | undefined): void {
@@ -187,21 +191,46 @@ export class StoryReader {
     condition.health = readHealth(run, cursor, condition.health);
     for (const trouble of absent)
       if (!condition.health.troubles.includes(trouble)) condition.ended.push({ trouble, at: instant.at });
-    if (condition.health.hasQuorum === hadQuorum) return;
+    if (condition.health.hasQuorum !== hadQuorum) this.tellQuorum(instant);
+    this.readGuarantees(instant);
+  }
+
+  private tellQuorum(instant: Instant): void {
+    const { condition, run } = this;
+    const cursor = instant.to;
     condition.heldUpAt = cursor;
     const needed = membersAtCursor(run, cursor).now.quorum;
     instant.tell(
-      hadQuorum ? { kind: 'no-quorum', causes: listAbsent(condition.health), needed } : { kind: 'quorum' },
+      condition.health.hasQuorum
+        ? { kind: 'quorum' }
+        : { kind: 'no-quorum', causes: listAbsent(condition.health), needed },
       cursor,
     );
+  }
+
+  /** Each guarantee is told when liars first take it away. */
+  private readGuarantees(instant: Instant): void {
+    const { manifest } = this.run.assembly;
+    const { health } = this.condition;
+    const standing = this.run.recording.log.standingAt(instant.to);
+    const liars = health.troubles.filter((trouble): trouble is Trouble => trouble?.kind === 'lying');
+    if (standing === undefined || liars.length === 0 || !health.hasQuorum || manifest.cluster.work) return;
+    const { agreement, liveness } = summariseFaults(manifest, standing.members.now, standing.faults);
+    const isUnsafe = agreement.broken.length > 0;
+    const kind = isUnsafe ? 'unsafe' : 'unsure';
+    if (this.toldOnce.has(kind) || !(isUnsafe || liveness.broken.some((limit) => limit.kind === 'count')))
+      return;
+    this.toldOnce.add(kind);
+    instant.tell({ kind, causes: isUnsafe ? liars : [...listAbsent(health), ...liars] }, instant.to);
   }
 
   /** Each harm is told. Of the invariants, which only lead to harm, the first is enough. */
   private readViolations([violation]: readonly Violation[], instant: Instant): void {
     if (violation === undefined) return;
     const { monitor } = this.run.assembly.engine.state;
-    if (!violation.isHarm && (this.hasInvariant || monitor.isOutnumbered(violation.property))) return;
-    this.hasInvariant = true;
+    if (!violation.isHarm && (this.toldOnce.has('invariant') || monitor.isOutnumbered(violation.property)))
+      return;
+    this.toldOnce.add('invariant');
     this.condition.hasForked ||= FORKS.includes(violation.property);
     instant.tell({ kind: violation.isHarm ? 'harm' : 'invariant', violation }, instant.to);
   }
@@ -215,8 +244,8 @@ export class StoryReader {
         ({ words, because }) => words.isKey && words.kind !== 'decision' && because.case !== 'abandons',
       );
     for (const [says, notes] of groupBy(keys, ({ words }) => words.says)) {
-      if (this.rules.has(says)) continue;
-      this.rules.add(says);
+      if (this.toldOnce.has(says)) continue;
+      this.toldOnce.add(says);
       const [{ because, cursor }] = notes;
       const alike = notes.filter((note) => isSameData({ ...note.because, self: 0 }, { ...because, self: 0 }));
       const who = [...new Set(alike.map(({ replica }) => replica))];

@@ -5,7 +5,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { describeChange, NOTHING_CHANGED } from './lines.ts';
 import { type Line, type Occurrence, passReaderOn, readStory } from './reader.ts';
-import { findScriptEnd, listWritten, loadScript, type Script } from './written.ts';
+import { CONCLUSION, findScriptEnd, listWritten, loadScript, type Script } from './written.ts';
 
 export async function tellPast(session: OpenSession, upTo: number): Promise<Story> {
   const script = await loadScript(session);
@@ -21,18 +21,21 @@ export async function tellPast(session: OpenSession, upTo: number): Promise<Stor
 
 /** @param run the open run, or a copy of it */
 export function listPoints(run: PageRun, script: Script, upTo: number): readonly TurningPoint[] {
-  const lines = listLines(run, script, upTo);
   const written = listWritten(run, script).filter(({ cursor }) => cursor <= upTo);
-  const isAt = ({ cursor }: TurningPoint, [first]: Line): boolean => first.cursor === cursor;
-  // A written moment may tell a harm in its own words.
-  const harms = lines.filter(([{ change }]) => change.kind === 'harm');
+  const changes = listLines(run, script, upTo).map((line) => describeLine(run, line, upTo));
+  const harms = new Set(changes.filter(({ isHarm }) => isHarm).map(({ cursor }) => cursor));
+  // A caption at a harm tells that harm. A conclusion need not, so the harm takes its place.
+  const kept = written.filter(({ id, cursor }) => id !== CONCLUSION || !harms.has(cursor));
   const points = [
-    ...written.map((point) => ({ ...point, isHarm: harms.some((line) => isAt(point, line)) })),
-    ...lines
-      .filter((line) => !written.some((point) => isAt(point, line)))
-      .map((line) => describeLine(run, line, upTo)),
+    ...kept.map((point) => ({ ...point, isHarm: harms.has(point.cursor) })),
+    ...changes.filter(({ cursor }) => !kept.some((point) => point.cursor === cursor)),
   ];
-  return points.sort((a, b) => a.cursor - b.cursor);
+  const deciding = points.findLast(
+    ({ cursor }) => cursor === script.deciding && cursor <= findScriptEnd(run, script),
+  );
+  return points
+    .map((point) => (point === deciding ? { ...point, isDeciding: true } : point))
+    .sort((a, b) => a.cursor - b.cursor);
 }
 
 /** The cursors of the turning points that are known so far, in no particular order. */

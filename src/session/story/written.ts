@@ -1,44 +1,44 @@
 /** The written moments of a prepared run, which are its turning points until the user changes it. */
 
-import { type Caption, toMicroseconds } from '../../core/scenario/types.ts';
+import { type Commentary, type Scenario, toMicroseconds } from '../../core/scenario/types.ts';
 import { commandCursor } from '../branches/carried.ts';
 import { WrittenMoments } from '../captions/written-moments.ts';
 import type { TurningPoint } from '../frames/story.ts';
 import type { OpenSession } from '../open/open-session.ts';
+import { findDecidingMoment } from '../questions/deciding-moment.ts';
 import { findOpenRun } from '../questions/open-run.ts';
 import type { PageRun } from '../run/page-run.ts';
 
-export interface Script {
-  /** Empty unless the run is a prepared one. */
-  readonly captions: readonly Caption[];
-  /** The index of the caption that answers the run's question. Null without a question. */
-  readonly deciding: number | null;
+export interface Script extends Commentary {
+  /** The cursor at which the run answers its question. Absent without a question. */
+  readonly deciding?: number | undefined;
+  /** The cursor at which the conclusion is drawn, if that is the deciding moment. */
+  readonly concludedAt?: number | undefined;
 }
 
-const scripts = new WeakMap<PageRun, Script>();
+/** The id of the conclusion's turning point. */
+export const CONCLUSION = 'conclusion';
+
+const scripts = new WeakMap<Scenario, Script>();
 const found = new WeakMap<PageRun, { readonly moments: WrittenMoments; readonly end: number }>();
 
 export async function loadScript(session: OpenSession): Promise<Script> {
-  const { run } = session;
-  const known = scripts.get(run);
+  const unchanged = { ...session.run.session, interventions: [] };
+  const commentary = await session.loadCommentary(unchanged);
+  if (commentary.captions === undefined) return {};
+  const known = scripts.get(unchanged.scenario);
   if (known !== undefined) return known;
-  const { captions = [] } = await session.loadFirstCommentary();
-  const script = { captions, deciding: captions.length === 0 ? null : await findDeciding(run, captions) };
-  scripts.set(run, script);
+  const listed = await findOpenRun(unchanged);
+  const copy = await session.openCopy(unchanged, null);
+  const moments = new WrittenMoments(copy.run, commentary);
+  const deciding = (listed && (await findDecidingMoment(copy, listed.moment, moments))) ?? undefined;
+  const script = { ...commentary, deciding, concludedAt: listed?.moment ? undefined : deciding };
+  scripts.set(unchanged.scenario, script);
   return script;
 }
 
-/** The moment that the question names, or else the violation, or else the last one. */
-async function findDeciding(run: PageRun, captions: readonly Caption[]): Promise<number | null> {
-  const listed = await findOpenRun(run.session);
-  if (listed === null) return null;
-  if (listed.moment !== undefined) return new WrittenMoments(run, { captions }).indexOf(listed.moment);
-  const violation = captions.findLastIndex(({ on }) => on === 'violated');
-  return violation < 0 ? captions.length - 1 : violation;
-}
-
 /** The cursor up to which the script tells the run: that of the user's first act. */
-export function findScriptEnd(run: PageRun, { captions }: Script): number {
+export function findScriptEnd(run: PageRun, { captions = [] }: Script): number {
   if (captions.length === 0) return 0;
   const [act] = run.session.interventions;
   if (act === undefined) return Infinity;
@@ -53,14 +53,25 @@ export function listWritten(run: PageRun, script: Script): readonly TurningPoint
   const known = found.get(run);
   const moments = known?.end === end ? known.moments : new WrittenMoments(run, script, end);
   found.set(run, { moments, end });
-  return moments.cursors().map((cursor, index) => ({
-    id: `written ${index}`,
+  const { captions = [], conclusion, concludedAt = Infinity } = script;
+  const points = moments
+    .cursors()
+    .map((cursor, index) => toPoint(run, `written ${index}`, cursor, captions[index]?.say));
+  const isConcluded = concludedAt <= Math.min(end, run.length) && points.at(-1)?.cursor !== concludedAt;
+  if (conclusion === undefined || !isConcluded) return points;
+  return [...points, toPoint(run, CONCLUSION, concludedAt, conclusion)];
+}
+
+function toPoint({ recording }: PageRun, id: string, cursor: number, text = ''): TurningPoint {
+  const [firstSentence = ''] = text.split(/(?<=[.!?])\s/);
+  return {
+    id,
     event: cursor - 1,
     cursor,
-    at: run.recording.log.index.timeOf(cursor - 1),
-    text: script.captions[index]?.say.split(/(?<=[.!?])\s/)[0] ?? '',
+    at: recording.log.index.timeOf(cursor - 1),
+    text: firstSentence,
     repeats: 0,
     isHarm: false,
-    isDeciding: index === script.deciding,
-  }));
+    isDeciding: false,
+  };
 }

@@ -103,7 +103,8 @@ test(
       const faults = page.getByRole('region', { name: 'Story of this run' });
       const answer = faults.locator('.outcome-answer');
       await expect(faults.locator('.fault-row')).toBeVisible();
-      await expect(faults.locator('.story-point')).toHaveCount(0);
+      // Only the run's introduction has been passed.
+      await expect(faults.locator('.story-point')).toHaveCount(1);
       await button(page, 'How does it end?').press('Enter');
       await expect(answer).toContainText(/820 ms.*100/);
       await expect(answer).toBeFocused();

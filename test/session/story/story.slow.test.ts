@@ -91,7 +91,7 @@ it('tells a fork as harm, and never as catching up', async () => {
   const page = await openOwn('pbft');
   await page.choose(0, 'conspiracy');
   const story = await tellAll(page);
-  expect(listKinds(story)).toEqual(['equivocation', 'equivocation', 'invariant', 'harm']);
+  expect(listKinds(story)).toEqual(['unsafe', 'equivocation', 'equivocation', 'invariant', 'harm']);
 });
 
 it('counts a trouble that recurs, and the count grows with the run', async () => {
@@ -144,6 +144,16 @@ it('takes a prepared run’s written moments, marks the deciding one, and keeps 
   const changed = await tell(page);
   expect(changed.points.slice(0, 3)).toEqual(points.slice(0, 3));
   expect(listKinds(changed).slice(3)).toEqual(['no-quorum', 'timeout']);
+});
+
+it.each([
+  ['tendermint-fork', true],
+  ['generals-seven', false],
+])('marks the violation or the conclusion of %s, whose question names no moment', async (id, isHarm) => {
+  const page = await sandbox(id);
+  await skipToEnd(page);
+  const deciding = (await tell(page)).points.filter(({ isDeciding }) => isDeciding);
+  expect(deciding).toMatchObject([{ cursor: await page.engine.decidingMoment(), isHarm }]);
 });
 
 it('ends the past before a liar’s open choice', async () => {

@@ -18,9 +18,8 @@ const FAULTS = 3;
 
 const tell = async (page: Sandbox, cursor = page.now().frame.cursor) =>
   (await page.engine.story(cursor)).points;
-/** Only the count of a line may grow, and a question is withdrawn with the first act. */
-const fixedParts = (points) =>
-  points.map(({ repeats: _repeats, isDeciding: _isDeciding, ...point }) => point);
+/** Only the count of a line may grow. */
+const fixedParts = (points) => points.map(({ repeats: _repeats, ...point }) => point);
 
 async function playRounds(page: Sandbox, count: number): Promise<void> {
   for (let round = 0; round < count; round++)

@@ -1,6 +1,6 @@
 /** Follows the views that time out, and the leaders that take over. */
 import { isDigest } from '../../../core/kernel/form.ts';
-import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import type { Digest, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
@@ -42,6 +42,8 @@ export class LeaderWatcher implements Watcher {
   /** A number for each trouble, so that one that comes again after a cure starts a new line. */
   private readonly causes = new Map<Trouble, number>();
   private leader: Leader | undefined;
+  /** The replica that has begun the last election, while that is open. */
+  private candidate: ReplicaId | undefined;
   private changes = { since: 0, count: 0 };
   /** Where the clock ends views: the open one, and what was wrong with its leader when it began. */
   private turn: { readonly view: number; readonly trouble: Trouble | undefined } | undefined;
@@ -55,6 +57,7 @@ export class LeaderWatcher implements Watcher {
 
   read(instant: Instant): void {
     if (this.isClocked) this.readTurns(instant);
+    this.readCandidate(instant);
     if (instant.notes.length === 0) return;
     const timeouts = instant.notes.filter((note) => note.kind === 'timeout');
     const honest = timeouts.filter(({ replica }) => instant.isHonest(replica));
@@ -66,6 +69,9 @@ export class LeaderWatcher implements Watcher {
   private readTimeouts(place: string, notes: readonly [TimeoutNote, ...TimeoutNote[]], instant: Instant) {
     const { condition } = this;
     const [{ view, slot, leader, cursor }] = notes;
+    const { troubles } = condition.health;
+    const isElection = condition.run.assembly.manifest.cluster.campaignRule !== undefined;
+    if (isElection && !isAbsence(troubles[notes[0].replica])) this.candidate = notes[0].replica;
     // The first election replaces nobody.
     if (leader === undefined && view === 0 && condition.health.hasQuorum) return;
     const known = getOrInsert(
@@ -77,8 +83,12 @@ export class LeaderWatcher implements Watcher {
     for (const { replica } of notes) known.who.add(replica);
     if (known.hasFailed) return;
     // The leader's own timer may run out too, but it has not waited for itself.
-    const followers = [...known.who].filter((id) => id !== leader);
-    const who = followers.length > 0 ? followers : [...known.who];
+    const all = isElection ? notes.map(({ replica }) => replica) : [...known.who];
+    const followers = all.filter((id) => id !== leader);
+    const who = followers.length > 0 ? followers : all;
+    const areFirst =
+      !isElection &&
+      troubles.some((trouble, id) => trouble === undefined && id !== leader && !known.who.has(id));
     const explanation = this.explain(notes[0], who);
     const { reach, cause } = explanation;
     if (reach === 'lone' && !isNew) return;
@@ -88,7 +98,11 @@ export class LeaderWatcher implements Watcher {
     // Timers that one broadcast has started run out soon after each other, and one line tells them all.
     if (!isNew && instant.at - known.firstAt <= findSpread(this.condition.run)) return;
     const trouble = cause ? this.nameCause(cause) : condition.lastFault;
-    instant.tell({ kind: 'timeout', ...explanation, who, view, slot, leader }, cursor, `${reach} ${trouble}`);
+    instant.tell(
+      { kind: 'timeout', ...explanation, who, areFirst, view, slot, leader },
+      cursor,
+      `${reach} ${trouble}`,
+    );
   }
 
   private explain(
@@ -136,11 +150,20 @@ export class LeaderWatcher implements Watcher {
     return `${cause.kind} ${cause.replica} ${number}`;
   }
 
+  private readCandidate(instant: Instant): void {
+    const { troubles, hasQuorum } = this.condition.health;
+    const cause = troubles[this.candidate ?? -1];
+    if (cause === undefined || !isAbsence(cause)) return;
+    this.candidate = undefined;
+    if (hasQuorum) instant.tell({ kind: 'lost-candidate', cause }, instant.to);
+  }
+
   private readLeader({ leader, cursor }: Extract<ConditionNote, { kind: 'leader' }>, instant: Instant): void {
     const { lastFault } = this.condition;
     const isFirst = this.leader === undefined && leader.slot === 0;
     this.leader = leader;
-    this.condition.hasLeader = true;
+    this.candidate = undefined;
+    if (leader.slot === 0) this.condition.leader = leader.replica;
     // Everybody knows the first leader, unless it has to be elected.
     if (isFirst && leader.view === 0) return;
     if (this.changes.since !== lastFault) this.changes = { since: lastFault, count: 0 };
@@ -151,7 +174,15 @@ export class LeaderWatcher implements Watcher {
     }
     const takeover = instant.notes.find((note) => note.kind === 'rule' && note.cursor === cursor);
     const carried = takeover?.kind === 'rule' ? takeover.because.digest : undefined;
-    instant.tell({ kind: 'leader', leader, isFirst, ...(isDigest(carried) && { carried }) }, cursor);
+    const isOpen = isDigest(carried) && !this.isDecided(carried, cursor);
+    instant.tell({ kind: 'leader', leader, isFirst, ...(isOpen && { carried }) }, cursor);
+  }
+
+  private isDecided(value: Digest, cursor: number): boolean {
+    const { values, requests } = this.condition.run.recording.log;
+    return (values.names.findOwn(value, cursor)?.requests ?? []).every((request) =>
+      requests.notesOf(request, cursor).some(({ kind }) => kind === 'executed'),
+    );
   }
 
   /** No timer tells that such a view has failed, but its leader was absent from its start to its end. */

@@ -5,6 +5,7 @@ import type { Request } from '../../../core/kernel/message.ts';
 import { requestName } from '../../../core/replica/say/seen.ts';
 import type { RequestNote } from '../../history/request-log.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
+import { isAbsence } from '../health.ts';
 
 interface Waiting {
   readonly request: Request;
@@ -21,6 +22,7 @@ export class PaymentWatcher implements Watcher {
   /** The late payments that were answered while other late ones still wait. */
   private answered: { readonly request: Request; readonly wait: TimeUs }[] = [];
   private usualWait: TimeUs | undefined;
+  private lastLate = { fault: 0, wait: 0 };
   private heldUpAt = 0;
   private readonly discarded = new Set<Digest>();
 
@@ -71,16 +73,24 @@ export class PaymentWatcher implements Watcher {
     this.answered.push({ request, wait });
     for (const { isLate } of this.waiting.values()) if (isLate) return;
     const longest = this.answered.reduce((one, other) => (other.wait > one.wait ? other : one));
-    instant.tell({ kind: 'late', ...longest, count: this.answered.length }, cursor, `${lastFault}`);
+    const count = this.answered.length;
     this.answered = [];
+    // The count of the timeouts shows that waits recur, so only a much longer one is news again.
+    if (this.lastLate.fault === lastFault && longest.wait < LATE_FACTOR * this.lastLate.wait) return;
+    this.lastLate = { fault: lastFault, wait: longest.wait };
+    instant.tell({ kind: 'late', ...longest, count }, cursor);
   }
 
   /** A resend is news if the payment is executed already, or if most replicas have not had it yet. */
   private readResends(instant: Instant): void {
-    const { isDisturbed, hasLeader, health, lastFault } = this.condition;
+    const { isDisturbed, leader, health, lastFault, run } = this.condition;
     const resends = instant.requests.filter(({ kind }) => kind === 'resent');
-    if (resends.length === 0 || !isDisturbed || !hasLeader || !health.hasQuorum) return;
-    const { requests: log, replicas } = this.condition.run.recording.log;
+    if (resends.length === 0 || !isDisturbed || !health.hasQuorum) return;
+    // No fault is to blame for the wait before the first election.
+    if (leader === undefined && run.assembly.manifest.cluster.campaignRule !== undefined) return;
+    const trouble = health.troubles[leader ?? -1];
+    const cause = isAbsence(trouble) ? trouble : undefined;
+    const { requests: log, replicas } = run.recording.log;
     const histories = resends.map((note) => ({ ...note, notes: log.notesOf(note.request, note.cursor) }));
     const unheard = histories.filter(({ notes }) => {
       const reached = new Set(notes.flatMap((note) => ('replica' in note ? note.replica : [])));
@@ -100,7 +110,11 @@ export class PaymentWatcher implements Watcher {
       if (first === undefined) continue;
       const requests = group.map(({ request }) => request);
       const isExecuted = group === executed;
-      instant.tell({ kind: 'resent', requests, isExecuted }, first.cursor, `${isExecuted} ${lastFault}`);
+      instant.tell(
+        { kind: 'resent', requests, isExecuted, cause },
+        first.cursor,
+        `${isExecuted} ${lastFault}`,
+      );
       this.markLate(requests);
     }
   }
@@ -130,7 +144,8 @@ export class PaymentWatcher implements Watcher {
       if (!isDigest(block) || this.discarded.has(block)) continue;
       this.discarded.add(block);
       const requests = this.requestsIn(block, note.cursor);
-      if (requests.length === 0 || !this.condition.health.hasQuorum) continue;
+      const isAwaited = requests.some((request) => this.waiting.has(requestName(request)));
+      if (!isAwaited || !this.condition.health.hasQuorum) continue;
       this.markLate(requests);
       instant.tell({ kind: 'abandoned', block }, note.cursor, `${this.condition.lastFault}`);
     }

@@ -1,6 +1,6 @@
 /**
  * Follows the first proposal of a run, each liar's first lie, and what becomes of it. Only this watcher looks
- * at the events themselves, and it stops as soon as it has found what it looks for.
+ * at the events themselves, and only at those of liars and of the run's start.
  */
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
@@ -18,7 +18,7 @@ interface Liar {
   steps: number;
   /** By type of message and place in the log. */
   readonly versions: Map<string, readonly Version[]>;
-  /** `proposal`: the worst is told, so nothing more is looked for. */
+  /** After a two-faced proposal, only further ones are news. */
   told: 'nothing' | 'message' | 'proposal';
 }
 
@@ -50,7 +50,7 @@ export class ProposalWatcher implements Watcher {
         (): Liar => ({ steps: 0, versions: new Map(), told: 'nothing' }),
       );
       for (let index = instant.from; index < instant.to; index++) {
-        if (liar.told === 'proposal' || liar.steps >= limits.eventsPerSection) break;
+        if (liar.told !== 'proposal' && liar.steps >= limits.eventsPerSection) break;
         const event = recording.log.index.isAt(index, trouble.replica) ? recording.glance(index) : undefined;
         if (event?.kind === 'replica') this.readLie(liar, event, instant);
       }
@@ -92,11 +92,16 @@ export class ProposalWatcher implements Watcher {
       if (versions.length < 2 || new Set(receivers).size < receivers.length) continue;
       const isProposal = styleOf(manifest, message)?.hue === 'proposal';
       if (!isProposal && liar.told !== 'nothing') continue;
+      const isFirst = liar.told !== 'proposal';
       liar.told = isProposal ? 'proposal' : 'message';
       // With a single decision, that decision itself shows what has become of the lie.
-      if (isProposal && manifest.spec?.values === undefined) this.open = { message, versions };
+      if (isProposal && isFirst && manifest.spec?.values === undefined) this.open = { message, versions };
       const type = isProposal ? null : message.type;
-      instant.tell({ kind: 'equivocation', liar: event.replica, type, versions }, cursor);
+      instant.tell(
+        { kind: 'equivocation', liar: event.replica, type, versions },
+        cursor,
+        `${event.replica} ${type}`,
+      );
       return;
     }
     const cite = citesOf(event).find(({ rule }) =>
@@ -116,10 +121,13 @@ export class ProposalWatcher implements Watcher {
   ): readonly Version[] {
     const key = `${type} ${view} ${slot}`;
     const known = liar.versions.get(key) ?? [];
+    // That lie has been counted.
+    if (known.length > 1) return [];
     const earlier = known.find((version) => version.value === value);
     const receivers = [...new Set([...(earlier?.receivers ?? []), ...to.filter(instant.isHonest)])];
     if (receivers.length === 0) return known;
-    const versions = [...known.filter((version) => version !== earlier), { value, receivers }];
+    const isUnheard = receivers.every((id) => this.condition.health.troubles[id]?.kind === 'down');
+    const versions = [...known.filter((version) => version !== earlier), { value, receivers, isUnheard }];
     liar.versions.set(key, versions);
     return versions;
   }
