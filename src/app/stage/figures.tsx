@@ -83,8 +83,7 @@ export function Figures({ telling, layout, walking, onListPlaced }: FiguresProps
         />
       ))}
       {layout.replyRow && !telling.bubble && (
-        // biome-ignore lint/a11y/noAriaHiddenOnFocusable: it takes no focus, and the client tells its
-        // replies.
+        // biome-ignore lint/a11y/noAriaHiddenOnFocusable: the seats take no focus.
         <g fontSize={TEXT} aria-hidden="true">
           <ReplyRow frame={frame} row={layout.replyRow} />
         </g>
