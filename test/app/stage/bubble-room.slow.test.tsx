@@ -32,8 +32,7 @@ it.each(['fork-two-colluders', 'lie-hidden-certificate'])('%s', async (id) => {
       const scene = { frame, layout, taken: seatBoxes(telling, layout, false), focus: null, time: frame.at };
       for (const one of shown) {
         const link = one.quorums ? 'Show the two quorums' : reason.quorums && 'Back';
-        // The two quorums open only on a click.
-        if (arrangeBubble(one, { ...scene, isAsked: link === 'Back' }, link) === null)
+        if (arrangeBubble(one, scene, link) === null)
           cramped.push(`${press} ${one.parts[0].form} in ${size}`);
       }
     }

@@ -58,7 +58,7 @@ export function surroundingsOf(speaker: ReplicaId | null, scene: BubbleScene): S
     reach: level.glyph / 2 + HALO,
     obstacles: [
       ...fixed,
-      ...figureObstacles(scene, scene.isAsked || speaker === null),
+      ...figureObstacles(scene, speaker === null),
       ...messageObstacles(scene),
       ...faultObstacles(scene),
     ],
@@ -113,7 +113,7 @@ function figureObstacles({ frame, layout, focus }: BubbleScene, mayCoverList: bo
     obstacles.push(...clientBoxes(layout).map((box) => ({ box, cost: COST.clientLabel })));
   // Without clients, the clock of the rounds may stand in their place.
   if (frame.task) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
-  // A bubble that is asked for, or shows two quorums, may cover the payments if it has no other place.
+  // Two quorums need much room, so their bubble may cover the payments if it has no other place.
   const listCost = mayCoverList ? COST.message : FORBIDDEN;
   if (layout.paymentList) obstacles.push({ box: layout.clientLabel, cost: listCost });
   else if (frame.clients.length > 0 || frame.task)
