@@ -114,6 +114,10 @@ function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
       const isIdle = ({ kind }) => ['cite', 'refuse', 'reply'].includes(kind);
       return own.some((e) => e.input.envelope && isMeant(e.input.envelope) && e.effects.every(isIdle));
     }
+    case 'supply':
+      return own.some(({ sent }) =>
+        sent.some(({ to, message }) => to === fact.others[0] && message.type === fact.message.type),
+      );
     case 'held-back':
       return effects.some(
         ({ late, message }) => late > 0 && manifest.summary(message).digest === fact.values[0],

@@ -20,6 +20,7 @@ export const FACT_KINDS = [
   'restored',
   'timeout',
   'refusal',
+  'supply',
   'ignored',
   'held-back',
   'quorum',

@@ -25,6 +25,7 @@ import {
 } from './replica-facts.ts';
 import { RequestFacts } from './request-facts.ts';
 import { RoutineSlots } from './routine-slots.ts';
+import { SupplyFacts } from './supply-facts.ts';
 
 export class FactReader {
   private readonly run: PageRun;
@@ -36,6 +37,7 @@ export class FactReader {
   private readonly refusedLies = new Set<string>();
   private readonly missed: MissedMessages;
   private readonly requests: RequestFacts;
+  private readonly supplies: SupplyFacts;
   private readonly slots: RoutineSlots | undefined;
   private view: FirstView;
   private decidedSlot = 0;
@@ -48,6 +50,7 @@ export class FactReader {
     this.run = run;
     this.missed = new MissedMessages(run);
     this.requests = new RequestFacts(run);
+    this.supplies = new SupplyFacts(run);
     const { slotsPerEpoch } = run.assembly.manifest.board ?? {};
     if (slotsPerEpoch !== undefined) this.slots = new RoutineSlots(slotsPerEpoch, start === 0);
     const mark = run.recording.log.marks.findLast(
@@ -69,7 +72,8 @@ export class FactReader {
       return weight === undefined ? fact : { ...fact, weight };
     });
     const told = this.slots?.weigh(weighed) ?? weighed;
-    return [...told, ...this.requests.read(event), ...this.missed.read(event, facts)];
+    const supplies = this.supplies.read(event, facts, this.checkpointSlot);
+    return [...told, ...supplies, ...this.requests.read(event), ...this.missed.read(event, facts)];
   }
 
   private ownFacts(event: TraceEvent): readonly Fact[] {

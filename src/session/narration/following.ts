@@ -16,6 +16,7 @@ export function concerns(fact: Fact, followed: Followed, run: PageRun): boolean 
   const { kind, weight, who } = fact;
   if (weight === 'routine' || weight === 'minor' || kind === 'spared') return false;
   if ('client' in followed) return concernsPayment(fact, followed.client, followed.timestamp, run);
+  if (kind === 'supply' && fact.others?.includes(followed.replica)) return true;
   // A new checkpoint matters most to a replica that misses it.
   return who.includes(followed.replica) || (kind === 'checkpoint' && weight === 'essential');
 }

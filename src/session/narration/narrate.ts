@@ -87,7 +87,15 @@ type Candidate = Fact | string | false | undefined;
 const ROOM = { sentences: 3, characters: 200 };
 
 /** The headlines that say little without their cause. */
-const ALWAYS_EXPLAINED: readonly FactKind[] = ['replies', 'repair', 'gap', 'ignored', 'held-back', 'copy'];
+const ALWAYS_EXPLAINED: readonly FactKind[] = [
+  'replies',
+  'repair',
+  'gap',
+  'ignored',
+  'held-back',
+  'copy',
+  'supply',
+];
 
 /**
  * @param frame the frame on display, with its board

@@ -74,6 +74,7 @@ export function sameKey(fact: Fact, manifest: Manifest): string {
   if (kind === 'gap') return `${kind} ${slot} ${values} ${because.open}`;
   if (kind === 'replies') return `${code} ${fact.who} ${fact.timestamp}`;
   if (kind === 'ignored' || kind === 'held-back') return `${kind} ${fact.who}`;
+  if (kind === 'supply') return `${kind} ${fact.event}`;
   if (kind === 'retry') return `${kind} ${fact.others}`;
   const view = because[manifest.viewWord ?? 'view'];
   const common = [kind, code, message && messageKey(message), messageId, timer, view];

@@ -50,7 +50,7 @@ export function isNotable(
   // The messages in flight show both versions of a lie.
   if (kind === 'equivocation') return false;
   if (isKey || quorums !== undefined || parts.some(isNewLock) || parts.some(isCarriedValue)) return true;
-  return kind === 'refusal' || (isHeadline && parts.some(isFailedTest));
+  return kind === 'refusal' || kind === 'supply' || (isHeadline && parts.some(isFailedTest));
 }
 
 /** A chain moves its lock with every block, so only the first lock is news. */

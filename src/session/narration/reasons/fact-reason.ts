@@ -9,6 +9,7 @@ import type { Telling } from '../sentences/facts.ts';
 import { groupName } from '../text/replicas.ts';
 import { nameValues } from './name-values.ts';
 import { recordedReasons } from './recorded.ts';
+import { supplyReason } from './supply.ts';
 import { withQuorums } from './two-quorums.ts';
 
 /** Undefined if the fact's step recorded none. */
@@ -54,7 +55,9 @@ export function describeStep(
 }
 
 /** A protocol without words has no rule behind most of its facts, so the step's last reason counts. */
-function readReason({ effect }: Fact, event: ReplicaEvent, { run }: Telling): Reason | undefined {
+function readReason(fact: Fact, event: ReplicaEvent, { run }: Telling): Reason | undefined {
+  const { kind, effect } = fact;
+  if (kind === 'supply') return supplyReason(fact, run);
   const hasWords = run.assembly.manifest.narration !== undefined;
   if (hasWords && effect === undefined) return undefined;
   const reasons = recordedReasons(run, event);

@@ -15,6 +15,7 @@ import type { Fact } from '../../frames/narration.ts';
 import { reasonWords, resultWords } from '../../frames/text/explain.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
+import { supplyCause } from '../reasons/supply.ts';
 import { repairCause } from '../repairs/words.ts';
 import { narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName, isAbsent, needsElection } from '../text/replicas.ts';
@@ -73,6 +74,8 @@ export function factCause(fact: Fact, telling: Telling): string {
       return storedReplyWords(fact, telling) || repairCause(fact);
     case 'retry':
       return fact.others ? loneRequestWords(fact.others, telling) : requestCause(fact, telling);
+    case 'supply':
+      return supplyCause(fact, telling.run);
     case 'ignored':
     case 'held-back':
     case 'copy':

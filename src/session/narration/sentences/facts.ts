@@ -13,6 +13,7 @@ import { explainEvent } from '../../frames/text/explain.ts';
 import { blockNameIn } from '../../history/block-names.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { listStillMissed } from '../missed-messages.ts';
+import { suppliesWords } from '../reasons/supply.ts';
 import { repairWords } from '../repairs/words.ts';
 import { isOrdering, messageKey, narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName } from '../text/replicas.ts';
@@ -240,6 +241,8 @@ function generalWords(fact: Fact, telling: Telling): string {
       return `The ${timerName(fact.timer ?? '')} runs out at {who}, so {it sends|they send} ${type}${value}.`;
     case 'refusal':
       return `{who} {refuses|refuse} ${arrivalWords(fact, telling)}.`;
+    case 'supply':
+      return `{who} sees that {sender} is behind, and sends it ${suppliesWords(fact, telling.run)}.`;
     case 'ignored':
       return `{who} ignores ${requestNames(listJoined(fact, telling), telling)}.`;
     case 'held-back': {
