@@ -23,6 +23,11 @@ export interface Told {
 /** The replicas that a text names, ranges included. */
 function namedIn(text: string, run: PageRun): number[] {
   if (/all replicas/i.test(text)) return [...Array(run.assembly.plan.replicas).keys()];
+  const missing = /all but R(\d+)/i.exec(text);
+  if (missing !== null) {
+    const others = [...Array(run.assembly.plan.replicas).keys()].filter((id) => id !== Number(missing[1]));
+    return [...others, ...namedIn(text.replace(missing[0], ''), run)];
+  }
   const ranges = [...text.matchAll(/(?<!from )R(\d+) to R(\d+)/g)].flatMap(([, first, last]) =>
     last - first < 4 ? [] : Array.from({ length: last - first }, (_, step) => Number(first) + step),
   );
@@ -151,6 +156,8 @@ export function findInventions(run: PageRun, captions: readonly Told[]): string[
     const unnamed = told.facts.filter(
       ({ kind, who }) =>
         kind !== 'violation' &&
+        // A partition's losses are told by who misses them.
+        !(kind === 'lost' && told.text.includes('The partition keeps')) &&
         // In a graph, the blocks of many replicas share one sentence, which counts most of them.
         !(['lost', 'received'].includes(kind) && /\d others (cannot cross|receive blocks)/.test(told.text)) &&
         who.length <= 4 &&
@@ -169,6 +176,13 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
   };
   const names = (sentence: string, id: number) =>
     namedIn(sentence, run).includes(id) || /\d others/.test(sentence);
+  // After an act, Deliver passes over the turns and the empty blocks of a chain. A stuck run tells only that.
+  const isPassedBlock = (index: number): boolean => {
+    const { frame, text } = captions.find(({ to }) => index < to);
+    const hasBlocks = ['tree', 'graph'].includes(run.assembly.manifest.board?.kind);
+    const isPassed = hasBlocks && run.session.interventions.length > 0 && index < frame.narration.start;
+    return isPassed || text.startsWith('The run is stuck');
+  };
   let led = { slot: run.firstView.slot ?? 0, view: run.firstView.number, leaders: run.firstView.leaders };
   let decided = 0;
   for (const event of run.recording.slice(0, captions.at(-1)?.to ?? 0)) {
@@ -179,7 +193,8 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
       glyph?.leaders.length &&
       ((glyph.slot - led.slot || glyph.view - led.view) > 0 || !led.leaders.length)
     ) {
-      if (`${glyph.leaders}` !== `${led.leaders}` && !isRoutineTurn(run, index, glyph.view))
+      const isNews = !isRoutineTurn(run, index, glyph.view) && !isPassedBlock(index);
+      if (`${glyph.leaders}` !== `${led.leaders}` && isNews)
         demand(
           'leader',
           index,
@@ -203,6 +218,9 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
     decided = slot;
     // The moment of a corruption has a caption of its own, like the moments that a scenario tells.
     if (captions.find(({ to }) => index < to)?.frame.corruption?.moment === 'corrupted') continue;
+    const isEmpty = ({ kind, digest }) =>
+      kind !== 'commit' || !run.recording.log.values.names.find(digest, index + 1)?.requests?.length;
+    if (isPassedBlock(index) && effects.every(isEmpty)) continue;
     const verb = /decide|deliver|commit|execute|finalise|confirm|chosen|back on/;
     demand(
       'decision',

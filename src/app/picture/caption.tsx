@@ -3,12 +3,13 @@
  * While a caption is on the screen, moves stop at the scenario's turning points.
  */
 
-import { type ComponentType, useEffect, useLayoutEffect, useRef } from 'react';
+import { type ComponentType, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Told } from '../parts/term.tsx';
 import { withChips } from '../parts/value-chip.tsx';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { readingTime } from '../store/playback/caption-pause.ts';
 import { selectPlaying } from '../store/state/state.ts';
+import { LinkButton } from '../widgets/button.tsx';
 import { captionForFrame } from './caption/content.ts';
 import { fitCaption } from './caption/fit.ts';
 import type { IdleReason } from './caption/idle-reason.ts';
@@ -39,11 +40,22 @@ export function Caption({ Offer, words: given, createReader }: CaptionProps) {
   const words = given ?? (isRoutine ? ROUTINE_WORDS : undefined);
   const said = frame && info && !words ? captionForFrame(frame, info, stopped) : null;
   const shown = words ?? (said && frame && info && markedWords(said, frame, info));
+  const opening = useOpening();
+  const [explained, setExplained] = useState<unknown>();
+  // Whoever arrives by a link or a slide has not read the earlier captions.
+  const isFolded = said?.kind === 'narrated' && frame?.cursor !== opening && frame !== explained;
+  const rule = isFolded ? frame?.narration?.knownRule : undefined;
   const isOurs = said?.kind === 'broken' && said.broken.event === mistakeAt;
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
       <div className="caption-words">
-        {shown && <Words {...shown} rest={isOurs ? OUR_MISTAKE : shown.rest} />}
+        {shown && (
+          <Words
+            headline={shown.headline}
+            rest={isOurs ? OUR_MISTAKE : shown.rest.replace(rule ?? '', '').trim()}
+            onExplain={rule === undefined ? undefined : () => setExplained(frame)}
+          />
+        )}
       </div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}
       {waits > 0 && (
@@ -53,7 +65,20 @@ export function Caption({ Offer, words: given, createReader }: CaptionProps) {
   );
 }
 
-function Words({ headline, rest }: CaptionWords) {
+/** The cursor at which the open run was first shown. */
+function useOpening(): number | undefined {
+  const { store } = usePage();
+  const generation = useUi(({ info }) => info?.generation);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run has another opening.
+  return useMemo(() => store.getState().frame?.cursor, [store, generation]);
+}
+
+interface WordsProps extends CaptionWords {
+  /** Shows the explanation of a rule that the viewer has met before. */
+  readonly onExplain: (() => void) | undefined;
+}
+
+function Words({ headline, rest, onExplain }: WordsProps) {
   const ref = useRef<HTMLParagraphElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: other words need another fit.
   useLayoutEffect(() => {
@@ -70,7 +95,8 @@ function Words({ headline, rest }: CaptionWords) {
       <strong>{withChips(headline)}</strong>{' '}
       {withChips(rest, (text) => (
         <Told text={text} />
-      ))}
+      ))}{' '}
+      {onExplain && <LinkButton onClick={onExplain}>Show the rule</LinkButton>}
     </p>
   );
 }

@@ -73,6 +73,7 @@ function PinnedSlot() {
 function Remark({ frame }: { readonly frame: Frame }) {
   const named = useNamed();
   const stopped = useUi((state) => state.stopped);
+  if (stopped?.kind === 'stuck') return <WaitButton />;
   if (stopped?.kind === 'done' && ['round', 'quiet'].includes(stopped.sought.kind)) return <WaitButton />;
   return (
     stopped !== null &&

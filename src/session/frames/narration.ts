@@ -78,6 +78,8 @@ export interface Fact {
   readonly effect?: number;
   /** True for an event that the protocol exists for. */
   readonly isKey?: true;
+  /** For `decision`: a fault has kept the replica from making it with the others. */
+  readonly isLate?: true;
   /** For `replies`: the number of the client's request. */
   readonly timestamp?: number;
   /** The request that is ignored, held back, sent again or received again. */
@@ -119,6 +121,8 @@ export interface Narration {
   readonly facts: readonly Fact[];
   /** The headline and what follows it. The names of values are marked. */
   readonly sentences: readonly string[];
+  /** The sentence among them that explains a rule which an earlier caption was about. */
+  readonly knownRule?: string;
   /** The same for the violation that raised the latest alarm, also if that was in an earlier delivery. */
   readonly alarm?: readonly string[];
   /** Sums up the slots that Deliver has passed over on its way here. */

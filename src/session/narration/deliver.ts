@@ -8,6 +8,7 @@ import { startCursor } from '../run/run-start.ts';
 import { findEndless, hasConsequences } from './consequences.ts';
 import { deliveryEnd } from './deliveries.ts';
 import { approachTo } from './stops.ts';
+import { findBlockage } from './stuck.ts';
 
 export async function deliver(
   run: PageRun,
@@ -19,8 +20,10 @@ export async function deliver(
     const cursor = Math.max(approachTo(run, from, followed).lastStop, Math.min(from, startCursor(run)));
     return { cursor, stopped: null };
   }
+  if (findBlockage(run, from)) return { cursor: from, stopped: { kind: 'stuck' } };
   let arrival = await deliverOnce(run, from);
   while (arrival.cursor > from && arrival.stopped === null) {
+    if (findBlockage(run, arrival.cursor)) return { ...arrival, stopped: { kind: 'stuck' } };
     if (approachTo(run, arrival.cursor, followed).isStop) break;
     const next = await deliverOnce(run, arrival.cursor);
     if (next.cursor === arrival.cursor) break;

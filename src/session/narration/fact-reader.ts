@@ -35,6 +35,8 @@ export class FactReader {
   /** What has happened since the last answer to a client. */
   private readonly seen = new Set<string>();
   private readonly refusedLies = new Set<string>();
+  /** The replicas that have lost a message or were lied to, and have not caught up since. */
+  private readonly deprived = new Set<Endpoint>();
   private readonly missed: MissedMessages;
   private readonly requests: RequestFacts;
   private readonly supplies: SupplyFacts;
@@ -67,13 +69,34 @@ export class FactReader {
       ...this.ownFacts(event),
       ...[...lost].flatMap(([why, copies]) => (why === null ? [] : this.losses(event, copies, why))),
     ];
-    const weighed = facts.map((fact) => {
+    const weighed = facts.map((found) => {
+      const fact = this.markLate(found);
       const weight = fact.isKey && fact.kind !== 'decision' ? undefined : this.weigh(fact);
       return weight === undefined ? fact : { ...fact, weight };
     });
     const told = this.slots?.weigh(weighed) ?? weighed;
     const supplies = this.supplies.read(event, facts, this.checkpointSlot);
     return [...told, ...supplies, ...this.requests.read(event), ...this.missed.read(event, facts)];
+  }
+
+  private markLate(fact: Fact): Fact {
+    const { kind, who, others = [], groups = [], slot = 0 } = fact;
+    if (kind === 'lost') for (const end of others) this.deprived.add(end);
+    if (kind === 'equivocation') for (const end of groups.flat()) this.deprived.add(end);
+    // Miners never confirm a block together.
+    if (kind !== 'decision' || this.run.assembly.manifest.cluster.work) return fact;
+    const isLate =
+      slot <= this.decidedSlot && this.isOverdue(fact) && who.some((id) => this.deprived.has(id));
+    if (slot >= this.decidedSlot) for (const id of who) this.deprived.delete(id);
+    return isLate ? { ...fact, isLate } : fact;
+  }
+
+  /** True if the first of its slots was decided more than a message's way ago. */
+  private isOverdue({ event, slot = 0, values = [] }: Fact): boolean {
+    const { index, work } = this.run.recording.log;
+    const [first] = work.decisionsIn(slot - values.length + 1, event);
+    const delay = this.run.assembly.plan.network.delay.max;
+    return first !== undefined && index.timeOf(event) - index.timeOf(first.cursor - 1) > delay;
   }
 
   private ownFacts(event: TraceEvent): readonly Fact[] {
@@ -88,8 +111,12 @@ export class FactReader {
       case 'lost':
         return this.losses(event, [event.envelope], event.why);
       case 'replica': {
-        const facts = replicaFacts(this.run, event, this.tallies);
-        if (!this.isLiar(event.replica, event.index)) return [...facts, ...this.leaders(event)];
+        // A replica that restarts only reloads what it had decided.
+        const facts = replicaFacts(this.run, event, this.tallies).filter(
+          ({ kind }) => kind !== 'decision' || event.input.kind !== 'recover',
+        );
+        if (!this.isLiar(event.replica, event.index) || this.hasStoppedLying(event))
+          return [...facts, ...this.leaders(event)];
         // What a liar believes does not matter. Only what it sends does.
         const lies = this.lies(event);
         // What becomes of a liar's own blocks is news even if it sends them to nobody.
@@ -172,6 +199,15 @@ export class FactReader {
 
   private isLiar(end: Endpoint, event: number): boolean {
     return this.run.recording.log.standingAt(event + 1)?.faults.lied.some((id) => id === end) ?? false;
+  }
+
+  private hasStoppedLying({ replica, index }: ReplicaEvent): boolean {
+    const last = this.run.recording.log.commands
+      .slice()
+      .findLast(
+        (event) => event.index < index && event.command.do === 'behave' && event.command.replica === replica,
+      )?.command;
+    return last?.do === 'behave' && last.as === 'honest';
   }
 
   private violations({ index }: TraceEvent): readonly Fact[] {

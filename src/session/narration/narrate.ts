@@ -3,7 +3,7 @@
  * delivery. Then it tells every other essential fact, and as many causes as there is room for.
  */
 
-import { isClient, type ReplicaId } from '../../core/kernel/ids.ts';
+import { type Endpoint, isClient, type ReplicaId } from '../../core/kernel/ids.ts';
 import { PRETENCE_RULE } from '../../core/kernel/lie.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Frame } from '../frames/frame.ts';
@@ -11,7 +11,7 @@ import type { Fact, FactKind, Narration } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { withoutOpenChoices } from './before-choice.ts';
-import { deliveryStart, factsBefore } from './deliveries.ts';
+import { deliveriesBefore, deliveryStart, factsBefore } from './deliveries.ts';
 import { withFollowedFirst } from './following.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
@@ -42,9 +42,9 @@ import { failedElectionWords, tellSplitVote } from './sentences/elections.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
 import { falseVoteCause, tellFalseVote } from './sentences/false-votes.ts';
 import {
-  absenceWords,
   loneLockWords,
   missedMessageFact,
+  slowVoterWords,
   survivingCommitWords,
   tellSurvivedFault,
 } from './sentences/follow-up.ts';
@@ -65,6 +65,7 @@ import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sente
 import { formerLeaderWords, lostStateWords } from './sentences/recovery.ts';
 import { chooseRequest, replyWords } from './sentences/replies.ts';
 import { findSlotStart, newEpochWords, passedSlotsWords } from './sentences/slots.ts';
+import { stuckWords } from './sentences/stuck.ts';
 import {
   cutOffCandidateWords,
   earlyTimeoutWords,
@@ -76,6 +77,7 @@ import {
 } from './sentences/timeouts.ts';
 import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
 import { approachTo } from './stops.ts';
+import { findBlockage } from './stuck.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
@@ -104,7 +106,8 @@ const ALWAYS_EXPLAINED: readonly FactKind[] = [
 export function narrate(run: PageRun, frame: Frame, turningPoints: readonly number[] = []): Narration {
   const telling = withoutToldCommands(createTelling(run, frame), turningPoints);
   const [top] = telling.ranked;
-  const told = top === undefined ? tellWaiting(telling) : tell(top, telling);
+  const told = tellStuck(telling) ?? (top === undefined ? tellWaiting(telling) : tell(top, telling));
+  const knownRule = findKnownRule(told, telling);
   const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
   const reason = violationReason(told.facts, telling) ?? mainReason(told.facts, telling);
   const lastEvent = lastEventWords(telling);
@@ -118,6 +121,7 @@ export function narrate(run: PageRun, frame: Frame, turningPoints: readonly numb
     ...told,
     // A local view tells of all that its replica has seen, and not only of the last delivery.
     start: frame.viewer === undefined ? telling.start : deliveryStart(run, frame.cursor),
+    ...(knownRule && { knownRule }),
     ...(passed && { passed }),
     ...(repairs && { repairs }),
     ...(request && { request }),
@@ -149,11 +153,25 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   // The caption of a repair says that a repeated request gets the stored reply.
   const isToldByRepair = ({ kind, request }: Fact): boolean =>
     kind === 'copy' && request !== undefined && current.some(({ repair }) => repair?.answers === 'REQUEST');
+  // A replica's step in a slot has passed once the same delivery decides that slot.
+  const isOvertakenByDecision = ({ kind, isKey, who, event, slot }: Fact): boolean =>
+    kind === 'step' &&
+    !isKey &&
+    slot !== undefined &&
+    viewer === undefined &&
+    current.some(
+      (other) =>
+        other.kind === 'decision' &&
+        other.slot === slot &&
+        other.event > event &&
+        `${other.who}` === `${who}`,
+    );
   const lasting = current.filter(
     (fact) =>
       !isOldCheckpoint(fact) &&
       !isClosedGap(fact) &&
       !isPastShortage(fact) &&
+      !isOvertakenByDecision(fact) &&
       !isPartOfPastAct(fact, run, frame) &&
       !isPastRepair(fact) &&
       !isToldByRepair(fact),
@@ -185,6 +203,38 @@ function isPartOfPastAct({ event, who }: Fact, run: PageRun, frame: Frame): bool
   return run.session.interventions.some(
     (act) => act.do === 'submit' && act.joins && toMicroseconds(act.atMs) === at,
   );
+}
+
+function tellStuck({ run, frame }: Telling): Narration | undefined {
+  const blockage = frame.viewer === undefined && findBlockage(run, frame.cursor);
+  return blockage ? { facts: [], sentences: stuckWords(blockage) } : undefined;
+}
+
+/** The explanation of the headline's rule, if the caption has it and the rule has made a headline before. */
+function findKnownRule({ facts: [top], sentences }: Narration, telling: Telling): string | undefined {
+  const { run, frame, start } = telling;
+  if (top === undefined || frame.viewer !== undefined || start === 0) return undefined;
+  const { manifest } = run.assembly;
+  const isRule = narrationOf(manifest, top.code, top.because)?.why || top.kind === 'equivocation';
+  const cause = isRule ? factCause(top, telling) : '';
+  if (!sentences.slice(1).includes(cause)) return undefined;
+  const isSameRule = (fact: Fact | undefined): boolean =>
+    fact?.kind === top.kind && fact.code === top.code && fact.because?.case === top.because?.case;
+  const isKnown = deliveriesBefore(run, start).some(
+    ({ facts }) => facts.some(isSameRule) && isSameRule(rankFacts(facts, manifest, [])[0]),
+  );
+  return isKnown ? cause : undefined;
+}
+
+/** A corrupted replica's hash is told at its first decision afterwards. */
+function isHashNew({ run, earlier, start, frame }: Telling): boolean {
+  const corrupted = frame.replicas.filter((replica) => replica.corrupted).map(({ id }) => id);
+  const last = earlier.findLast(
+    ({ kind, event, who }) =>
+      event < start && kind === 'decision' && corrupted.some((id) => who.includes(id)),
+  );
+  const before = last && run.recording.log.standingAt(last.event)?.faults.damaged;
+  return corrupted.some((id) => !before?.includes(id));
 }
 
 function tellWaiting(telling: Telling): Narration {
@@ -287,7 +337,7 @@ function tell(top: Fact, telling: Telling): Narration {
   const lostRepair = top.weight === 'routine' && lostRepairWords(telling);
   add(lostRepair || missedMessageFact(telling), sentences.length < ROOM.sentences && !top.isKey);
   const essential = sentences.length;
-  if (ranked.some(({ kind }) => kind === 'decision')) add(differingHashes(frame), true);
+  if (ranked.some(({ kind }) => kind === 'decision') && isHashNew(telling)) add(differingHashes(frame), true);
   for (const cause of listCauses(top, telling))
     if (headline === 1 && sentences.length === essential) add(cause);
   sentences.splice(headline, 0, ...sentences.splice(essential));
@@ -296,7 +346,7 @@ function tell(top: Fact, telling: Telling): Narration {
   add(otherAnswersWords(top, telling));
   add(minorityWords(top, telling));
   if (outcome === undefined || survived) add(findExplainedRefusal(top, telling));
-  if (outcome === undefined) add(absenceWords(top, telling) || missingBlockWords(top, telling));
+  if (outcome === undefined) add(slowVoterWords(top, telling) || missingBlockWords(top, telling));
   return { facts, sentences };
 }
 
@@ -374,6 +424,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     refusedPaymentWords(top, telling),
     ['refusal', 'checkpoint', 'transfer', 'restored'].includes(top.kind) && factCause(top, telling),
     first('gap'),
+    top.kind === 'proposal' && telling.ranked.find(({ kind }) => kind === 'retry'),
     first('equivocation', 'lie', 'refusal'),
     (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),
     falseVoteCause(top, telling) || lieCause(top, telling),
@@ -382,7 +433,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     ['timeout', 'retry'].includes(top.kind) && leaderTrouble(telling),
     ['decision', 'takeover', 'leader'].includes(top.kind) && factCause(top, telling),
     findExplainedRefusal(top, telling),
-    others.find(isLoss),
+    others.find((fact) => isLoss(fact) && !isLasting(fact, telling)),
     others.find(isAbsentLeader),
     first('takeover', 'timeout'),
     top.kind === 'timeout' && top.weight === 'routine' && others.find(({ kind }) => kind === 'refusal'),
@@ -391,8 +442,28 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     factCause(top, telling),
     news.find(({ who }) => top.kind === 'quorum' || `${who}` !== `${top.who}`),
     news.find(({ kind, code }) => kind === 'step' && code !== top.code),
-    isStalled && !isRefused && waitingWords(telling, top.who),
+    isStalled && !isRefused && !awaitsSameAgain(top, telling) && waitingWords(telling, top.who),
   ];
+}
+
+/** True if a partition or a rule has already lost messages in an earlier delivery since the last command. */
+function isLasting({ code }: Fact, { earlier, start }: Telling): boolean {
+  const last = earlier.findLast(
+    (fact) => fact.event < start && (fact.kind === 'command' || (fact.kind === 'lost' && fact.code === code)),
+  );
+  return (code === 'cut' || code === 'rule') && last?.kind === 'lost';
+}
+
+/** True if a receiver now waits for another message of the type that it has just got. */
+function awaitsSameAgain({ kind, who, message }: Fact, { frame }: Telling): boolean {
+  return frame.replicas.some(
+    ({ id, waiting }) =>
+      kind === 'received' &&
+      who.includes(id) &&
+      waiting &&
+      'message' in waiting &&
+      waiting.message === message?.type,
+  );
 }
 
 /** True if a replica has followed the same rule again, for a later view. */

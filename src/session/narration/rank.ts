@@ -1,5 +1,5 @@
 /** Joins the facts of replicas that did the same, and orders all facts by their importance. */
-import type { Endpoint } from '../../core/kernel/ids.ts';
+import { type Endpoint, isClient } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { FACT_KINDS, type Fact, type FactKind } from '../frames/narration.ts';
@@ -20,8 +20,8 @@ export function rankFacts(
 ): readonly Fact[] {
   const joined = [...groupBy(facts, (fact) => sameKey(fact, manifest)).values()].map(join);
   const hasTimeout = joined.some(({ kind }) => kind === 'timeout');
-  const ranksAs = ({ kind, weight, isPending, others = [] }: Fact): FactKind => {
-    if (kind === 'decision' && weight !== 'essential') return 'quorum';
+  const ranksAs = ({ kind, weight, isPending, isLate, others = [] }: Fact): FactKind => {
+    if (kind === 'decision' && weight !== 'essential' && !isLate) return 'quorum';
     // Leaders that merely take turns matter less than one that replaces a failed leader.
     const replaces = kind === 'leader' && (hasTimeout || others.some((id) => absent.includes(id)));
     return replaces && !isPending && !manifest.board?.slotsPerEpoch ? 'takeover' : kind;
@@ -34,12 +34,21 @@ export function rankFacts(
 /** A key event may explain a decision of the same replicas. At other replicas, it matters less. */
 function withDecisionFirst(ranked: readonly Fact[], earlier: readonly Fact[]): readonly Fact[] {
   const decision = ranked.find(({ kind, weight }) => kind === 'decision' && weight === 'essential');
-  if (decision === undefined) return ranked;
+  if (decision === undefined) return withCatchingUpFirst(ranked);
   const isUnrelated = ({ kind, who }: Fact): boolean =>
     FACT_KINDS.indexOf(kind) > FACT_KINDS.indexOf('decision') && !who.some((id) => decision.who.includes(id));
   const before = ranked.slice(0, ranked.indexOf(decision));
   const comesFirst = before.every((fact) => isUnrelated(fact) || isRepeatedSkip(fact, earlier));
   return comesFirst ? [decision, ...ranked.filter((fact) => fact !== decision)] : ranked;
+}
+
+/** What a replica notices while it catches up, such as a skipped leader or its own turn, matters less. */
+function withCatchingUpFirst(ranked: readonly Fact[]): readonly Fact[] {
+  const late = ranked.find(({ isLate }) => isLate);
+  const before = late === undefined ? [] : ranked.slice(0, ranked.indexOf(late));
+  const isAside = ({ kind, who }: Fact): boolean =>
+    kind === 'leader' || (['step', 'quorum'].includes(kind) && who.every((id) => late?.who.includes(id)));
+  return late && before.every(isAside) ? [late, ...ranked.filter((fact) => fact !== late)] : ranked;
 }
 
 /** True if a graph has already skipped this leader in an earlier round. Such a fact names no block. */
@@ -70,7 +79,7 @@ export function sameKey(fact: Fact, manifest: Manifest): string {
   if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))
     return `${kind} ${event} ${message?.type} ${code}`;
   if (kind === 'repair')
-    return `${kind} ${message?.type} ${fact.repair?.way === 'replaced'} ${fact.repair?.fault}`;
+    return `${kind} ${message?.type} ${fact.repair?.way === 'replaced'} ${fact.repair?.fault} ${fact.who.some(isClient)}`;
   if (kind === 'gap') return `${kind} ${slot} ${values} ${because.open}`;
   if (kind === 'replies') return `${code} ${fact.who} ${fact.timestamp}`;
   if (kind === 'ignored' || kind === 'held-back') return `${kind} ${fact.who}`;

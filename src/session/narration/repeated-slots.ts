@@ -62,8 +62,10 @@ function isOrdinary({ kind, isKey, slot, view }: Fact): boolean {
 }
 
 /** It is told however often it happens. */
-function isMilestone({ kind, weight }: Fact): boolean {
-  return kind === 'restored' || kind === 'transfer' || (kind === 'checkpoint' && weight === 'essential');
+function isMilestone({ kind, weight, isLate }: Fact): boolean {
+  return (
+    isLate || kind === 'restored' || kind === 'transfer' || (kind === 'checkpoint' && weight === 'essential')
+  );
 }
 
 function advance(progress: Progress, { kind, weight }: Fact): Progress {

@@ -6,6 +6,7 @@ import type { Fact, Followed } from '../frames/narration.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type Delivery, deliveriesBefore } from './deliveries.ts';
 import { concerns, isTrouble } from './following.ts';
+import { findOldNews } from './old-news.ts';
 import { findRepeatedMismatches } from './repeated-mismatches.ts';
 import { findRepetitions } from './repeated-slots.ts';
 
@@ -21,7 +22,7 @@ export interface Approach {
 /** How Deliver comes to a cursor. It always stops at the end of a section, which limits one move. */
 export function approachTo(run: PageRun, cursor: number, followed?: Followed): Approach {
   const deliveries = deliveriesBefore(run, cursor);
-  const repetitions = findRepetitions(run, deliveries);
+  const repetitions = new Set([...findRepetitions(run, deliveries), ...findOldNews(run, deliveries)]);
   const mismatches = findRepeatedMismatches(deliveries);
   const replacements = findReplacements(deliveries.flatMap(({ facts }) => facts));
   const isStop = (delivery: Delivery): boolean => {

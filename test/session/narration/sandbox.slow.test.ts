@@ -80,12 +80,12 @@ it.each<[string, object, string[], boolean?]>([
   );
 });
 
-it('tells why a lie is refused, once', async () => {
+it('tells that a lie is refused, once', async () => {
   const lies = [{ type: 'PREPARE', times: 9, versions: [{ to: [2], edits: { slot: '-9' } }] }];
   const lie = atStart({ do: 'behave', replica: 1, as: 'tell', lies });
   const { captions } = await narrated(scenario({ workload: { count: 3 }, ...lie }), 20);
   const refusals = captions.filter(({ facts }) => facts.some(({ code }) => code === 'lie/untold'));
-  expect(refusals.map(({ text }) => text)).toEqual([expect.stringContaining('"-9"')]);
+  expect(refusals.map(({ facts }) => facts[0].because.why)).toEqual([expect.stringContaining('"-9"')]);
 });
 
 it('claims no wait after an early timeout', async () => {

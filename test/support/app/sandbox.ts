@@ -37,7 +37,7 @@ export async function sandbox(run: string | object, cursor?: number, keeping?: R
   const deliver = async (): Promise<boolean> => {
     const before = now.frame.cursor;
     now = await engine.move(before, { kind: 'round', toCaption: true, skipsRoutine: true });
-    return now.frame.cursor > before && !['broken', 'endless'].includes(now.stopped?.kind);
+    return now.frame.cursor > before && !['broken', 'endless', 'stuck'].includes(now.stopped?.kind);
   };
   return {
     engine,

@@ -39,6 +39,7 @@ export function pausesPlay({ frame, stopped }: Moved): boolean {
   const facts = frame.narration?.facts ?? [];
   return (
     stopped?.kind === 'endless' ||
+    stopped?.kind === 'stuck' ||
     facts.some(({ kind, weight }) => kind === 'repair' && weight === 'essential')
   );
 }

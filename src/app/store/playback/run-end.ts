@@ -17,7 +17,7 @@ export function selectOutcomeKey({ info }: Pick<UiState, 'info'>): string {
 export function selectHasEnded({ landed, info, stopped }: UiState): boolean {
   if (landed === null || info === null) return false;
   const isDone = stopped?.kind === 'done' && !stopped.isAhead;
-  return isDone || stopped?.kind === 'endless' || stopped?.kind === 'nothing-left' || isOver(landed, info);
+  return isDone || ['endless', 'stuck', 'nothing-left'].includes(stopped?.kind ?? '') || isOver(landed, info);
 }
 
 function createKey({ session: file, generation, viewer }: RunInfo): string {

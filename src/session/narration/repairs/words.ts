@@ -16,7 +16,9 @@ export function repairWords({ repair, message, who, others = [] }: Fact): string
     case 'resent':
       return `${who.some(isClient) ? '{client|clients} ' : ''}{who} {resends|resend} ${lost}.`;
     case 'relayed':
-      return `{who} {passes|pass} on ${lost}.`;
+      return who.some(isClient)
+        ? '{client|clients} {who} {asks|ask} again.'
+        : `{who} {passes|pass} on ${lost}.`;
     case 'renewed': {
       const old = `${isOne ? 'the one' : 'those'} that you ${repair.fault}`;
       return `{who} {sends|send} ${groupName(others)} a new ${type} in place of ${old}.`;

@@ -47,7 +47,7 @@ export function factCause(fact: Fact, telling: Telling): string {
     }
     case 'lie':
       if (code === PRETENCE_RULE) return String(because.whyBelieved);
-      return because.why ? `The reason is that ${because.why}.` : '';
+      return because.why && code !== 'lie/untold' ? `The reason is that ${because.why}.` : '';
     case 'equivocation':
       return 'Each of them sees only the version that was sent to it.';
     case 'quorum':
@@ -93,7 +93,19 @@ export function factCause(fact: Fact, telling: Telling): string {
 /** A cause that names one value does not explain a sentence about several slots. */
 function ownCause(why: string, fact: Fact, telling: Telling): string {
   const isOneOfSeveral = hasSlots(telling.frame) && listConcurrent(fact, telling.ranked).length > 1;
-  return isOneOfSeveral && why.includes('{value}') ? '' : fillFact(why, fact, telling);
+  // Slots that are decided together may have been decided in different rounds.
+  const hasSeveralSlots = isOneOfSeveral || (hasSlots(telling.frame) && (fact.values?.length ?? 0) > 1);
+  if (fact.kind === 'decision' && hasSeveralSlots && why.includes('{round}')) return '';
+  return isOneOfSeveral && why.includes('{value}')
+    ? ''
+    : fillFact(why, withLatestLength(fact, telling), telling);
+}
+
+/** A miner may get further blocks of the other chain in the same delivery. */
+function withLatestLength(fact: Fact, { earlier }: Telling): Fact {
+  if (!fact.isKey || fact.because?.length === undefined || fact.who.length > 1) return fact;
+  const latest = earlier.findLast(({ code, who }) => code === fact.code && `${who}` === `${fact.who}`);
+  return { ...fact, because: { ...fact.because, length: latest?.because?.length ?? fact.because.length } };
 }
 
 /** Empty unless the client that lacks replies has just sent its request again. */
@@ -195,7 +207,9 @@ export function quorumTrouble({ run, frame }: Telling): string {
   if (lacksQuorum(up))
     return about(up, `${outcome}: it takes ${needed} votes, and only {who} {is|are} running.`);
   const isSplit = groups.flat().length === replicas.length && groups.every(lacksQuorum);
-  return isSplit ? `No side of the partition has the ${needed} votes that a quorum needs.` : '';
+  const down = replicas.filter(({ status }) => status !== 'up').map(({ id }) => id);
+  const without = down.length === 0 ? 'No' : about(down, 'Without {who}, no');
+  return isSplit ? `${without} side of the partition has the ${needed} votes that a quorum needs.` : '';
 }
 
 /** A proposal on a side of a partition that has too few votes. */

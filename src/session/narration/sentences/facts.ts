@@ -41,7 +41,7 @@ const LIES: Readonly<Record<string, string>> = {
   [PRETENCE_RULE]: '{who} pretends to lead {claim}.',
   'lie/told': '{who} lies to {to} by sending a false {type}.',
   'lie/nothing': '{who} withholds its {type} from {to}.',
-  'lie/untold': '{who} cannot tell its lie ({why}), so it sends the honest {type}.',
+  'lie/untold': '{who} cannot tell its lie here, so it sends the honest {type}.',
 };
 
 const LOSSES: Readonly<Record<string, string>> = {
@@ -282,7 +282,7 @@ function generalWords(fact: Fact, telling: Telling): string {
         `{who} {receives|receive} ${mixedArrivalWords(fact, telling) || arrivalWords(fact, telling)}.`
       );
     case 'lost':
-      return graphLossWords(fact, telling) || lossWords(fact, frame);
+      return graphLossWords(fact, telling) || lossWords(withAllReceivers(fact, telling), frame);
     case 'missed':
     case 'late':
     case 'spared':
@@ -449,6 +449,18 @@ function listAheadOfLeader({ who, view = 0, slot = 0 }: Fact, { replicas }: Fram
   return hasReached(leader) ? [] : replicas.filter(hasReached).map(({ id }) => id);
 }
 
+/** A liar's versions of one message are lost alike. */
+function withAllReceivers(loss: Fact, { ranked }: Telling): Fact {
+  const alike = ranked.filter(
+    ({ kind, code, who, message }) =>
+      kind === 'lost' &&
+      code === loss.code &&
+      `${who}` === `${loss.who}` &&
+      message?.type === loss.message?.type,
+  );
+  return { ...loss, others: [...new Set([loss, ...alike].flatMap(({ others = [] }) => others))] };
+}
+
 function lossWords(
   { message, who, others = [], code = '' }: Fact,
   { groups, cuts, replicas }: Frame,
@@ -467,7 +479,7 @@ function lossWords(
   const why = isPartition ? 'of the partition' : about(others, LOSSES[code] ?? code);
   if (who.length > 1 && code !== 'crashed')
     return isPartition
-      ? `${what} cannot cross the partition.`
+      ? `The partition keeps ${pluralOf(type)} from reaching ${groupName(others)}.`
       : `Some ${pluralOf(type)} from {who} are lost.`;
   if (code === 'crashed')
     return `${about(others, '{who} {is|are} down, so {it misses|they miss}')} t${what.slice(1)}.`;

@@ -82,7 +82,8 @@ export function loneLockWords(top: Fact, telling: Telling): string {
 /** The first decision after the user's last act, if a fault keeps some replicas out of it. */
 export function tellSurvivedFault(top: Fact, telling: Telling): FaultCaption | undefined {
   const { run, frame, earlier } = telling;
-  if (top.kind !== 'decision' || top.isKey || run.session.interventions.length === 0) return undefined;
+  if (top.kind !== 'decision' || top.isKey || top.isLate || run.session.interventions.length === 0)
+    return undefined;
   const before = earlier.findLast(
     ({ kind, event }) => event < top.event && (kind === 'command' || kind === 'decision'),
   );
@@ -137,20 +138,12 @@ export function survivingCommitWords(top: Fact, telling: Telling): string {
     : `${names} were committed on a ${holders}, so they are safe: any next leader will have them.`;
 }
 
-/** What a replica that is down, paused, cut off or behind means for a quorum or a decision of the others. */
-export function absenceWords(top: Fact, telling: Telling): string {
-  const { frame } = telling;
-  if (frame.viewer !== undefined || frame.faulty.work !== undefined) return '';
-  if (top.kind !== 'quorum' && top.kind !== 'decision') return '';
-  const absence = findDeprived(top, telling) ?? findAbsence(top, frame);
-  if (absence === undefined) return behindWords(top, telling) || slowVoterWords(top, telling);
-  if (goesOnWithoutLeader(top, absence.who, telling))
-    return about(absence.who, 'The leader {who} is down, but the others are a quorum without it.');
-  return about(absence.who, `Meanwhile, ${absence.words}.`);
-}
-
-/** A replica whose messages are delayed still hears the others, so it takes the step with them. */
-function slowVoterWords(top: Fact, telling: Telling): string {
+/** A replica whose messages are delayed still hears the others. This is told at their first quorum. */
+export function slowVoterWords(top: Fact, telling: Telling): string {
+  const { frame, earlier, start } = telling;
+  if (top.kind !== 'quorum' || frame.viewer !== undefined || frame.faulty.work !== undefined) return '';
+  const before = earlier.findLast(({ kind, event }) => event < start && ['command', 'quorum'].includes(kind));
+  if (before?.kind === 'quorum') return '';
   const slow = top.who.map(Number).filter((id) => fateOfMessages(id, telling.frame) === 'delayed');
   if (slow.length === 0 || slow.length === top.who.length || !isQuorumWithout(top, slow, telling)) return '';
   return about(slow, 'A quorum forms without {who}, whose messages are delayed.');
@@ -212,7 +205,9 @@ function isQuorumWithout(top: Fact, absent: readonly ReplicaId[], telling: Telli
 function goesOnWithoutLeader(top: Fact, absent: readonly ReplicaId[], telling: Telling): boolean {
   const { run, frame } = telling;
   const { who } = top;
-  const acting = frame.replicas.filter(({ id }) => who.includes(id));
+  // The decision itself may have made another replica the leader, so we look at the state before it.
+  const before = run.frame(top.event).replicas;
+  const acting = before.filter(({ id }) => who.includes(id));
   const isLeader = (id: ReplicaId): boolean => acting.every(({ glyph }) => glyph?.leaders.includes(id));
   const isLostLeader = (id: ReplicaId): boolean => frame.replicas[id]?.status === 'crashed' && isLeader(id);
   const members = membersAtCursor(run, frame.cursor).now;
@@ -227,21 +222,6 @@ function absenceOf({ id, status, away, behaviour }: ReplicaFrame, frame: Frame):
   if (behaviour === 'silent') return '{who} {stays|stay} silent';
   const fate = fateOfMessages(id, frame);
   return fate === null ? '' : `the messages of {who} are still ${fate}`;
-}
-
-/** A replica that has lost messages, and has not executed the slot before the one that the others work on. */
-function behindWords(top: Fact, { frame, earlier }: Telling): string {
-  const hasLost = (id: ReplicaId): boolean =>
-    earlier.some(({ kind, code, others: to }) => kind === 'lost' && code !== 'loss' && to?.includes(id));
-  const lowest = (top.slot ?? 0) - (top.values?.length ?? 1);
-  const others = frame.replicas.filter(({ id }) => !top.who.includes(id));
-  const behind = others.filter(
-    ({ id, glyph, behaviour }) =>
-      behaviour === 'honest' && glyph && glyph.executedSlot < lowest && hasLost(id),
-  );
-  if (behind.length === 0) return '';
-  const who = behind.map(({ id }) => id);
-  return about(who, '{who} {has|have} missed messages, and {has|have} not caught up yet.');
 }
 
 /** So many replicas are enough for every step, whichever thresholds the run sets. */

@@ -31,6 +31,7 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
   const lie = findLie(top, telling);
   const isSafe = frame.faulty.agreement.broken.length === 0 && !frame.broken && !frame.violated;
   if (!lie || !isSafe || hasChangedRules(run.assembly) || frame.faulty.work !== undefined) return undefined;
+  if (hasFailedBefore(lie, telling)) return undefined;
   const isUsers = run.session.interventions.some((act) => act.do === 'behave' && act.replica === lie.who[0]);
   const failed = `${isUsers ? 'Your' : 'The'} lie has failed:`;
   const winner = listVersions(lie).find(({ value }) => backs(top, value));
@@ -53,6 +54,14 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
   return why.length === 0 ? undefined : { facts: [top], sentences: [headline, ...why] };
 }
 
+/** True if this liar has lied before, a decision has followed, and no command has changed anything since. */
+function hasFailedBefore(lie: Fact, { earlier }: Telling): boolean {
+  const past = earlier.filter(({ event }) => event < lie.event);
+  const since = past.slice(past.findLastIndex(({ kind }) => kind === 'command') + 1);
+  const first = since.find(({ kind, who }) => kind === 'equivocation' && `${who}` === `${lie.who}`);
+  return since.some((fact) => fact.kind === 'decision' && first?.values?.some((value) => backs(fact, value)));
+}
+
 /** The lie as the cause of a headline that is not its outcome. */
 export function lieCause(top: Fact, telling: Telling): string {
   const { frame, earlier, start } = telling;
@@ -64,7 +73,12 @@ export function lieCause(top: Fact, telling: Telling): string {
       message?.slot !== top.message?.slot &&
       values?.includes(top.message?.digest ?? ''),
   );
-  if (isAlone && !isLeftOver && frame.replicas[Number(top.who[0])]?.behaviour === 'equivocate') {
+  const before = earlier.findLast(
+    ({ kind, who, event }) =>
+      event < start && (kind === 'command' || (kind === 'proposal' && `${who}` === `${top.who}`)),
+  );
+  const isFirst = before?.kind !== 'proposal';
+  if (isAlone && isFirst && !isLeftOver && frame.replicas[Number(top.who[0])]?.behaviour === 'equivocate') {
     const waiting = frame.clients.filter(({ request }) => request?.state === 'waiting');
     const why =
       top.message?.hollow && frame.blockNames !== undefined && waiting.length <= 1

@@ -2,9 +2,10 @@
  * Tells the life of a log: the slots that Deliver passes, a filled gap, and who falls behind or catches up.
  */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { plural } from '../../../core/text/names.ts';
+import { plural, sentenceCase } from '../../../core/text/names.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { Delivery } from '../deliveries.ts';
+import { decidesPayment } from '../old-news.ts';
 import { narrationOf } from '../replica-facts.ts';
 import { about, isAbsent } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
@@ -16,7 +17,14 @@ import { hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 export function passedWords(passed: readonly Delivery[], telling: Telling): string {
   const decisions = passed
     .flatMap(({ facts }) => facts)
-    .filter(({ kind, weight }) => kind === 'decision' && weight === 'essential');
+    .filter(({ kind, weight }) => kind === 'decision' && weight === 'essential')
+    .filter((fact) => hasSlots(telling.frame) || decidesPayment(fact, telling.run))
+    .filter(
+      ({ slot }) =>
+        !telling.ranked.some(
+          (fact) => fact.kind === 'decision' && fact.slot === slot && !hasSlots(telling.frame),
+        ),
+    );
   const slots = [...new Set(decisions.flatMap(listSlots).map(({ slot }) => slot))];
   const { frame } = telling;
   if (slots.length === 0 || frame.task) return '';
@@ -73,7 +81,7 @@ export function otherAnswersWords(top: Fact, telling: Telling): string {
     .flatMap((fact) => (factCause(fact, telling) === result ? fact.who : []));
   return who.length === 0
     ? ''
-    : about([...new Set(who)], '{Client|Clients} {who} {has|have} the same result.');
+    : sentenceCase(about([...new Set(who)], '{Client|Clients} {who} {has|have} the same result.'));
 }
 
 /** Empty unless a fault has kept a replica behind a new checkpoint. */

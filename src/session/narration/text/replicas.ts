@@ -1,14 +1,16 @@
 /** Names groups of replicas, however large they are, and says what is wrong with them. */
 import { formatBlanks } from '../../../core/kernel/blanks.ts';
-import { type Endpoint, endpointIndex } from '../../../core/kernel/ids.ts';
-import { endpointName, endpointNames } from '../../../core/text/names.ts';
+import { type Endpoint, endpointIndex, isClient } from '../../../core/kernel/ids.ts';
+import { endpointName, endpointNames, numberWord } from '../../../core/text/names.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 
 /** A longer list is shortened: to a range if it has no gap, or else to its first names. */
-const NAMED = { inRow: 4, apart: 6 };
+const NAMED = { inRow: 4, apart: 6, clients: 3 };
 
 /** "R1 and R2", "R1 to R15", "R0, R2 and 9 others" */
 export function groupName(ends: readonly Endpoint[]): string {
+  // The page puts in the clients' names, and "Alice to Frank" would read as a payment.
+  if (areManyClients(ends)) return `${numberWord(ends.length).toLowerCase()} clients`;
   const sorted = ends.toSorted((a, b) => endpointIndex(a) - endpointIndex(b));
   const [first = 0, last = 0] = [sorted[0], sorted.at(-1)];
   const isRow = endpointIndex(last) - endpointIndex(first) === sorted.length - 1;
@@ -17,10 +19,18 @@ export function groupName(ends: readonly Endpoint[]): string {
   return endpointNames([...sorted.slice(0, 2), `${sorted.length - 2} others`]);
 }
 
+function areManyClients(ends: readonly Endpoint[]): boolean {
+  return ends.length > NAMED.clients && ends.every(isClient);
+}
+
 /** Fills `{who}`, and chooses from each `{singular|plural}`. With a frame, it can say "all replicas". */
 export function about(who: readonly Endpoint[], sentence: string, frame?: Frame): string {
   const areAll = who.length > 2 && who.length === frame?.replicas.length && who.every(Number.isInteger);
-  return formatBlanks(sentence, ({ name, one, many }) => {
+  const missing = frame?.replicas.filter(({ id }) => !who.includes(id)) ?? [];
+  const areAllButOne = who.length > NAMED.inRow && missing.length === 1 && who.every(Number.isInteger);
+  const template = areManyClients(who) ? sentence.replace(/\{client\|clients\} (?=\{who\})/i, '') : sentence;
+  return formatBlanks(template, ({ name, one, many }) => {
+    if (name === 'who' && areAllButOne) return `all but R${missing[0]?.id}`;
     if (name === 'who') return areAll ? 'all replicas' : groupName(who);
     return who.length === 1 ? one : many;
   });

@@ -18,6 +18,8 @@ export function stopWords(stop: StopReason): string {
       return 'the liar is waiting for your choice';
     case 'endless':
       return `this has gone on for at least ${stop.lasted / 1_000_000} simulated seconds, and may never end`;
+    case 'stuck':
+      return 'the run is stuck until you undo a fault';
     case 'unknown':
       return 'what stops it is not known from this seat';
     case 'done':
