@@ -23,9 +23,11 @@ export interface Told {
 /** The replicas that a text names, ranges included. */
 function namedIn(text: string, run: PageRun): number[] {
   if (/all replicas/i.test(text)) return [...Array(run.assembly.plan.replicas).keys()];
-  const missing = /all but R(\d+)/i.exec(text);
+  const missing = /all but R(\d+)(?: and R(\d+))?/i.exec(text);
   if (missing !== null) {
-    const others = [...Array(run.assembly.plan.replicas).keys()].filter((id) => id !== Number(missing[1]));
+    const others = [...Array(run.assembly.plan.replicas).keys()].filter(
+      (id) => !missing.slice(1).includes(`${id}`),
+    );
     return [...others, ...namedIn(text.replace(missing[0], ''), run)];
   }
   const ranges = [...text.matchAll(/(?<!from )R(\d+) to R(\d+)/g)].flatMap(([, first, last]) =>
@@ -177,10 +179,12 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
   const names = (sentence: string, id: number) =>
     namedIn(sentence, run).includes(id) || /\d others/.test(sentence);
   // After an act, Deliver passes over the turns and the empty blocks of a chain. A stuck run tells only that.
-  const isPassedBlock = (index: number): boolean => {
+  const isPassedBlock = (index: number, isTurn = false): boolean => {
     const { frame, text } = captions.find(({ to }) => index < to);
     const hasBlocks = ['tree', 'graph'].includes(run.assembly.manifest.board?.kind);
-    const isPassed = hasBlocks && run.session.interventions.length > 0 && index < frame.narration.start;
+    const { start, facts } = frame.narration;
+    const isMinor = index < start || (isTurn && facts[0]?.kind === 'decision');
+    const isPassed = hasBlocks && run.session.interventions.length > 0 && isMinor;
     return isPassed || text.startsWith('The run is stuck');
   };
   let led = { slot: run.firstView.slot ?? 0, view: run.firstView.number, leaders: run.firstView.leaders };
@@ -193,7 +197,7 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
       glyph?.leaders.length &&
       ((glyph.slot - led.slot || glyph.view - led.view) > 0 || !led.leaders.length)
     ) {
-      const isNews = !isRoutineTurn(run, index, glyph.view) && !isPassedBlock(index);
+      const isNews = !isRoutineTurn(run, index, glyph.view) && !isPassedBlock(index, true);
       if (`${glyph.leaders}` !== `${led.leaders}` && isNews)
         demand(
           'leader',

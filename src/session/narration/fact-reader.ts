@@ -113,7 +113,7 @@ export class FactReader {
       case 'replica': {
         // A replica that restarts only reloads what it had decided.
         const facts = replicaFacts(this.run, event, this.tallies).filter(
-          ({ kind }) => kind !== 'decision' || event.input.kind !== 'recover',
+          ({ kind }) => !['decision', 'step'].includes(kind) || event.input.kind !== 'recover',
         );
         if (!this.isLiar(event.replica, event.index) || this.hasStoppedLying(event))
           return [...facts, ...this.leaders(event)];

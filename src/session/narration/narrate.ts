@@ -39,7 +39,7 @@ import {
 } from './sentences/causes.ts';
 import { listConcurrent } from './sentences/concurrent.ts';
 import { failedElectionWords, tellSplitVote } from './sentences/elections.ts';
-import { factWords, type Telling } from './sentences/facts.ts';
+import { factWords, hasSlots, type Telling } from './sentences/facts.ts';
 import { falseVoteCause, tellFalseVote } from './sentences/false-votes.ts';
 import {
   loneLockWords,
@@ -316,6 +316,7 @@ function tell(top: Fact, telling: Telling): Narration {
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
   const isTold = ({ kind, who }: Fact): boolean =>
     (kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id))) ||
+    (kind === 'leader' && isMereTurn(top, telling)) ||
     (kind === 'retry' && retryWords(top, telling) !== '');
   for (const fact of ranked)
     if (fact.isKey ? !isOvertaken(fact, telling) : fact.weight === 'essential' && !isTold(fact))
@@ -371,6 +372,12 @@ function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
   ];
 }
 
+/** Beside a decision, it matters little whose turn it is in a chain. A prepared run tells it all the same. */
+function isMereTurn(top: Fact, { run, frame: { board } }: Telling): boolean {
+  const hasBlocks = board !== undefined && 'blocks' in board;
+  return hasBlocks && top.kind === 'decision' && run.session.interventions.length > 0;
+}
+
 /** A refusal that the protocol explains, such as that of a ballot, is worth telling beside greater news. */
 function findExplainedRefusal(top: Fact, { run, ranked }: Telling): Fact | undefined {
   return ranked.find(
@@ -424,7 +431,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     refusedPaymentWords(top, telling),
     ['refusal', 'checkpoint', 'transfer', 'restored'].includes(top.kind) && factCause(top, telling),
     first('gap'),
-    top.kind === 'proposal' && telling.ranked.find(({ kind }) => kind === 'retry'),
+    top.kind === 'proposal' && findNeededRetry(telling),
     first('equivocation', 'lie', 'refusal'),
     (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),
     falseVoteCause(top, telling) || lieCause(top, telling),
@@ -452,6 +459,12 @@ function isLasting({ code }: Fact, { earlier, start }: Telling): boolean {
     (fact) => fact.event < start && (fact.kind === 'command' || (fact.kind === 'lost' && fact.code === code)),
   );
   return (code === 'cut' || code === 'rule') && last?.kind === 'lost';
+}
+
+/** A client that asks again explains a proposal of a log if a request has been lost before. */
+function findNeededRetry({ frame, ranked, earlier }: Telling): Fact | undefined {
+  const wasLost = earlier.some(({ kind, message }) => kind === 'lost' && message?.type === 'REQUEST');
+  return wasLost && hasSlots(frame) ? ranked.find(({ kind }) => kind === 'retry') : undefined;
 }
 
 /** True if a receiver now waits for another message of the type that it has just got. */

@@ -22,6 +22,8 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
   const hasBlocks = manifest.board?.kind === 'tree' || manifest.board?.kind === 'graph';
   const keyOf = (fact: Fact): string => `${fact.who} ${sameKey(fact, manifest)}`;
   const told = new Set<string>();
+  /** Those whose lies have been told since the last act. */
+  const liars = new Set<string>();
   let progress: Progress = 'begun';
   const isOld = (fact: Fact, isAfterDecision: boolean): boolean => {
     const { kind, weight, isKey, isLate } = fact;
@@ -30,12 +32,16 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
     if (kind === 'decision' && hasBlocks) return weight !== 'essential' || !decidesPayment(fact, run);
     if (progress !== 'told' && !isAfterDecision) return false;
     if (kind === 'decision') return weight !== 'essential';
+    if (kind === 'equivocation' || kind === 'lie') return liars.has(`${fact.who}`);
     return weight === 'minor' || (hasBlocks && BLOCK_ROUTINE.includes(kind));
   };
   for (const delivery of deliveries) {
     const { facts, hasAct } = delivery;
     const news = facts.filter(({ weight }) => weight !== 'routine');
-    if (hasAct) told.clear();
+    if (hasAct) {
+      told.clear();
+      liars.clear();
+    }
     if (hasAct || news.some(({ kind }) => kind === 'timeout' || kind === 'takeover')) progress = 'begun';
     const isAfterDecision =
       hasBlocks && progress === 'decided' && news.some(({ kind }) => kind === 'decision');
@@ -43,7 +49,10 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
     if (progress === 'decided' && news.some(({ kind }) => kind === 'answer')) progress = 'told';
     if (news.some((fact) => fact.weight === 'essential' && decidesPayment(fact, run)))
       progress = progress === 'begun' ? 'decided' : 'told';
-    for (const fact of news) told.add(keyOf(fact));
+    for (const fact of news) {
+      told.add(keyOf(fact));
+      if (fact.kind === 'equivocation' || fact.kind === 'lie') liars.add(`${fact.who}`);
+    }
   }
   return old;
 }

@@ -47,7 +47,7 @@ function withCatchingUpFirst(ranked: readonly Fact[]): readonly Fact[] {
   const late = ranked.find(({ isLate }) => isLate);
   const before = late === undefined ? [] : ranked.slice(0, ranked.indexOf(late));
   const isAside = ({ kind, who }: Fact): boolean =>
-    kind === 'leader' || (['step', 'quorum'].includes(kind) && who.every((id) => late?.who.includes(id)));
+    kind === 'leader' || (kind === 'quorum' && who.every((id) => late?.who.includes(id)));
   return late && before.every(isAside) ? [late, ...ranked.filter((fact) => fact !== late)] : ranked;
 }
 

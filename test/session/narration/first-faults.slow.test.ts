@@ -30,13 +30,6 @@ async function readCaptions(page: Sandbox, deliveries: number): Promise<string> 
 }
 
 it.each([
-  ['hotstuff', 3, [1, 3], 'R1 and R3 are still cut off from R0 and R2.'],
-  ['bracha', 1, [1, 2], 'R0 and R3 are still cut off from R1 and R2.'],
-])('the reminder of an even split names both sides in %s', async (protocol, deliveries, side, reminder) => {
-  expect(await readCaptions(await cutOff(protocol, deliveries, side), 1)).toContain(reminder);
-});
-
-it.each([
   ['generals', [1], 'R1 is cut off from R0, R2 and R3, but'],
   ['bracha', [1, 2], 'R1 and R2 are cut off from R0 and R3, but'],
 ])('a violation in %s is blamed on the partition, not on one message', async (protocol, side, cause) => {

@@ -17,7 +17,7 @@ const BLOCK = String.raw`(?:genesis|(?:the empty )?(?:R\d+’s )?[Bb]lock \d+(?:
 const BLOCK_LIST = String.raw`${BLOCK}(?:(?:, ${BLOCK})* and (?:${BLOCK}|\d+ more blocks))?`;
 
 /** "R1", "R1, R2 and R3", "R1 to R7", "R0, R2 and 7 others", "all replicas" */
-export const GROUP = `(?:[Aa]ll replicas|[Aa]ll but ${REPLICA}|${REPLICA} to ${REPLICA}|${REPLICA_LIST})`;
+export const GROUP = `(?:[Aa]ll replicas|[Aa]ll but ${REPLICA}(?: and ${REPLICA})?|${REPLICA} to ${REPLICA}|${REPLICA_LIST})`;
 
 /** "A", "A, B and C", "A and 4 more values", "block 5′ (B)", or the words for a value that has no name. */
 export const VALUES = `(?:${BLOCK_LIST}|${NAME_LIST}|no value|(?:an?|another) (?:value|no-op|block))`;
@@ -41,7 +41,7 @@ export function splitSentences(texts: readonly string[]): readonly string[] {
 /** The replicas of one group. Those behind "7 others" are unknown. */
 export function readGroup(group: string, run: PageRun): readonly ReplicaId[] {
   const all = [...Array(run.assembly.plan.replicas).keys()];
-  if (/^all/i.test(group)) return all.filter((id) => !group.endsWith(` but R${id}`));
+  if (/^all/i.test(group)) return all.filter((id) => !group.split(' ').includes(`R${id}`));
   const named = [...group.matchAll(/R(\d+)/g)].map(([, id]) => Number(id));
   if (!group.includes(' to ')) return named;
   const [first, last] = named;

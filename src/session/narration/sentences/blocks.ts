@@ -140,6 +140,8 @@ export function brokenRowWords({ kind, because = {} }: Fact, telling: Telling): 
   const [first] = row;
   if (row.length < board.commitRow || gap < 0 || hasChangedRules(run.assembly)) return '';
   if (first === undefined || row.some(({ form }) => form === 'held' || form === 'empty')) return '';
+  // A replica that catches up may get this certificate when the others have long committed the row.
+  if (first.form === 'final') return '';
   const names = row.map(({ id }) => blockNameIn(run, frame, id) ?? '');
   const state = row.at(-1)?.state;
   const outcome = `their ${viewWord}s are not consecutive, so they decide nothing`;

@@ -440,7 +440,7 @@ function leaderWords(fact: Fact, telling: Telling): string {
 /** The replicas that are in a view before its leader is. The stage gives that leader no crown yet. */
 function listAheadOfLeader({ who, view = 0, slot = 0 }: Fact, { replicas }: Frame): readonly number[] {
   const leader = replicas[Number(who[0])];
-  if (!leader?.glyph || leader.glyph.leaders.includes(leader.id)) return [];
+  if (!leader?.glyph) return [];
   const hasReached = ({ glyph }: ReplicaFrame): boolean => {
     if (glyph === null) return false;
     const slotsAhead = slot === 0 ? 0 : glyph.executedSlot + 1 - slot;

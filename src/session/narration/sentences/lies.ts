@@ -175,7 +175,7 @@ function shortfallWords(decision: Fact, lie: Fact, { value, receivers }: Version
   );
   const more =
     letter !== null && hasReturned
-      ? `Its payment ${markValue(letter)} has returned in a later block.`
+      ? `Its payment ${markValue(letter)} is in another block as well.`
       : 'Any two quorums share an honest replica, so no other split works.';
   const slot = lieSlotWords(lie, telling, 'for');
   const proposal = `${groupName(lie.who)} proposed ${lost}${slot} only to ${groupName(receivers)}`;

@@ -27,10 +27,10 @@ function areManyClients(ends: readonly Endpoint[]): boolean {
 export function about(who: readonly Endpoint[], sentence: string, frame?: Frame): string {
   const areAll = who.length > 2 && who.length === frame?.replicas.length && who.every(Number.isInteger);
   const missing = frame?.replicas.filter(({ id }) => !who.includes(id)) ?? [];
-  const areAllButOne = who.length > NAMED.inRow && missing.length === 1 && who.every(Number.isInteger);
+  const areMost = who.length > NAMED.inRow && [1, 2].includes(missing.length) && who.every(Number.isInteger);
   const template = areManyClients(who) ? sentence.replace(/\{client\|clients\} (?=\{who\})/i, '') : sentence;
   return formatBlanks(template, ({ name, one, many }) => {
-    if (name === 'who' && areAllButOne) return `all but R${missing[0]?.id}`;
+    if (name === 'who' && areMost) return `all but ${groupName(missing.map(({ id }) => id))}`;
     if (name === 'who') return areAll ? 'all replicas' : groupName(who);
     return who.length === 1 ? one : many;
   });

@@ -1,0 +1,34 @@
+/** Deliver says each thing once: it passes over old news, and rests when the run is stuck. */
+import { expect, it } from 'vitest';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { concurrent } from '../../support/narration/log-runs.ts';
+
+async function listNarrations(page: Sandbox) {
+  const narrations = [];
+  while ((await page.play(1)) === 1) narrations.push(page.now().frame.narration);
+  return narrations;
+}
+
+it('rests when no quorum is left, names every cause, and goes on after a cure', async () => {
+  const page = await sandbox('pbft-log');
+  await page.use('crash', 1);
+  await page.use('drop', 2);
+  expect(await page.play()).toBeLessThan(10);
+  const { cursor } = page.now().frame;
+  expect(new Set(page.caption().words.match(/R\d/g))).toEqual(new Set(['R1', 'R2']));
+  await page.play(1);
+  expect([page.now().frame.cursor, page.now().stopped]).toEqual([cursor, { kind: 'stuck' }]);
+  await page.act([{ do: 'lift' }]);
+  await page.play();
+  expect(page.now().frame.clients[0].accepted).toBe(1);
+});
+
+it('tells each commit of a chain once, and marks a rule that the viewer has met', async () => {
+  const page = await sandbox('hotstuff-log');
+  for (const payment of concurrent(2)) await page.act([payment]);
+  const commits = (await listNarrations(page)).filter(({ facts }) => facts[0]?.kind === 'decision');
+  expect(commits.length).toBeGreaterThan(1);
+  expect(commits.filter(({ facts }) => facts[0].weight !== 'essential')).toEqual([]);
+  const [first, second] = commits;
+  expect([first.knownRule, second.knownRule]).toEqual([undefined, second.sentences[1]]);
+});
