@@ -3,7 +3,7 @@
  * delivery. Then it tells every other essential fact, and as many causes as there is room for.
  */
 
-import { type Endpoint, isClient, type ReplicaId } from '../../core/kernel/ids.ts';
+import { isClient, type ReplicaId } from '../../core/kernel/ids.ts';
 import { PRETENCE_RULE } from '../../core/kernel/lie.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Frame } from '../frames/frame.ts';

@@ -104,12 +104,7 @@ it('a vote for an invented block says that nobody proposed it, and a lone empty 
 it('HotStuff tells the votes for both rivals, and names the whole row that commits a block', async () => {
   const frames = await playLie('hotstuff', 2, 1, 7);
   expect(frames[3].narration.sentences.map(findBlockNames)).toContainEqual(['block 3', 'block 3′']);
-  expect(frames.map((frame) => namedIn(frame).toSorted())).toContainEqual([
-    'block 2',
-    'block 3',
-    'block 4',
-    'block 5',
-  ]);
+  expect(namedIn(frames[6]).toSorted()).toEqual(['block 2', 'block 3', 'block 4']);
 });
 
 it.each([

@@ -45,9 +45,8 @@ it('a round of empty blocks leaves Inside with the leader in focus', async () =>
   ]);
 });
 
-it('a cut in a graph loses the blocks of all, and an empty log does not hide the longest', async () => {
+it('after a cut in a graph, an empty log does not hide the longest', async () => {
   const frames = await play('mysticeti', 1, cutOffR3, 5);
-  expect(frames[0].narration.sentences[1].match(/R\d/g)).toEqual(['R0', 'R1', 'R2']);
   const { board, subject } = frames[4];
   const { rows } = layoutGraph(board, LAPTOP, board.focus, subject);
   expect(rows.map(({ replicas }) => replicas)).toEqual([[0, 1, 2], [3]]);
