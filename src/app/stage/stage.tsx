@@ -214,7 +214,7 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageP
   const hasTool = useUi((state) => state.activeTool !== null);
   const boxesNext = useBoxesNext(frame);
   const [bubble, setBubble] = useState<OpenBubble | null>(null);
-  const { reasons } = useDescription();
+  const { reasons, showsWaits = false } = useDescription();
   // The code that draws reasons is loaded only when there is one to draw.
   const hasReason = useUi((state) => {
     const reason = state.frame?.narration?.reason;
@@ -232,6 +232,7 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageP
     // A local view needs all its words, also without a board.
     isAlone: isAlone && frame.viewer === undefined,
     replacesBoard,
+    showsWaits,
     yours,
     operators: info.operators,
     unused: useUnused(),

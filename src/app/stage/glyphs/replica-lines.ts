@@ -2,6 +2,7 @@
 
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { plainRole } from '../../../core/kernel/spec.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { formatCount as inNumber } from '../../../core/text/names.ts';
 import { slotGlyph } from '../../../session/frames/focus.ts';
@@ -14,13 +15,15 @@ import { letterOfRequest, valueKey } from '../../format/values.ts';
 import { type LabelLine, lineBreakOptions } from './lines.ts';
 import type { OpenBubble } from './quiet.ts';
 import { actsAsLeader, describeRole, isLiar, listTroubles, UNKNOWN } from './roles.ts';
-import { hasTimedOut } from './timers.ts';
+import { hasTimedOut, notableTimer } from './timers.ts';
 import type { VoteContext } from './votes.ts';
 
 /** What the words of all replicas depend on. */
 export interface LabelContext extends VoteContext {
   /** True if there is no board. The ring then says less, and shows a balance. */
   readonly isAlone?: boolean;
+  /** True if the labels say how much of a timer is left, and whom a liar ignores. */
+  readonly showsWaits?: boolean;
   /** The open bubble of a reason, which may cover a label without seats. */
   readonly bubble?: OpenBubble | null;
   readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[] | undefined;
@@ -41,9 +44,11 @@ export function replicaLines(replica: ReplicaFrame, telling: LabelContext): Labe
       corruptionLine(replica, telling) ??
       (isLiar(replica) ? null : executedLine(replica, telling)),
     queueLine(replica, telling),
+    ignoresLine(replica, telling),
     glyph && votedForLine(glyph),
     memberLine(replica, telling),
     isAboutLock ? null : lock,
+    timerLine(replica, telling),
     isObvious ? status : null,
     wasLeader(replica, telling.frame) ? { forms: ['was leader'], tone: 'muted' } : null,
   ];
@@ -117,6 +122,31 @@ function queueLine({ id }: ReplicaFrame, { frame, unused }: LabelContext): Label
   if (letters.length === 0) return null;
   const order = letters.join(', then ');
   return { forms: [`gets ${order}`, order, letters.join(', ')], tone: 'strong' };
+}
+
+/** "ignores c0" */
+function ignoresLine(replica: ReplicaFrame, { frame, showsWaits }: LabelContext): LabelLine | null {
+  if (!showsWaits || !isLiar(replica)) return null;
+  const clients = listClients(frame, replica, 'ignored');
+  if (clients.length === 0) return null;
+  const count = `ignores ${inNumber(clients.length, 'client')}`;
+  return { forms: [`ignores ${clients.join(', ')}`, count], tone: 'strong' };
+}
+
+/** "200 ms left for c0’s request", "election timer, 80 ms left" */
+function timerLine(replica: ReplicaFrame, { frame, showsWaits }: LabelContext): LabelLine | null {
+  const timer = showsWaits && !isLiar(replica) ? notableTimer(replica, frame) : null;
+  if (timer === null) return null;
+  const left = `${inMs(Math.ceil((timer.dueAt - frame.at) / 1000) * 1000)} left`;
+  const [client, another] = timer.word === 'request' ? listClients(frame, replica, 'held') : [];
+  const awaited = client && !another ? [`${left}\nfor ${client}’s request`] : [];
+  return { forms: [...awaited, `${left}\n${timer.word} timer`, left], tone: 'plain', sign: 'timer' };
+}
+
+/** The clients whose unanswered requests are in this state at the replica. */
+function listClients({ requests }: Frame, { id }: ReplicaFrame, kind: 'ignored' | 'held'): string[] {
+  const rows = requests?.rows.filter(({ states, answer }) => !answer && states[id]?.kind === kind) ?? [];
+  return [...new Set(rows.map(({ client }) => client))];
 }
 
 function heardLine(heard: LastHeard | null, { unused }: LabelContext): LabelLine | null {

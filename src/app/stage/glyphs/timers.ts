@@ -44,6 +44,14 @@ export function shownTimer(
     : timer;
 }
 
+/** The drawn timer, once it runs low or a client has had to ask again. An epoch's clock is never news. */
+export function notableTimer(replica: ReplicaFrame, frame: Frame): ReturnType<typeof runningTimer> {
+  const timer = shownTimer(replica, frame, false);
+  if (timer === null || timer.name === replica.glyph?.viewWord) return null;
+  const isOverdue = frame.requests?.rows.some(({ resentAt, answer }) => resentAt !== undefined && !answer);
+  return isOverdue || shareLeft(timer, frame.at) < URGENT_SHARE ? timer : null;
+}
+
 interface TimerScene {
   readonly frame: Frame;
   readonly layout: Layout;

@@ -18,6 +18,8 @@ export interface PictureDescription {
   readonly reasons: 'all' | 'notable' | 'none';
   /** True if the replicas' labels keep the count of votes small, and mark a timeout instead of a ledger. */
   readonly hasBriefLabels?: boolean;
+  /** True if a replica's label says how much of its timer is left, and whom a liar ignores. */
+  readonly showsWaits?: boolean;
   /** True if uneven stakes are written as shares. */
   readonly showsShares?: boolean;
   /** A large board has larger text, and stands in the middle of its box. */
@@ -38,7 +40,12 @@ export const WATCHED_PICTURE: PictureDescription = {
   board: 'plain',
 };
 
-export const SANDBOX_PICTURE: PictureDescription = { ...WATCHED_PICTURE, clients: 'list', hasDock: true };
+export const SANDBOX_PICTURE: PictureDescription = {
+  ...WATCHED_PICTURE,
+  clients: 'list',
+  hasDock: true,
+  showsWaits: true,
+};
 
 /** Two runs side by side have rings of one size, and no room for bubbles. */
 export const COMPARED_PICTURE: PictureDescription = {
