@@ -161,6 +161,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'vote2',
     forReads: true,
     says: 'Before it answers a read, the leader asks whether its term is still the newest.',
+    why: 'The leader may have been replaced, so it asks whether it still leads before it answers the read.',
     text: 'CONFIRM term {term}, round {round}',
   }),
   unsigned('CONFIRMED', confirm, {
@@ -168,6 +169,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'vote2',
     forReads: true,
     says: 'The sender names its term. If that is the leader’s, it knows of no later one.',
+    why: 'The answer names the sender’s term. The read is answered only if a quorum knows no later one.',
     text: 'CONFIRMED term {term}, round {round}',
     isEmpty: ({ round }) => round === 0,
     emptyWord: 'no',

@@ -78,5 +78,6 @@ it('says that a vote for nil starts the timer, and that an earlier vote does not
     [false, false],
     [true, true],
   ]);
+  expect(arrivals[1].frame.narration.sentences[1]).toMatch(/3 PREVOTEs\D+2 /);
   expect(checkTold(log, arrivals)).toEqual([]);
 });

@@ -50,9 +50,7 @@ export const detailRules = {
     sentence: 'R{signer} sent its {type} for {digest} in round {round}: {count:vote}, {needed} needed.',
     caption: {
       timers: {
-        timeoutPrevote:
-          '{It has|They have} now heard a quorum, which starts a timer even if the votes differ. ' +
-          'A missing vote would not start it.',
+        timeoutPrevote: 'A quorum starts a timer even if its votes differ. A missing vote would not.',
       },
     },
     bugs: {

@@ -5,6 +5,7 @@ import { weightOf } from '../../../core/kernel/members.ts';
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
+import { formatCount, plural } from '../../../core/text/names.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { sameKey } from '../rank.ts';
@@ -106,7 +107,8 @@ export function cutOffCandidateWords({ kind, who }: Fact, { run, frame }: Tellin
 }
 
 /** Empty unless the messages of the headline have started a timer for which the protocol has words. */
-export function startedTimerWords(top: Fact, { run, earlier, start }: Telling): readonly string[] {
+export function startedTimerWords(top: Fact, telling: Telling): readonly string[] {
+  const { run, earlier, start } = telling;
   if (top.kind !== 'received' || hasChangedRules(run.assembly)) return [];
   const wordsAt = (index: number): readonly string[] => {
     const event = run.recording.glance(index);
@@ -120,7 +122,23 @@ export function startedTimerWords(top: Fact, { run, earlier, start }: Telling): 
   const [words] = wordsAt(top.event);
   const hasStarted = (id: Endpoint): boolean =>
     arrivals.some(({ who, event }) => who.includes(id) && wordsAt(event)[0] === words);
-  return words !== undefined && top.who.every(hasStarted) ? [about(top.who, words)] : [];
+  if (words === undefined || !top.who.every(hasStarted)) return [];
+  return [about(top.who, `${mixedVotesWords(top, telling)} ${words}`.trim())];
+}
+
+/** "They have 3 PREVOTEs, of which 2 are for A." Empty unless all receivers count the same mixed votes. */
+function mixedVotesWords({ who, message }: Fact, telling: Telling): string {
+  const counts = who.map((id) => {
+    const slot = telling.frame.replicas[Number(id)]?.glyph?.slots.find((one) => one.slot === message?.slot);
+    const ring = slot?.rings.find(({ label }) => label === message?.type);
+    if (!ring?.value) return '';
+    const all = ring.segments.filter((segment) => segment !== 'none').length;
+    const matching = all - ring.segments.filter((segment) => segment === 'other').length;
+    if (matching === 0 || matching === all) return '';
+    const share = `${matching} ${plural(matching, 'is', 'are')} for ${valueNames([ring.value], telling)}`;
+    return `{It has|They have} ${formatCount(all, ring.label)}, of which ${share}.`;
+  });
+  return new Set(counts).size === 1 ? (counts[0] ?? '') : '';
 }
 
 function findLoneTimeout(telling: Telling): LoneTimeout | undefined {
