@@ -18,12 +18,15 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
   const old = new Set<Delivery>();
   // A prepared run has the pace that its author saw, and in a lab the news is in what a slot executes.
   if (run.session.interventions.length === 0 || run.narrators.length > 0) return old;
-  const { manifest } = run.assembly;
+  const { manifest, plan } = run.assembly;
+  // Whoever plays a liar may choose in any round, also when it only replies to a client.
+  if (plan.commands.some((command) => command.do === 'control')) return old;
   const hasBlocks = manifest.board?.kind === 'tree' || manifest.board?.kind === 'graph';
   const keyOf = (fact: Fact): string => `${fact.who} ${sameKey(fact, manifest)}`;
   const told = new Set<string>();
   /** Those whose lies have been told since the last act. */
   const liars = new Set<string>();
+  const cases = new Set<unknown>();
   let progress: Progress = 'begun';
   const isOld = (fact: Fact, isAfterDecision: boolean): boolean => {
     const { kind, weight, isKey, isLate } = fact;
@@ -33,6 +36,8 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
     if (progress !== 'told' && !isAfterDecision) return false;
     if (kind === 'decision') return weight !== 'essential';
     if (kind === 'equivocation' || kind === 'lie') return liars.has(`${fact.who}`);
+    // A special case of a rule, such as a block for a secret chain, is news the first time.
+    if (fact.because?.case !== undefined && !cases.has(fact.because.case)) return false;
     return weight === 'minor' || (hasBlocks && BLOCK_ROUTINE.includes(kind));
   };
   for (const delivery of deliveries) {
@@ -51,6 +56,7 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
       progress = progress === 'begun' ? 'decided' : 'told';
     for (const fact of news) {
       told.add(keyOf(fact));
+      cases.add(fact.because?.case);
       if (fact.kind === 'equivocation' || fact.kind === 'lie') liars.add(`${fact.who}`);
     }
   }

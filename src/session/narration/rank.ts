@@ -78,8 +78,9 @@ export function sameKey(fact: Fact, manifest: Manifest): string {
   const { kind, code, message, messageId, values, slot, timer, because = {}, event } = fact;
   if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))
     return `${kind} ${event} ${message?.type} ${code}`;
+  const isByClient = fact.who.some(isClient);
   if (kind === 'repair')
-    return `${kind} ${message?.type} ${fact.repair?.way === 'replaced'} ${fact.repair?.fault} ${fact.who.some(isClient)}`;
+    return `${kind} ${message?.type} ${fact.repair?.way === 'replaced'} ${fact.repair?.fault} ${isByClient}`;
   if (kind === 'gap') return `${kind} ${slot} ${values} ${because.open}`;
   if (kind === 'replies') return `${code} ${fact.who} ${fact.timestamp}`;
   if (kind === 'ignored' || kind === 'held-back') return `${kind} ${fact.who}`;

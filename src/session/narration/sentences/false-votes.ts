@@ -147,5 +147,5 @@ function noticedWords({ liar, sent, event }: FalseVote, { run, frame, earlier }:
     .flatMap(({ who }) => who);
   if (sent !== undefined && refusers.length > 0)
     return about([...new Set(refusers)], '{who} {has|have} refused the false vote.');
-  return `No replica can convict R${liar} by itself, because one ${sent ? 'odd' : 'missing'} vote proves no lie.`;
+  return `No replica alone can convict R${liar}, because one ${sent ? 'odd' : 'missing'} vote proves no lie.`;
 }
