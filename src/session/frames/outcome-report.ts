@@ -19,6 +19,8 @@ export interface EffectOfFault {
   readonly without: Outcome;
   /** True for a delay that would matter, or would change the leader, only if it were longer. */
   readonly isTooShort: boolean;
+  /** For a doubled message: the protocol's reason why a copy changes nothing, if it gives one. */
+  readonly whyHarmless?: string;
   /**
    * Absent unless the faults have a consequence for which no single one is needed. `enough`: this fault alone
    * has it too. `spare`: it may only help.

@@ -6,8 +6,10 @@ import { listFaults, type RunFault } from '../branches/without/faults.ts';
 import { simulateWithout } from '../branches/without/run-without.ts';
 import type { Outcome } from '../frames/outcome.ts';
 import type { EffectOfFault, OutcomePair, OutcomeReport } from '../frames/outcome-report.ts';
+import { styleOf } from '../narration/replica-facts.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
+import { findCommandMessage } from '../run/command-words.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { listPoints } from '../story/tell.ts';
 import { loadScript } from '../story/written.ts';
@@ -19,6 +21,20 @@ import { readOutcome } from './read-outcome.ts';
 interface PlayedOpenRun extends PlayedCopy {
   /** All other copies go on from this time too, even if the user plays on meanwhile. */
   readonly seenUntil: TimeUs;
+}
+
+/** Why a copy changes nothing. Undefined unless the fault doubles a single message. */
+function explainCopy(
+  { recording, assembly: { manifest } }: PageRun,
+  { source }: RunFault,
+): string | undefined {
+  const [cause, another] = typeof source === 'string' ? [] : source.causes;
+  if (cause?.do !== 'duplicate' || another) return undefined;
+  const event = recording.log.commands
+    .slice()
+    .find(({ command }) => command.do === 'duplicate' && command.message === cause.message);
+  const envelope = event && findCommandMessage(recording, event);
+  return envelope ? styleOf(manifest, manifest.summary(envelope.message))?.whyHarmless : undefined;
 }
 
 export async function reportOutcome(session: OpenSession): Promise<OutcomeReport> {
@@ -44,7 +60,8 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     const longer = isMild ? lengthenDelay(original.run, fault) : null;
     const withLonger = longer && readOutcome(await playWithout(longer));
     const isTooShort = withLonger !== null && doesLengthMatter(outcome, without, withLonger);
-    effects.push({ id: fault.id, without, isTooShort });
+    const whyHarmless = explainCopy(played.run, fault);
+    effects.push({ id: fault.id, without, isTooShort, ...(whyHarmless && { whyHarmless }) });
   }
 
   // Two faults may each be enough for a consequence. Then neither is harmless, though neither is needed.

@@ -53,7 +53,17 @@ export function commandWords(run: RecordedRun, event: CommandEvent): string {
   const { command } = event;
   if (command.do === 'submit')
     return getOrInsert(requestWords, event, () => describe(run.assembly, command, null));
-  return describeAlteration(run, event) ?? describe(run.assembly, command, messageWords(run, event));
+  const about = command.do === 'duplicate' ? copiedWords(run, event) : messageWords(run, event);
+  return describeAlteration(run, event) ?? describe(run.assembly, command, about);
+}
+
+/** "the APPENDED from R0 to R2". A copy leaves the content as it is, so its type is enough. */
+function copiedWords({ recording, assembly }: RecordedRun, event: CommandEvent): string | null {
+  const envelope = known.get(event) ?? findCommandMessage(recording, event);
+  known.set(event, envelope);
+  if (envelope === null) return null;
+  const { type } = assembly.manifest.summary(envelope.message);
+  return `the ${type} from ${endpointName(envelope.from)} to ${endpointName(envelope.to)}`;
 }
 
 function describe(assembly: Assembly, command: SimCommand, about: string | null): string {

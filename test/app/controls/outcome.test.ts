@@ -8,6 +8,7 @@ import { goToTime } from '../../../src/app/store/playback/go-to-time.ts';
 import { getOutcomeStore } from '../../../src/app/store/playback/outcome-store.ts';
 import { selectHasEnded } from '../../../src/app/store/playback/run-end.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { describeEffect } from '../../../src/session/outcome/text/report.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 async function pageWithFault(tool: string) {
@@ -16,6 +17,18 @@ async function pageWithFault(tool: string) {
   await page.actions.applyFault({ tool, target: { kind: 'replica', replica: 0 }, byHand: true });
   return page;
 }
+
+it('names a doubled message by its type, and says why it makes no difference', async () => {
+  const { store, actions, engine } = pageOnFake({ engine: createEngine() });
+  await actions.open({ kind: 'catalogue', id: 'raft-log' });
+  const findAnswer = () => store.getState().frame.inFlight.find(({ summary }) => summary.type === 'APPENDED');
+  for (let round = 0; round < 20 && !findAnswer(); round++) await actions.move({ kind: 'round' });
+  const { id, from, to } = findAnswer();
+  await actions.intervene({ do: 'duplicate', message: id });
+  expect(JSON.stringify(store.getState().info)).toContain(`APPENDED from R${from} to R${to} is doubled`);
+  const report = await engine.outcome();
+  expect(describeEffect(report.effects[0], report)).toContain('matchIndex');
+});
 
 it('offers only the question at first', async () => {
   const page = await pageWithFault('crash');

@@ -76,7 +76,7 @@ export function listAssumptions(outcomes: readonly Outcome[]): readonly string[]
 
 /** "Without it, R1 has a sound state" */
 export function describeEffect(
-  { without, isTooShort, overlap }: EffectOfFault,
+  { without, isTooShort, overlap, whyHarmless }: EffectOfFault,
   report: OutcomeReport,
 ): string {
   const { outcome } = report;
@@ -85,6 +85,7 @@ export function describeEffect(
   if (overlap === 'enough') return `Enough by itself, but ${others} enough too`;
   if (main === undefined) {
     if (overlap === 'spare') return `${sentenceCase(others)} enough without it`;
+    if (whyHarmless) return `Made no difference. ${whyHarmless}`;
     return isTooShort ? 'Too short to matter' : 'Made no difference';
   }
   if (main === 'repaired' && listInState(without, main).length < listInState(outcome, main).length)
