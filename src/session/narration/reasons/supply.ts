@@ -11,13 +11,14 @@ import { recordedReasons } from './recorded.ts';
 export function supplyReason(fact: Fact, run: PageRun): Reason {
   const { who, others, because = {} } = fact;
   const proof = findProof(fact, run);
+  const sent = proof ? [{ ...proof, label: `Sent to R${others}: ${proof.label}` }] : [];
   const progress = (replica: string, slot: unknown) => ({
     label: `${replica} has executed`,
     text: slot === 0 ? 'nothing' : `slot ${slot}`,
   });
   const [left, right] = [progress(`R${others}`, because.has), progress(`R${who}`, because.needs)];
   return {
-    parts: [{ form: 'comparison', left, relation: '<', right }, ...(proof ? [proof] : [])],
+    parts: [{ form: 'comparison', left, relation: '<', right }, ...sent],
     outcome: proof ? `sends R${others} these votes as proof` : `sends R${others} what it lacks`,
   };
 }
