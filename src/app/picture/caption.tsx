@@ -42,8 +42,9 @@ export function Caption({ Offer, words: given, createReader }: CaptionProps) {
   const shown = words ?? (said && frame && info && markedWords(said, frame, info));
   const opening = useOpening();
   const [explained, setExplained] = useState<unknown>();
-  // Whoever arrives by a link or a slide has not read the earlier captions.
-  const isFolded = said?.kind === 'narrated' && frame?.cursor !== opening && frame !== explained;
+  // Whoever arrives by a link or a slide has not read the earlier captions. Only the sandbox folds rules.
+  const isFolded =
+    Offer !== undefined && said?.kind === 'narrated' && frame?.cursor !== opening && frame !== explained;
   const rule = isFolded ? frame?.narration?.knownRule : undefined;
   const isOurs = said?.kind === 'broken' && said.broken.event === mistakeAt;
   return (
@@ -96,7 +97,7 @@ function Words({ headline, rest, onExplain }: WordsProps) {
       {withChips(rest, (text) => (
         <Told text={text} />
       ))}{' '}
-      {onExplain && <LinkButton onClick={onExplain}>Show the rule</LinkButton>}
+      {onExplain && <LinkButton onClick={onExplain}>Recall why</LinkButton>}
     </p>
   );
 }

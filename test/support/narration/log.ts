@@ -53,9 +53,11 @@ const CLAIMS: Readonly<Record<string, readonly [pattern: string, isTrue: Judge]>
       ),
   ],
   'leader behind': [
-    String.raw`^R(?<leader>\d+) will lead .* only (?<group>${GROUP}) (?:has|have) reached it`,
-    ({ leader, group }, delivery) =>
-      !glyphOf(Number(leader), delivery).leaders.includes(Number(leader)) &&
+    String.raw`^R(?<leader>\d+) will lead \w+ (?<view>\d+), .* only (?<group>${GROUP}) (?:has|have) reached it`,
+    ({ leader, view, group }, delivery) =>
+      // It may still lead an earlier view.
+      (!glyphOf(Number(leader), delivery).leaders.includes(Number(leader)) ||
+        glyphOf(Number(leader), delivery).view < Number(view)) &&
       !readGroup(group, delivery.run).includes(Number(leader)),
   ],
   'past loss': [

@@ -120,7 +120,13 @@ function fits(blank: string, words: string, cite: Cite, step: Step, delivery: De
   if (blank === 'value' && (cite.because.value === undefined || decidesSeveral))
     return isValueOfStep(words, cite, step, delivery);
   const message = { type: (cite.kept ?? step.received)?.type, sender: `R${step.received?.peer}` };
-  const cited = { ...message, ...cite.because }[blank];
+  // The length of a chain is told as it is at the end of the delivery.
+  const cites =
+    blank === 'length' && cite.because.case === 'abandons'
+      ? delivery.stepsOf(step.replica).flatMap((own) => own.cites)
+      : [];
+  const latest = cites.findLast(({ rule }) => rule === cite.rule) ?? cite;
+  const cited = { ...message, ...latest.because }[blank];
   const plain = words.replaceAll(MARK, '').replace(/ in slot \d+|, up to slot \d+/, '');
   if (Array.isArray(cited)) {
     const isReplicas = cited.length > 0 && cited.every((item) => /^R?\d+\b/.test(`${item}`));

@@ -55,7 +55,7 @@ function judgeStep(reason: ShownReason, delivery: Delivery): Claims {
       .flatMap((other) => repeat(other) ?? other.cites)
       .some((effect) => isSameDeed(effect, given));
   // The steps of the slots that Deliver has passed over count as earlier ones.
-  const isSummedUp = reason.isEarlier && delivery.frame.narration?.passed !== undefined;
+  const isSummedUp = reason.isEarlier && step.index < delivery.frame.narration?.start;
   return {
     'the step is the replica’s': true,
     'the replica gave this reason': given !== undefined,

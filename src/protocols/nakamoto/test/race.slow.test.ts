@@ -101,7 +101,7 @@ it('a liar that joins later extends the chain, which stays secret', async () => 
   const page = await sandbox('nakamoto-first');
   await page.play(5);
   await page.use('lie', 3);
-  await page.play(4);
+  await page.play(3);
   await page.use('lie', 1);
   const frames = await playRace(page);
   const helped = frames.find((frame) => casesOf([frame]).includes('nakamoto/hides helped'));
