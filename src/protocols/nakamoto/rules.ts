@@ -253,7 +253,7 @@ export const rules = defineRules('nakamoto', {
         due: {
           kind: 'proposal',
           isKey: true,
-          says: 'The payment is confirmed, so {who} publishes its secret chain to {audience}.',
+          says: '{who} publishes its secret chain to {audience}: it is longer, and the payment is confirmed.',
           why: score,
         },
         early: {

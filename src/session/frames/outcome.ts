@@ -35,6 +35,8 @@ export interface Outcome {
   readonly playedLiars: readonly ReplicaId[];
   /** Present beside another protocol, whose run may have got other payments from the same tools. */
   readonly hasOwnPayments?: true;
+  /** Present if blocks are mined, so that every wait depends on luck. */
+  readonly isMined?: true;
   /** True if a message is still held at the end. It was taken never to be released. */
   readonly isHolding: boolean;
   /** Null unless all requests come from one client. Only the page knows its name. */

@@ -3,7 +3,7 @@
  * rank when it first appears and keeps it, so its name never changes.
  */
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
-import { SharedList } from './shared-list.ts';
+import { between, SharedList } from './shared-list.ts';
 
 export interface BlockPlace {
   readonly id: Digest;
@@ -63,6 +63,11 @@ export class BlockLog {
     return this.lookUp(place)
       .filter((block) => block.place === place && block.author === author && block.cursor <= cursor)
       .map((block) => this.withShownRank(block));
+  }
+
+  /** The blocks that have appeared in the events `from` … `to` − 1. */
+  listBetween(from: number, to: number): readonly BlockPlace[] {
+    return between(this.blocks, from, to);
   }
 
   /** The first blocks of the run, with their own ranks. */

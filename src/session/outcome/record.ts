@@ -61,6 +61,7 @@ export function readRecord(assembly: Assembly, ending: Ending = judgeRest(assemb
     next: judgeNextRequest(assembly),
     isSplit: isSplit(world),
     playedLiars: [],
+    ...(manifest.cluster.work && { isMined: true }),
     isHolding: agenda.find((item) => isEnvelope(item) && isHeldBack(item, now)) !== undefined,
     client: client !== undefined && others.length === 0 ? { id: client } : null,
     did: taskOf(manifest)?.did ?? null,

@@ -39,7 +39,7 @@ export type Change =
   | { readonly kind: 'quorum' }
   /** With a liar, the faults may exceed what the protocol tolerates although a quorum runs. */
   | { readonly kind: 'unsafe' | 'unsure'; readonly causes: readonly Trouble[] }
-  | { readonly kind: 'lost-candidate'; readonly cause: Trouble }
+  | { readonly kind: 'lost-candidate' | 'isolated-leader'; readonly cause: Trouble }
   | TimedOut
   /** In a protocol whose views end by the clock. */
   | { readonly kind: 'empty-view'; readonly view: number; readonly cause: Trouble }
@@ -61,6 +61,8 @@ export type Change =
       readonly slot: Slot;
       /** The replicas that cannot take part. */
       readonly without: readonly ReplicaId[];
+      /** How long nothing was decided, after a stall that no other line tells. */
+      readonly stall: TimeUs | undefined;
     } & Who)
   | { readonly kind: 'all-decided' }
   | ({ readonly kind: 'behind'; readonly value: Digest } & Who)
@@ -74,7 +76,8 @@ export type Change =
       readonly cause: Trouble | undefined;
     }
   | ({ readonly kind: 'discarded'; readonly values: readonly Digest[] } & Who)
-  | { readonly kind: 'abandoned'; readonly block: Digest }
+  /** `holder` is another block with all its waiting payments. */
+  | { readonly kind: 'abandoned'; readonly block: Digest; readonly holder: Digest | undefined }
   | { readonly kind: 'answer'; readonly request: Request; readonly wait: TimeUs }
   | {
       readonly kind: 'late';
@@ -82,4 +85,6 @@ export type Change =
       readonly request: Request;
       readonly wait: TimeUs;
       readonly count: number;
+      /** False if they might have taken as long without any fault. */
+      readonly isCertain: boolean;
     };

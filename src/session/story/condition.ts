@@ -23,6 +23,8 @@ export interface Condition {
   hasForked: boolean;
   /** The replicas that lack a payment, because they were away or have fallen behind. */
   readonly behind: Set<ReplicaId>;
+  /** When each trouble began. */
+  readonly began: Map<Trouble, TimeUs>;
   /** The absences that are over, the oldest first. */
   readonly ended: { readonly trouble: Trouble; readonly at: TimeUs }[];
 }

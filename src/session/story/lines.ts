@@ -58,6 +58,8 @@ function describe(change: Change, source: Source): string {
       return `progress is no longer guaranteed, because ${describeTroubles(change.causes)}`;
     case 'lost-candidate':
       return `${describeTroubles([change.cause])} in the middle of its election`;
+    case 'isolated-leader':
+      return describeIsolation(change.cause);
     case 'timeout':
       return describeTimeout(change, source);
     case 'empty-view':
@@ -106,7 +108,7 @@ function describe(change: Change, source: Source): string {
     case 'discarded':
       return describeDiscard(change, source);
     case 'abandoned':
-      return `${nameValue(change.block, source)} is left behind, so its payment needs another block`;
+      return describeAbandoned(change, source);
     case 'answer':
       return `${nameRequest(change.request, source)} is answered after ${formatTime(change.wait)}`;
     case 'late':
@@ -136,6 +138,10 @@ function describeTroubles(troubles: readonly Trouble[]): string {
     return describeTrouble(kind, nameReplicas(who), { isPlural: who.length > 1 });
   });
   return joinWithAnd(clauses);
+}
+
+function describeIsolation({ kind, replica }: Trouble): string {
+  return `the leader R${replica} cannot reach a quorum, because ${describeTrouble(kind, 'it', {})}`;
 }
 
 function describeTimeout(change: Of<'timeout'>, source: Source): string {
@@ -218,7 +224,7 @@ function describeLie({ liar, rule, because }: Of<'lie'>): string {
     : `R${liar} withholds its ${because.type} from ${to}`;
 }
 
-function describeDecision({ who, value, slot, without }: Of<'decision'>, source: Source): string {
+function describeDecision({ who, value, slot, without, stall }: Of<'decision'>, source: Source): string {
   const { manifest } = source.run.assembly;
   const name = value === null ? 'on no value' : nameValue(value, source);
   const task = taskOf(manifest);
@@ -226,7 +232,9 @@ function describeDecision({ who, value, slot, without }: Of<'decision'>, source:
     return about(who, `{who} ${task.did === 'decided' ? '{decides|decide}' : '{delivers|deliver}'} ${name}`);
   const verb = manifest.cluster.work ? 'confirmed' : 'decided';
   const decision = `${name} is ${verb}${inSlot(value, slot, source)}`;
-  return without.length === 0 ? decision : `the others go on without ${nameReplicas(without)}: ${decision}`;
+  const pause = stall === undefined ? '' : `after ${formatTime(stall)} without a decision, `;
+  const others = without.length === 0 ? '' : `the others go on without ${nameReplicas(without)}: `;
+  return `${pause}${others}${decision}`;
 }
 
 function describeResend({ requests, isExecuted, cause }: Of<'resent'>): string {
@@ -245,7 +253,14 @@ function describeDiscard({ who, values }: Of<'discarded'>, source: Source): stri
   return about(who, `{who} {discards|discard} {its|their} ${entries}`);
 }
 
-function describeLateness({ request, wait, count }: Of<'late'>, source: Source): string {
-  if (count === 1) return `${nameRequest(request, source)} is answered late, after ${formatTime(wait)}`;
-  return `${countWord(count)} payments have been answered late, after up to ${formatTime(wait)}`;
+function describeAbandoned({ block, holder }: Of<'abandoned'>, source: Source): string {
+  const left = `${nameValue(block, source)} is left behind`;
+  if (holder === undefined) return `${left}, with a payment that is still waiting`;
+  return `${left}, but ${nameValue(holder, source)} also holds its payment`;
+}
+
+function describeLateness({ request, wait, count, isCertain }: Of<'late'>, source: Source): string {
+  const answered = isCertain ? 'answered late,' : 'answered';
+  if (count === 1) return `${nameRequest(request, source)} is ${answered} after ${formatTime(wait)}`;
+  return `${countWord(count)} payments have been ${answered} after up to ${formatTime(wait)}`;
 }

@@ -83,6 +83,7 @@ export class StoryReader {
       leader: undefined,
       hasForked: false,
       behind: new Set(),
+      began: new Map(),
       ended: [],
     };
     this.watchers = [LeaderWatcher, ProposalWatcher, DecisionWatcher, ReplicaWatcher, PaymentWatcher].map(
@@ -191,6 +192,8 @@ export class StoryReader {
     condition.health = readHealth(run, cursor, condition.health);
     for (const trouble of absent)
       if (!condition.health.troubles.includes(trouble)) condition.ended.push({ trouble, at: instant.at });
+    for (const trouble of condition.health.troubles)
+      if (trouble && !condition.began.has(trouble)) condition.began.set(trouble, instant.at);
     if (condition.health.hasQuorum !== hadQuorum) this.tellQuorum(instant);
     this.readGuarantees(instant);
   }

@@ -32,6 +32,7 @@ const listWhere = ({ replicas }: Truth, test) => replicas.filter(test).map(({ id
 export const listBehind = (truth: Truth) => listWhere(truth, ({ isBehind }) => isBehind);
 export const listCorrupted = (truth: Truth) => listWhere(truth, ({ isCorrupted }) => isCorrupted);
 export const listOpen = ({ requests }: Truth) => requests.filter(({ wait }) => wait === null);
+const countSentAndOpen = (truth: Truth) => listOpen(truth).filter(({ key }) => key !== null).length;
 const longestWait = ({ requests }: Truth) => Math.max(...requests.map(({ wait }) => wait ?? 0));
 const listValues = ({ decisions }: Truth) => [...new Set(decisions.map(({ value }) => value))].sort();
 
@@ -123,14 +124,14 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
   [
     'unanswered',
     String.raw`the run is stuck, and (?:client c\d never gets an answer|${WHAT} (?:is|are) never answered)`,
-    ({ own }, what = 'one request') => listOpen(own).length === countRequests(what),
+    ({ own }, what = 'one request') => countSentAndOpen(own) === countRequests(what),
   ],
   [
     'unanswered',
     `the run is stuck without a quorum, because (?:${WHO} (?:is|are) down)?[^.]*?, ` +
       String.raw`so (?:client c\d never gets an answer|${WHAT} (?:is|are) never answered)`,
     ({ own }, who, what = 'one request') =>
-      listOpen(own).length === countRequests(what) &&
+      countSentAndOpen(own) === countRequests(what) &&
       (who === undefined || isTrueOfEach(who, own, ({ isUp }) => !isUp)),
   ],
   ['unanswered', 'no honest replica (?:ever )?de(?:cide|liver)s', ({ own }) => own.decisions.length === 0],
@@ -163,6 +164,11 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
     `${WHAT} waits ${TIME}${INSTEAD}`,
     (subject, _, time, usual = time) =>
       pairRequests(subject).some(([ours, theirs]) => isTime(time, ours.wait) && isTime(usual, theirs.wait)),
+  ],
+  [
+    'delay',
+    'the waits differ, which may be luck in mining',
+    (subject) => pairRequests(subject).some(([ours, theirs]) => ours.wait !== theirs.wait),
   ],
   [
     'lost',

@@ -52,7 +52,7 @@ const HEADLINES: Readonly<Record<string, (at: string) => string>> = {
   'checkpoint-agree': () => `${TWO} hold different checkpoints of one slot`,
   watermark: () => 'An honest replica voted for a slot outside its window',
   'longest-rule': () => 'An honest replica voted for a shorter chain than before',
-  'log-matching': () => 'Two logs share an entry, but differ before it',
+  'log-matching': () => 'Two logs differ at or before a slot where their terms match',
   'one-polka': () => 'Two values have a quorum of PREVOTEs in one round',
   'lock-rule': () => 'An honest replica voted against the rules of its lock',
   'promise-kept': () => 'A replica broke its promise',

@@ -139,7 +139,8 @@ function describeAnswers(outcome: Outcome, usual: Outcome | null): string {
     const all = requests.length === 2 ? 'both' : `all ${requests.length}`;
     return `${all} requests are answered, each within ${formatTime(answerTime(outcome))}`;
   }
-  const time = contrastTimes(answerTime(outcome), usual?.requests[0]?.wait ?? null);
+  const usualWait = outcome.isMined ? null : (usual?.requests[0]?.wait ?? null);
+  const time = contrastTimes(answerTime(outcome), usualWait);
   // A name does not tell its pronoun, except for that of the usual client.
   return `client ${client.id} gets ${client.name === 'Alice' ? 'her' : 'an'} answer after ${time}`;
 }
@@ -177,20 +178,28 @@ function describeDelay(own: Outcome, other: Outcome | null): string {
   if (pair === undefined) return `the decision takes ${formatTime(answerTime(own))}`;
   const [ours, theirs] = pair;
   if (own.requests.length === 1) return `the answer takes ${formatTime(ours.wait ?? 0)}`;
+  if (own.isMined && other?.isMined) return 'the waits differ, which may be luck in mining';
   return `${nameRequests([ours])} waits ${contrastTimes(ours.wait ?? 0, theirs.wait)}`;
+}
+
+/** A request that queues behind an earlier one of its client was never sent, so it cannot be answered. */
+function listOpen(outcome: Outcome): readonly RequestOutcome[] {
+  const unanswered = listUnanswered(outcome);
+  const sent = unanswered.filter(({ sentAt }) => sentAt !== null);
+  return sent.length > 0 ? sent : unanswered;
 }
 
 function describeWaiting(outcome: Outcome): string {
   const { did, client, requests } = outcome;
   if (did !== null) return about(listBehind(outcome), `has not ${did}`, `have not ${did}`);
   if (client !== null && requests.length === 1) return `client ${client.id} still has no answer`;
-  const open = listUnanswered(outcome);
+  const open = listOpen(outcome);
   return `${nameRequests(open)} still ${plural(open.length, 'has', 'have')} no answer`;
 }
 
 function describeStuck(outcome: Outcome): string {
   const { client, requests } = outcome;
-  const open = listUnanswered(outcome);
+  const open = listOpen(outcome);
   const result =
     client !== null && requests.length === 1
       ? `client ${client.id} never gets an answer`

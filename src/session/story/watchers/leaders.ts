@@ -1,12 +1,14 @@
 /** Follows the views that time out, and the leaders that take over. */
 import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { Leader } from '../../../core/sim/leadership.ts';
 import type { ConditionNote } from '../../history/condition-log.ts';
+import { citesOf } from '../../narration/replica-facts.ts';
 import { markAt } from '../../playback/moves.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
@@ -44,6 +46,8 @@ export class LeaderWatcher implements Watcher {
   private leader: Leader | undefined;
   /** The replica that has begun the last election, while that is open. */
   private candidate: ReplicaId | undefined;
+  /** The last trouble that has kept a running leader from the others. */
+  private isolation: Trouble | undefined;
   private changes = { since: 0, count: 0 };
   /** Where the clock ends views: the open one, and what was wrong with its leader when it began. */
   private turn: { readonly view: number; readonly trouble: Trouble | undefined } | undefined;
@@ -58,6 +62,7 @@ export class LeaderWatcher implements Watcher {
   read(instant: Instant): void {
     if (this.isClocked) this.readTurns(instant);
     this.readCandidate(instant);
+    this.readIsolation(instant);
     if (instant.notes.length === 0) return;
     const timeouts = instant.notes.filter((note) => note.kind === 'timeout');
     const honest = timeouts.filter(({ replica }) => instant.isHonest(replica));
@@ -98,10 +103,11 @@ export class LeaderWatcher implements Watcher {
     // Timers that one broadcast has started run out soon after each other, and one line tells them all.
     if (!isNew && instant.at - known.firstAt <= findSpread(this.condition.run)) return;
     const trouble = cause ? this.nameCause(cause) : condition.lastFault;
+    const isOwn = reach === 'lone' && cause !== undefined && who.includes(cause.replica);
     instant.tell(
       { kind: 'timeout', ...explanation, who, areFirst, view, slot, leader },
       cursor,
-      `${reach} ${trouble}`,
+      `${reach} ${isOwn} ${trouble}`,
     );
   }
 
@@ -112,11 +118,12 @@ export class LeaderWatcher implements Watcher {
     const { health, behind } = this.condition;
     const { leader, because, cursor } = note;
     if (!health.hasQuorum) return { reach: 'futile' };
-    const own = who.map((id) => health.troubles[id]);
-    if (own.every(isAbsence)) return { reach: 'lone', cause: own[0] };
+    const own = who.map((id) => this.findCause(id, note));
+    if (who.every((id) => isAbsence(health.troubles[id])))
+      return { reach: 'lone', cause: own.every(isAbsence) ? own[0] : undefined };
     // In a chain, the votes go to the next leader.
     const awaited = [leader, because.to].filter((id) => typeof id === 'number');
-    const troubles = awaited.map((id) => health.troubles[id]);
+    const troubles = awaited.map((id) => this.findCause(id, note));
     const absence = troubles.find(isAbsence);
     if (absence !== undefined) return { reach: 'view', cause: absence };
     const pastOfLeader = this.findPastAbsence(awaited, note);
@@ -124,25 +131,46 @@ export class LeaderWatcher implements Watcher {
     const members = membersAtCursor(this.condition.run, cursor).now;
     // Where a timeout begins an election, one replica is enough to end a view.
     const isElection = this.condition.run.assembly.manifest.cluster.campaignRule !== undefined;
-    if (!isElection && weightOf(members, who) <= members.faults)
-      return pastOfOwn
-        ? { reach: 'lone', cause: pastOfOwn, isOver: true }
-        : { reach: 'lone', cause: troubles[0] };
-    const past = pastOfLeader ?? pastOfOwn;
-    if (past !== undefined) return { reach: 'view', cause: past, isOver: true };
+    const reach = !isElection && weightOf(members, who) <= members.faults ? 'lone' : 'view';
+    const past = reach === 'lone' ? (pastOfOwn ?? pastOfLeader) : (pastOfLeader ?? pastOfOwn);
+    if (past !== undefined) return { reach, cause: past, isOver: true };
+    if (reach === 'lone') return { reach, cause: troubles[0] };
     const laggard = awaited.find((id) => behind.has(id));
     const lag = laggard === undefined ? undefined : ({ kind: 'behind', replica: laggard } as const);
-    return { reach: 'view', cause: troubles.find(Boolean) ?? lag };
+    return { reach, cause: troubles.find(Boolean) ?? lag };
+  }
+
+  /** The present trouble of a replica, if it can explain this timeout. */
+  private findCause(replica: ReplicaId, note: TimeoutNote): Trouble | undefined {
+    const { troubles } = this.condition.health;
+    const trouble = troubles[replica];
+    if (trouble === undefined || !this.hasHitWait(trouble, note)) return undefined;
+    // A delay may be too short to matter, so it is blamed only if nothing else is wrong.
+    return trouble.kind === 'delayed' && troubles.filter(Boolean).length > 1 ? undefined : trouble;
   }
 
   /** An absence of one of these replicas that has ended while the timer was running. */
-  private findPastAbsence(replicas: readonly ReplicaId[], { cursor }: TimeoutNote): Trouble | undefined {
-    // The cause of a timeout is the event that started its timer.
-    const { index } = this.condition.run.recording.log;
-    const startedAt = index.timeOf(index.causeOf(cursor - 1));
+  private findPastAbsence(replicas: readonly ReplicaId[], note: TimeoutNote): Trouble | undefined {
+    const startedAt = this.findTimerStart(note);
     return this.condition.ended.findLast(
-      ({ trouble, at }) => at >= startedAt && replicas.includes(trouble.replica),
+      ({ trouble, at }) =>
+        at >= startedAt && replicas.includes(trouble.replica) && this.hasHitWait(trouble, note),
     )?.trouble;
+  }
+
+  /**
+   * An awaited message is due early in the wait, so a trouble that began in its second half came too late.
+   */
+  private hasHitWait(trouble: Trouble, note: TimeoutNote): boolean {
+    const { began, run } = this.condition;
+    const endedAt = run.recording.log.index.timeOf(note.cursor - 1);
+    return (began.get(trouble) ?? 0) <= (this.findTimerStart(note) + endedAt) / 2;
+  }
+
+  /** The cause of a timeout is the event that started its timer. */
+  private findTimerStart({ cursor }: TimeoutNote): TimeUs {
+    const { index } = this.condition.run.recording.log;
+    return index.timeOf(index.causeOf(cursor - 1));
   }
 
   private nameCause(cause: Trouble): string {
@@ -158,6 +186,15 @@ export class LeaderWatcher implements Watcher {
     if (hasQuorum) instant.tell({ kind: 'lost-candidate', cause }, instant.to);
   }
 
+  /** Such a leader keeps its office and may go on proposing, which looks like progress. */
+  private readIsolation(instant: Instant): void {
+    const { leader, health } = this.condition;
+    const cause = health.troubles[leader ?? -1];
+    if (cause === this.isolation || (cause?.kind !== 'cut-off' && cause?.kind !== 'muted')) return;
+    this.isolation = cause;
+    if (health.hasQuorum) instant.tell({ kind: 'isolated-leader', cause }, instant.to);
+  }
+
   private readLeader({ leader, cursor }: Extract<ConditionNote, { kind: 'leader' }>, instant: Instant): void {
     const { lastFault } = this.condition;
     const isFirst = this.leader === undefined && leader.slot === 0;
@@ -166,6 +203,8 @@ export class LeaderWatcher implements Watcher {
     if (leader.slot === 0) this.condition.leader = leader.replica;
     // Everybody knows the first leader, unless it has to be elected.
     if (isFirst && leader.view === 0) return;
+    // A liar that only pretends to lead is told as a lie.
+    if (!instant.isHonest(leader.replica) && this.isPretence(cursor)) return;
     if (this.changes.since !== lastFault) this.changes = { since: lastFault, count: 0 };
     // Where leaders take turns by slot, the count of the timeouts tells the further ones.
     if (++this.changes.count > (leader.slot > 0 ? 1 : LEADERS_NAMED)) {
@@ -176,6 +215,11 @@ export class LeaderWatcher implements Watcher {
     const carried = takeover?.kind === 'rule' ? takeover.because.digest : undefined;
     const isOpen = isDigest(carried) && !this.isDecided(carried, cursor);
     instant.tell({ kind: 'leader', leader, isFirst, ...(isOpen && { carried }) }, cursor);
+  }
+
+  private isPretence(cursor: number): boolean {
+    const event = this.condition.run.recording.glance(cursor - 1);
+    return event?.kind === 'replica' && citesOf(event).some(({ rule }) => rule === PRETENCE_RULE);
   }
 
   private isDecided(value: Digest, cursor: number): boolean {

@@ -6,6 +6,7 @@ import { requestName } from '../../../core/replica/say/seen.ts';
 import type { RequestNote } from '../../history/request-log.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 import { isAbsence } from '../health.ts';
+import { hasTimeouts } from './leaders.ts';
 
 interface Waiting {
   readonly request: Request;
@@ -66,10 +67,7 @@ export class PaymentWatcher implements Watcher {
       this.usualWait = Math.max(this.usualWait ?? 0, wait);
       return;
     }
-    // How long miners take is a matter of chance.
-    const isSlow =
-      !this.condition.run.assembly.manifest.cluster.work && wait > LATE_FACTOR * (this.usualWait ?? Infinity);
-    if (hasForked || (!payment.isLate && !isSlow)) return;
+    if (hasForked || (!payment.isLate && !this.isSlow(wait))) return;
     this.answered.push({ request, wait });
     for (const { isLate } of this.waiting.values()) if (isLate) return;
     const longest = this.answered.reduce((one, other) => (other.wait > one.wait ? other : one));
@@ -78,7 +76,19 @@ export class PaymentWatcher implements Watcher {
     // The count of the timeouts shows that waits recur, so only a much longer one is news again.
     if (this.lastLate.fault === lastFault && longest.wait < LATE_FACTOR * this.lastLate.wait) return;
     this.lastLate = { fault: lastFault, wait: longest.wait };
-    instant.tell({ kind: 'late', ...longest, count }, cursor);
+    // Without timeouts, a payment may wait as long for an epoch to end or a block to be found.
+    const wasHeldUp =
+      hasTimeouts(this.condition.run.assembly.manifest) && longest.wait > (this.usualWait ?? 0);
+    instant.tell(
+      { kind: 'late', ...longest, count, isCertain: wasHeldUp || this.isSlow(longest.wait) },
+      cursor,
+    );
+  }
+
+  private isSlow(wait: TimeUs): boolean {
+    // How long miners take is a matter of chance.
+    if (this.condition.run.assembly.manifest.cluster.work) return false;
+    return wait > LATE_FACTOR * (this.usualWait ?? Infinity);
   }
 
   /** A resend is news if the payment is executed already, or if most replicas have not had it yet. */
@@ -143,12 +153,25 @@ export class PaymentWatcher implements Watcher {
       const block = note.because.left;
       if (!isDigest(block) || this.discarded.has(block)) continue;
       this.discarded.add(block);
-      const requests = this.requestsIn(block, note.cursor);
-      const isAwaited = requests.some((request) => this.waiting.has(requestName(request)));
-      if (!isAwaited || !this.condition.health.hasQuorum) continue;
-      this.markLate(requests);
-      instant.tell({ kind: 'abandoned', block }, note.cursor, `${this.condition.lastFault}`);
+      const requests = this.requestsIn(block, note.cursor).filter((request) =>
+        this.waiting.has(requestName(request)),
+      );
+      if (requests.length === 0 || !this.condition.health.hasQuorum) continue;
+      const holder = this.findHolder(requests, note.cursor);
+      if (holder === undefined) this.markLate(requests);
+      const trouble = `${holder === undefined} ${this.condition.lastFault}`;
+      instant.tell({ kind: 'abandoned', block, holder }, note.cursor, trouble);
     }
+  }
+
+  /** The newest block with all these requests that nobody has left behind. */
+  private findHolder(requests: readonly Request[], cursor: number): Digest | undefined {
+    const { log } = this.condition.run.recording;
+    const since = Math.min(...requests.map((request) => log.requests.sentAt(request)));
+    return log.blocks.listBetween(since, cursor).findLast(({ id }) => {
+      const held = this.requestsIn(id, cursor).map(requestName);
+      return !this.discarded.has(id) && requests.every((request) => held.includes(requestName(request)));
+    })?.id;
   }
 
   private markLate(requests: readonly Request[]): void {

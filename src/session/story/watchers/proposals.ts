@@ -1,8 +1,9 @@
 /**
- * Follows the first proposal of a run, each liar's first lie, and what becomes of it. Only this watcher looks
- * at the events themselves, and only at those of liars and of the run's start.
+ * Follows the first proposal of a run, each liar's first lie, and what becomes of it. It looks at the events
+ * themselves, but only at those of liars and of the run's start.
  */
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
@@ -78,6 +79,14 @@ export class ProposalWatcher implements Watcher {
     const { manifest } = this.condition.run.assembly;
     const cursor = event.index + 1;
     liar.steps++;
+    const pretence = citesOf(event).find(({ rule }) => rule === PRETENCE_RULE);
+    if (pretence !== undefined) {
+      instant.tell(
+        { kind: 'lie', liar: event.replica, rule: pretence.rule, because: pretence.because },
+        cursor,
+      );
+      if (liar.told === 'nothing') liar.told = 'message';
+    }
     for (const { message, others } of listSendings(manifest, event.sent)) {
       if (!isOrdering(manifest, message) || message.forNone || message.digest === null) continue;
       const versions = this.addVersion(
@@ -104,9 +113,7 @@ export class ProposalWatcher implements Watcher {
       );
       return;
     }
-    const cite = citesOf(event).find(({ rule }) =>
-      ['lie/told', 'lie/nothing', 'lie/pretends'].includes(rule),
-    );
+    const cite = citesOf(event).find(({ rule }) => ['lie/told', 'lie/nothing'].includes(rule));
     if (cite === undefined || liar.told !== 'nothing') return;
     liar.told = 'message';
     instant.tell({ kind: 'lie', liar: event.replica, rule: cite.rule, because: cite.because }, cursor);
