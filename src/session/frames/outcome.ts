@@ -54,6 +54,8 @@ export interface RequestOutcome {
   readonly timestamp: number;
   /** Its letter on the page, if it has one. */
   readonly name: string | null;
+  /** Stands in for a letter that the picture does not show: "client c0’s request 2". */
+  readonly byPayer?: string;
   /** Null while it queues behind an earlier request of its client. */
   readonly sentAt: TimeUs | null;
   /** The only replica that its client asks. Null if the client follows the protocol's rule. */

@@ -4,10 +4,12 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { OutcomeReport } from '../../../session/frames/outcome-report.ts';
 import { describeEffect, listCaveats, summariseReport } from '../../../session/outcome/text/report.ts';
+import { reportWithShownLetters } from '../../format/shown-letters.ts';
 import { Simulating } from '../../parts/simulating.tsx';
 import { SummaryText } from '../../parts/summary-text.tsx';
 import { withChips } from '../../parts/value-chip.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
+import { useShownLetters } from '../../store/hooks/use-shown-letters.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { getOutcomeStore } from '../../store/playback/outcome-store.ts';
 import { selectHasEnded } from '../../store/playback/run-end.ts';
@@ -74,9 +76,10 @@ export function FaultsOutcome({ isShownElsewhere = false, children }: FaultsOutc
 
 function Answer({ report }: { readonly report: OutcomeReport }): ReactNode {
   const named = useNamed();
+  const shown = useShownLetters();
   return (
     <>
-      <SummaryText summary={summariseReport(report)} />{' '}
+      <SummaryText summary={summariseReport(reportWithShownLetters(report, shown))} />{' '}
       <span className="hint">{named(listCaveats(report).join(' '))}</span>
     </>
   );
@@ -84,7 +87,9 @@ function Answer({ report }: { readonly report: OutcomeReport }): ReactNode {
 
 /** What one fault has changed, in a few words. Nothing while the outcome is hidden. */
 export function FaultEffect({ id }: { readonly id: string }): ReactNode {
-  const report = useStore(getOutcomeStore(usePage().store), (state) => state.report);
+  const known = useStore(getOutcomeStore(usePage().store), (state) => state.report);
+  const shown = useShownLetters();
+  const report = known && reportWithShownLetters(known, shown);
   const effect = report?.effects.find((candidate) => candidate.id === id);
   if (report === null || effect === undefined) return null;
   return <span className="fault-effect hint">{withChips(describeEffect(effect, report))}</span>;

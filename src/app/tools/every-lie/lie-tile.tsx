@@ -7,8 +7,10 @@ import { describeLie } from '../../../session/every-lie/text/table.ts';
 import type { OptionId } from '../../../session/frames/liar-choice.ts';
 import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
 import { ValueChip } from '../../parts/value-chip.tsx';
+import { useShownLetters } from '../../store/hooks/use-shown-letters.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
 import { useNamed } from '../../widgets/names.ts';
+import { nameTile } from './tile-words.ts';
 
 interface TileProps {
   readonly lie: TriedLie;
@@ -20,13 +22,15 @@ interface TileProps {
 export const LieTile = memo(function LieTile({ lie, letters, showsDecision }: TileProps): ReactNode {
   const named = useNamed();
   const { choose, coverStage } = useActions();
-  const { answer, winners } = lie;
+  const { answer } = lie;
+  const { outcome, winners } = nameTile(lie, useShownLetters());
   const heard = Object.entries(answer.hears).map(([id, option]) => ({
     name: named(`R${id}`),
     letter: letters.get(option) ?? null,
   }));
   const told = heard.map(({ name, letter }) => `${letter ?? 'nothing'} to ${name}`).join(', ');
-  const label = `Send ${told}. Decided: ${joinWithAnd(winners) || 'nothing'}. ${named(describeLie(lie))}`;
+  const decided = joinWithAnd(winners.map(({ name, byPayer }) => (byPayer ? named(byPayer) : name)));
+  const label = `Send ${told}. Decided: ${decided || 'nothing'}. ${named(describeLie({ ...lie, outcome }))}`;
   const open = (): void => {
     document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
     coverStage(null);
@@ -46,9 +50,9 @@ export const LieTile = memo(function LieTile({ lie, letters, showsDecision }: Ti
           <span className="lie-cell">
             <small>{winners.length > 1 ? 'fork' : 'wins'}</small>
             <span className="lie-decided">
-              {winners.map((name) => (
-                <ValueChip key={name} name={name} />
-              ))}
+              {winners.map(({ name, byPayer }) =>
+                byPayer ? <small key={name}>{named(byPayer)}</small> : <ValueChip key={name} name={name} />,
+              )}
             </span>
           </span>
         </>

@@ -106,11 +106,10 @@ function about(ids: readonly ReplicaId[], one: string, many: string): string {
   return `${nameReplicas(ids)} ${plural(ids.length, one, many)}`;
 }
 
-/** "B and C", or "2 requests" if some have no letter of their own. */
+/** "B and C", or "2 requests" if some have no name of their own. */
 export function nameRequests(requests: readonly RequestOutcome[]): string {
-  const names = new Set(requests.flatMap(({ name }) => name ?? []));
-  if (names.size === requests.length && names.size <= MAX_NAMED)
-    return joinWithAnd([...names].map(markValue));
+  const names = new Set(requests.flatMap(({ name, byPayer }) => (name ? markValue(name) : (byPayer ?? []))));
+  if (names.size === requests.length && names.size <= MAX_NAMED) return joinWithAnd([...names]);
   return requests.length === 1 ? 'one request' : formatCount(requests.length, 'request');
 }
 
