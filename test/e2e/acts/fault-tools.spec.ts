@@ -252,7 +252,7 @@ test(
       await round(page);
       await pollFrame(page, 'contested').toMatchObject([{ letter: 'A' }, { letter: 'B' }]);
       await expect(page.locator('.caption').first()).toContainText('term 2');
-      await expect(page.locator('.board svg').first()).toContainText('Susan');
+      await expect(page.locator('.payment').filter({ hasText: 'Susan' })).toBeVisible();
       await round(page);
       await pollFrame(page, 'broken').toMatchObject({ property: 'agreement' });
     },
