@@ -20,7 +20,7 @@ import { ReplicaGlyphView } from './glyphs/replica.tsx';
 import { type LabelContext, lockLine, votedLetter } from './glyphs/replica-lines.ts';
 import { describeRole, isBlamed, isLiar, listTroubles } from './glyphs/roles.ts';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
-import { hasTimedOut, runningTimer } from './glyphs/timers.ts';
+import { describeTimeLeft, hasTimedOut, runningTimer } from './glyphs/timers.ts';
 import { type ShownVotes, seatedVoters, shownVotes, votesLine } from './glyphs/votes.ts';
 import type { ListPlaces } from './payments/places.ts';
 
@@ -113,7 +113,7 @@ function describeReplica(replica: ReplicaFrame, telling: LabelContext, mark: Roo
     replica.cutOff && replica.away !== true && 'a link is cut',
     seatWords(shownVotes(replica, telling)),
     hasTimedOut(replica) && 'timed out',
-    timer !== null && `${timer.word} timer runs`,
+    timer !== null && `${timer.word} timer runs, ${describeTimeLeft(timer, frame.at)}`,
     waiting !== null && describeWaiting(waiting, frame),
     isBlamed(replica, frame) && 'violated guarantee',
   ];

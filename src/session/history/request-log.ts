@@ -207,7 +207,8 @@ export class RequestLog {
         this.push({ kind: 'copy', cursor, request, replica, isAnswered });
       return;
     }
-    const isIgnored = keepsState && effects.length === 0 && hasSameMemory(before, after);
+    const isPutOff = after?.behaviour?.kept?.requests?.some((kept) => sameRequest(kept, request)) === true;
+    const isIgnored = !isPutOff && keepsState && effects.length === 0 && hasSameMemory(before, after);
     const kind = isIgnored ? 'ignored' : 'received';
     if (kind !== earlier) this.push({ kind, cursor, request, replica });
   }

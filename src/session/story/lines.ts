@@ -158,7 +158,7 @@ function describeTimeout(change: Of<'timeout'>, source: Source): string {
   }
   if (reach === 'lone' && cause === undefined) return timeout;
   if (leader === undefined)
-    return about(who, `nobody leads ${view}, so {who} {starts|start} another election`);
+    return about(who, `{who} {knows|know} of no leader in ${view}, and {starts|start} another election`);
   if (cause === undefined) return who.includes(leader) ? timeout : `${timeout}, which R${leader} leads`;
   if (cause.kind === 'lying' && cause.replica === leader)
     return `${timeout}, which the liar R${leader} leads`;

@@ -132,6 +132,9 @@ it('a leader that waits in vain is replaced', async () => {
   await finish(page);
   const { recording, assembly } = page.session.run;
   expect(assembly.manifest.view(recording.stateAt(1, cursorOf(page)).protocol)).toBe(1);
+  // It keeps the request, so nobody may say that it ignores it.
+  const notes = recording.log.requests.notesOf({ client: 'c0', timestamp: 1 });
+  expect(notes.map(({ kind }) => kind)).not.toContain('ignored');
 });
 
 it('a vote cannot be put off', async () => {

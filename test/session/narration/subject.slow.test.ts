@@ -39,7 +39,10 @@ async function compare({ engine, now }: Sandbox) {
   for (const width of board.columns ? [300, 380, 520] : []) {
     const place = (own, theirs) =>
       fitBoth(withColumnsOf(own, theirs), theirs, { width, height: 300, font: 12 });
-    expect(place(other, board).columns).toEqual(place(board, other).columns);
+    // Only one side may have discarded an entry.
+    const columnsOf = (own, theirs) =>
+      JSON.stringify(place(own, theirs).columns, (key, value) => (key === 'discardedAt' ? undefined : value));
+    expect(columnsOf(other, board)).toBe(columnsOf(board, other));
   }
   return good(await engine.outcomesBeside(WITHOUT_FAULT));
 }

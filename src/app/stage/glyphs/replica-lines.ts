@@ -2,7 +2,6 @@
 
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { plainRole } from '../../../core/kernel/spec.ts';
-import { inMs } from '../../../core/kernel/time-text.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { formatCount as inNumber } from '../../../core/text/names.ts';
 import { slotGlyph } from '../../../session/frames/focus.ts';
@@ -15,7 +14,7 @@ import { letterOfRequest, valueKey } from '../../format/values.ts';
 import { type LabelLine, lineBreakOptions } from './lines.ts';
 import type { OpenBubble } from './quiet.ts';
 import { actsAsLeader, describeRole, isLiar, listTroubles, UNKNOWN } from './roles.ts';
-import { hasTimedOut, notableTimer } from './timers.ts';
+import { describeTimeLeft, hasTimedOut, notableTimer } from './timers.ts';
 import type { VoteContext } from './votes.ts';
 
 /** What the words of all replicas depend on. */
@@ -137,7 +136,7 @@ function ignoresLine(replica: ReplicaFrame, { frame, showsWaits }: LabelContext)
 function timerLine(replica: ReplicaFrame, { frame, showsWaits }: LabelContext): LabelLine | null {
   const timer = showsWaits && !isLiar(replica) ? notableTimer(replica, frame) : null;
   if (timer === null) return null;
-  const left = `${inMs(Math.ceil((timer.dueAt - frame.at) / 1000) * 1000)} left`;
+  const left = describeTimeLeft(timer, frame.at);
   const [client, another] = timer.word === 'request' ? listClients(frame, replica, 'held') : [];
   const awaited = client && !another ? [`${left}\nfor ${client}’s request`] : [];
   return { forms: [...awaited, `${left}\n${timer.word} timer`, left], tone: 'plain', sign: 'timer' };

@@ -4,6 +4,7 @@
  */
 
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
 import { focusTimer } from '../../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame, TimerFrame } from '../../../session/frames/frame.ts';
 import type { StepFocus } from '../../../session/frames/step-focus.ts';
@@ -21,6 +22,11 @@ export function runningTimer(replica: ReplicaFrame): (TimerFrame & { readonly wo
 /** The share of a timer that is left, from 1 to 0. */
 export function shareLeft({ armedAt, dueAt }: TimerFrame, time: TimeUs): number {
   return Math.min(1, Math.max(0, (dueAt - time) / Math.max(1, dueAt - armedAt)));
+}
+
+/** "200 ms left", in whole milliseconds. */
+export function describeTimeLeft({ dueAt }: TimerFrame, time: TimeUs): string {
+  return `${inMs(Math.ceil((dueAt - time) / 1000) * 1000)} left`;
 }
 
 /** True just after a timeout. A timer that only starts each new epoch is a clock, and nobody is late. */
