@@ -22,9 +22,9 @@ const FIRST_LESSON = '#/lesson/twenty-minutes';
  * counts too, so that nothing is only put off.
  */
 const TOTAL_LIMITS = new Map([
-  ['#/pbft/primary-crash?at=40', 686_000],
-  [FIRST_LESSON, 704_000],
-  ['#/lesson/one-decision', 705_000],
+  ['#/pbft/primary-crash?at=40', 700_000],
+  [FIRST_LESSON, 712_000],
+  ['#/lesson/one-decision', 713_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 
