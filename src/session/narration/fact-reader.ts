@@ -115,8 +115,13 @@ export class FactReader {
         const facts = replicaFacts(this.run, event, this.tallies).filter(
           ({ kind }) => !['decision', 'step'].includes(kind) || event.input.kind !== 'recover',
         );
-        if (!this.isLiar(event.replica, event.index) || this.hasStoppedLying(event))
-          return [...facts, ...this.leaders(event)];
+        if (!this.isLiar(event.replica, event.index)) return [...facts, ...this.leaders(event)];
+        // A former liar does not catch itself.
+        if (this.hasStoppedLying(event))
+          return [
+            ...facts.filter(({ isKey, because }) => !isKey || because?.author !== event.replica),
+            ...this.leaders(event),
+          ];
         // What a liar believes does not matter. Only what it sends does.
         const lies = this.lies(event);
         // What becomes of a liar's own blocks is news even if it sends them to nobody.

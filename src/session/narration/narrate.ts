@@ -10,6 +10,7 @@ import type { Frame } from '../frames/frame.ts';
 import type { Fact, FactKind, Narration } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { isAsPrepared } from './as-prepared.ts';
 import { withoutOpenChoices } from './before-choice.ts';
 import { deliveriesBefore, deliveryStart, factsBefore } from './deliveries.ts';
 import { withFollowedFirst } from './following.ts';
@@ -54,6 +55,7 @@ import { lastEventWords } from './sentences/last-event.ts';
 import { lieCause, tellFailedLie } from './sentences/lies.ts';
 import {
   caughtUpWords,
+  committedBeforeWords,
   filledGapWords,
   missedCheckpointWords,
   otherAnswersWords,
@@ -116,7 +118,8 @@ export function narrate(run: PageRun, frame: Frame, turningPoints: readonly numb
   const request = chooseRequest(told.facts, frame, telling.start);
   const repairs = repairsInFlight(telling.earlier, frame);
   const passed =
-    frame.viewer === undefined && passedWords(approachTo(run, frame.cursor, frame.followed).passed, telling);
+    frame.viewer === undefined &&
+    passedWords(approachTo(run, frame.cursor, frame.followed).passed, told.facts, telling);
   return {
     ...told,
     // A local view tells of all that its replica has seen, and not only of the last delivery.
@@ -364,6 +367,7 @@ function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
     ...startedTimerWords(top, telling),
     cutOffCandidateWords(top, telling),
     alreadyDecidedWords(top, telling),
+    committedBeforeWords(top, telling),
     keptValueWords(top, telling),
     brokenRowWords(top, telling),
     rivalVotesWords(top, telling),
@@ -420,6 +424,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   // A refusal is not explained by what its sender waits for.
   const isRefused =
     top.message?.answer === 'no' && !top.who.some((id) => telling.frame.replicas[Number(id)]?.waiting);
+  const isWaitMisleading = awaitsSameAgain(top, telling) || isFromReplicaWithRequest(top, telling);
   // What a standing rule or a partition loses does not explain why the others succeed.
   const isSuccess = top.kind === 'quorum' || top.kind === 'answer';
   const isLoss = ({ kind, code }: Fact): boolean =>
@@ -449,7 +454,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     factCause(top, telling),
     news.find(({ who }) => top.kind === 'quorum' || `${who}` !== `${top.who}`),
     news.find(({ kind, code }) => kind === 'step' && code !== top.code),
-    isStalled && !isRefused && !awaitsSameAgain(top, telling) && waitingWords(telling, top.who),
+    isStalled && !isRefused && !isWaitMisleading && waitingWords(telling, top.who),
   ];
 }
 
@@ -476,6 +481,15 @@ function awaitsSameAgain({ kind, who, message }: Fact, { frame }: Telling): bool
       waiting &&
       'message' in waiting &&
       waiting.message === message?.type,
+  );
+}
+
+/** True if the sender of a message waits only for the proposal of a request, which is another matter. */
+function isFromReplicaWithRequest({ kind, others = [], message }: Fact, { run, frame }: Telling): boolean {
+  if (kind !== 'received' || message?.type === 'REQUEST' || isAsPrepared(run)) return false;
+  return frame.replicas.some(
+    ({ id, waiting }) =>
+      others.includes(id) && waiting && 'message' in waiting && 'request' in waiting.subject,
   );
 }
 

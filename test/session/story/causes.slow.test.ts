@@ -105,3 +105,19 @@ it('does not quote the luck of miners as the cost of a fault', async () => {
   const { outcome, usual } = await page.engine.outcome();
   says(describeAspect('delay', outcome, usual));
 });
+
+it('calls a payment executed only if enough replicas to answer have executed it', async () => {
+  const resendsAfter = async (receivers: readonly number[]) => {
+    const page = await openOwn('pbft');
+    await page.act([
+      { do: 'drop-all', type: 'REPLY' },
+      { do: 'drop-all', type: 'COMMIT', to: receivers },
+    ]);
+    await playUntil(page, ({ at }) => at > 500_000);
+    const { run } = page.session;
+    const changes = readStory(run, run.length).lines.map(([{ change }]) => change);
+    return changes.filter(({ kind, isExecuted }) => kind === 'resent' && isExecuted);
+  };
+  expect(await resendsAfter([2, 3])).toHaveLength(1);
+  expect(await resendsAfter([1, 2, 3])).toHaveLength(0);
+});

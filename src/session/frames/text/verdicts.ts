@@ -108,8 +108,13 @@ function faultWords(
   const isWrongValue = property === 'validity' && named.some((id) => replicas[id]?.decided !== undefined);
   const guarantee = kind === 'always' || isWrongValue ? 'safety' : 'liveness';
   const tolerance = toleranceOf(guarantee, property);
-  const [first] = faulty[tolerance].broken;
-  if (first?.kind === 'work') return workWords(faulty);
+  const [first, ...further] = faulty[tolerance].broken;
+  if (first?.kind === 'work') {
+    // The work of miners that had stopped lying is no certain cause if another assumption is broken too.
+    const haveStopped = first.replicas.every((id) => faulty.formerLiars?.includes(id));
+    const withoutWork = { ...faulty, [tolerance]: { ...faulty[tolerance], broken: further } };
+    return (haveStopped && describeBroken(withoutWork, tolerance, groups)) || workWords(faulty);
+  }
   const reasons = describeBroken(faulty, tolerance, groups);
   const namesWeights = from && first?.kind === 'count' && faulty[tolerance].members === undefined;
   if (reasons !== null)

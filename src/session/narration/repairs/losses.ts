@@ -1,7 +1,7 @@
 /** The messages that the user has dropped or delayed, for as long as their receivers may need them. */
 import { patternId, type StandingRule } from '../../../core/kernel/commands/standing-rules.ts';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
-import type { CommandEvent, Envelope, TraceEvent } from '../../../core/kernel/trace.ts';
+import { type CommandEvent, type Envelope, envelopeId, type TraceEvent } from '../../../core/kernel/trace.ts';
 import { cachedSummary } from '../../frames/frame-of.ts';
 import { applyEvent, type Picture } from '../../frames/picture.ts';
 import { receivedMessage } from '../../history/taken-in.ts';
@@ -41,18 +41,30 @@ export class Losses {
   read(event: TraceEvent, picture: Picture): void {
     if (event.kind === 'command') this.readCommand(event, picture);
     if (event.kind === 'replica' || event.kind === 'client') this.readStep(event);
+    if (event.kind === 'lost') this.forgetDelay(event.envelope);
     for (const envelope of event.sent) {
       if (!envelope.rules?.some((rule) => isUsersRule(rule, this.run))) continue;
       if (envelope.lost === 'rule') this.add(envelope, 'dropped');
-      if (envelope.lost === null) this.add(envelope, 'delayed');
+      // Whoever needs a resend has missed the original, so the delay is not what it suffers from.
+      if (envelope.lost === null && !envelope.resend) this.add(envelope, 'delayed');
     }
   }
 
   private readCommand({ command, refused }: CommandEvent, { flights }: Picture): void {
     if (refused !== null || (command.do !== 'drop' && command.do !== 'delay')) return;
     const envelope = flights.get(command.message);
-    if (envelope === undefined || !isChosenByUser(command.message, this.run)) return;
-    this.add(envelope, command.do === 'drop' ? 'dropped' : 'delayed');
+    if (envelope === undefined) return;
+    if (command.do === 'drop') this.forgetDelay(envelope);
+    if (isChosenByUser(command.message, this.run))
+      this.add(envelope, command.do === 'drop' ? 'dropped' : 'delayed');
+  }
+
+  /** Once a delayed message is lost, it is no longer the delay that keeps it from its receiver. */
+  private forgetDelay(lost: Envelope): void {
+    const isItsDelay = ({ fault, envelope }: Loss): boolean =>
+      fault === 'delayed' && envelopeId(envelope) === envelopeId(lost);
+    const open = this.of(lost.to).filter((loss) => !isItsDelay(loss));
+    this.byReceiver.set(lost.to, open);
   }
 
   private readStep(event: Extract<TraceEvent, { readonly kind: 'replica' | 'client' }>): void {

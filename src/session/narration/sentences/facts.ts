@@ -12,6 +12,7 @@ import type { Fact, Narration } from '../../frames/narration.ts';
 import { explainEvent } from '../../frames/text/explain.ts';
 import { blockNameIn } from '../../history/block-names.ts';
 import type { PageRun } from '../../run/page-run.ts';
+import { isAsPrepared } from '../as-prepared.ts';
 import { listStillMissed } from '../missed-messages.ts';
 import { suppliesWords } from '../reasons/supply.ts';
 import { repairWords } from '../repairs/words.ts';
@@ -212,8 +213,10 @@ function generalWords(fact: Fact, telling: Telling): string {
   const client = hasOneClient ? 'the client' : '{client|clients} {who}';
   // The page may show "client c0" as Alice, who is no "it".
   const isPerson = !hasOneClient && frame.names?.clients !== undefined;
-  const to =
-    others.length < frame.replicas.length - 1 || others.some(isClient) ? ` to ${groupName(others)}` : '';
+  // Senders that are among the receivers have not all sent to the same replicas.
+  const isMutual = others.length > 1 && fact.who.some((id) => others.includes(id)) && !isAsPrepared(run);
+  const isToFew = others.length < frame.replicas.length - 1 && !isMutual;
+  const to = isToFew || others.some(isClient) ? ` to ${groupName(others)}` : '';
   const asked = others.length === 1 ? `${groupName(others)} ` : '';
   switch (fact.kind) {
     case 'violation':

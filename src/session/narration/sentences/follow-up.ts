@@ -15,7 +15,7 @@ import { sameKey } from '../rank.ts';
 import { recordedParts } from '../reasons/recorded.ts';
 import { narrationOf } from '../replica-facts.ts';
 import { about, groupName } from '../text/replicas.ts';
-import { type FaultCaption, factWords, type Telling, valueNames } from './facts.ts';
+import { type FaultCaption, factWords, hasSlots, type Telling, valueNames } from './facts.ts';
 
 /** Replicas that a fault keeps out in the same way, and a clause about `{who}` that says how. */
 interface Absence {
@@ -107,6 +107,8 @@ function countedWords(top: Fact, absent: readonly ReplicaId[], telling: Telling)
     return 'The leader {who} is no longer needed for this, because the others are a quorum.';
   if (isQuorumWithout(top, absent, telling))
     return 'The others are a quorum without {who}, so they need not wait.';
+  // A chain may decide a block by the votes for a later one.
+  if (!hasSlots(telling.frame)) return '';
   const voters = recordedParts(telling.run, top).find((part) => part.form === 'count')?.voters ?? [];
   const haveVoted = absent.every((id) => voters.includes(id) && replicas[id]?.status === 'crashed');
   return haveVoted

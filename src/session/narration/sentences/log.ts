@@ -4,17 +4,21 @@
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { plural, sentenceCase } from '../../../core/text/names.ts';
 import type { Fact } from '../../frames/narration.ts';
+import { isAsPrepared } from '../as-prepared.ts';
 import type { Delivery } from '../deliveries.ts';
 import { decidesPayment } from '../old-news.ts';
 import { narrationOf } from '../replica-facts.ts';
 import { about, isAbsent } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
 import { factCause } from './causes.ts';
-import { listSlots, nameSlots } from './concurrent.ts';
+import { listConcurrent, listSlots, nameSlots } from './concurrent.ts';
 import { hasSlots, letterOf, type Telling, valueNames } from './facts.ts';
 
-/** Empty unless a slot was committed in these deliveries. */
-export function passedWords(passed: readonly Delivery[], telling: Telling): string {
+/**
+ * Empty unless a slot was committed in these deliveries.
+ * @param told the facts of the caption, whose slots need no summary
+ */
+export function passedWords(passed: readonly Delivery[], told: readonly Fact[], telling: Telling): string {
   const decisions = passed
     .flatMap(({ facts }) => facts)
     .filter(({ kind, weight }) => kind === 'decision' && weight === 'essential')
@@ -25,8 +29,14 @@ export function passedWords(passed: readonly Delivery[], telling: Telling): stri
           (fact) => fact.kind === 'decision' && fact.slot === slot && !hasSlots(telling.frame),
         ),
     );
-  const slots = [...new Set(decisions.flatMap(listSlots).map(({ slot }) => slot))];
   const { frame } = telling;
+  const slotsOf = (facts: readonly Fact[]): readonly number[] => [
+    ...new Set(facts.flatMap(listSlots).map(({ slot }) => slot)),
+  ];
+  const named = told
+    .filter(({ kind }) => kind === 'decision' && hasSlots(frame) && !isAsPrepared(telling.run))
+    .flatMap((fact) => listConcurrent(fact, telling.ranked));
+  const slots = slotsOf(decisions).filter((slot) => !slotsOf(named).includes(slot));
   if (slots.length === 0 || frame.task) return '';
   if (!hasSlots(frame)) {
     const last = decisions.flatMap(({ values = [] }) => values).slice(-1);
@@ -34,6 +44,21 @@ export function passedWords(passed: readonly Delivery[], telling: Telling): stri
   }
   const manner = frame.followed ? '' : ' as usual';
   return `Before that, ${nameSlots(slots)} ${plural(slots.length, 'was', 'were')} committed${manner}.`;
+}
+
+/** Empty unless the user's faults have made a leader commit what an earlier one had committed. */
+export function committedBeforeWords(fact: Fact, telling: Telling): string {
+  const { run, frame, earlier, start } = telling;
+  if (fact.kind !== 'decision' || !fact.isKey || !hasSlots(frame) || isAsPrepared(run)) return '';
+  const own = listSlots(fact).filter(({ value }) => letterOf(value, telling) !== null);
+  const sharedWith = (other: Fact): typeof own =>
+    own.filter(({ slot, value }) => listSlots(other).some((one) => one.slot === slot && one.value === value));
+  const first = earlier.find(
+    (other) => other.kind === 'decision' && other.event < start && sharedWith(other).length > 0,
+  );
+  if (first === undefined || first.who.some((id) => fact.who.includes(id))) return '';
+  const values = sharedWith(first).map(({ value }) => value);
+  return about(first.who, `{who} had already committed ${valueNames(values, telling)}.`);
 }
 
 /** Empty unless the fact executes a no-op that has held up a later slot. */
@@ -109,6 +134,8 @@ export function caughtUpWords(telling: Telling): string {
   );
   const executesMissed = (id: ReplicaId): boolean => {
     const decisions = current.filter(({ kind, who }) => kind === 'decision' && who.includes(id));
+    // Whoever learns a decision as soon as a message can bring it was not behind.
+    if (!decisions.some(({ isLate }) => isLate) && !isAsPrepared(telling.run)) return false;
     const values = decisions.flatMap(({ values = [] }) => values).filter((value) => decided.includes(value));
     return earlier.some((fact) => isLossOf(id, fact) && values.includes(fact.message?.digest ?? ''));
   };

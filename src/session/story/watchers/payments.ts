@@ -3,7 +3,9 @@ import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import { requestName } from '../../../core/replica/say/seen.ts';
+import { toMicroseconds } from '../../../core/scenario/types.ts';
 import type { RequestNote } from '../../history/request-log.ts';
+import { membersAtCursor } from '../../run/members-at.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 import { isAbsence } from '../health.ts';
 import { hasTimeouts } from './leaders.ts';
@@ -108,13 +110,17 @@ export class PaymentWatcher implements Watcher {
       return reached.size <= 1 && replicas > 2 && !isAimed && !notes.some(({ kind }) => kind === 'executed');
     });
     const patience = 2 * this.condition.run.assembly.plan.network.delay.max;
-    const executed = histories.filter(({ notes }) =>
-      notes.some(
-        ({ kind, cursor }) =>
-          kind === 'executed' &&
-          instant.at - this.condition.run.recording.log.index.timeOf(cursor - 1) > patience,
-      ),
-    );
+    // Until the first act, a prepared run keeps the story that its author saw.
+    const hasUserActed = run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) < instant.at);
+    const executed = histories
+      .filter(({ notes }) =>
+        notes.some(
+          ({ kind, cursor }) =>
+            kind === 'executed' &&
+            instant.at - this.condition.run.recording.log.index.timeOf(cursor - 1) > patience,
+        ),
+      )
+      .filter((resend) => !hasUserActed || this.isAnswerable(resend, instant));
     for (const group of [unheard, executed]) {
       const [first] = group;
       if (first === undefined) continue;
@@ -127,6 +133,16 @@ export class PaymentWatcher implements Watcher {
       );
       this.markLate(requests);
     }
+  }
+
+  /** True if enough honest replicas have executed the request to answer its client. */
+  private isAnswerable({ request, cursor }: RequestNote, instant: Instant): boolean {
+    const { run } = this.condition;
+    const { thresholds, faults, total } = membersAtCursor(run, cursor).now;
+    const needed = thresholds?.reply ?? run.assembly.manifest.cluster.replies(faults, total);
+    const logs = run.recording.pictureAt(cursor).replyLogs.get(request.client);
+    const { executedBy = [] } = logs?.find(({ timestamp }) => timestamp === request.timestamp) ?? {};
+    return executedBy.filter((id) => instant.isHonest(id)).length >= needed;
   }
 
   private readDiscarded(instant: Instant): void {
