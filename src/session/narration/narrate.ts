@@ -10,7 +10,6 @@ import type { Frame } from '../frames/frame.ts';
 import type { Fact, FactKind, Narration } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { isAsPrepared } from './as-prepared.ts';
 import { withoutOpenChoices } from './before-choice.ts';
 import { deliveriesBefore, deliveryStart, factsBefore } from './deliveries.ts';
 import { withFollowedFirst } from './following.ts';
@@ -485,8 +484,8 @@ function awaitsSameAgain({ kind, who, message }: Fact, { frame }: Telling): bool
 }
 
 /** True if the sender of a message waits only for the proposal of a request, which is another matter. */
-function isFromReplicaWithRequest({ kind, others = [], message }: Fact, { run, frame }: Telling): boolean {
-  if (kind !== 'received' || message?.type === 'REQUEST' || isAsPrepared(run)) return false;
+function isFromReplicaWithRequest({ kind, others = [], message }: Fact, { frame }: Telling): boolean {
+  if (kind !== 'received' || message?.type === 'REQUEST') return false;
   return frame.replicas.some(
     ({ id, waiting }) =>
       others.includes(id) && waiting && 'message' in waiting && 'request' in waiting.subject,

@@ -12,7 +12,6 @@ import type { Fact, Narration } from '../../frames/narration.ts';
 import { explainEvent } from '../../frames/text/explain.ts';
 import { blockNameIn } from '../../history/block-names.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import { isAsPrepared } from '../as-prepared.ts';
 import { listStillMissed } from '../missed-messages.ts';
 import { suppliesWords } from '../reasons/supply.ts';
 import { repairWords } from '../repairs/words.ts';
@@ -214,7 +213,7 @@ function generalWords(fact: Fact, telling: Telling): string {
   // The page may show "client c0" as Alice, who is no "it".
   const isPerson = !hasOneClient && frame.names?.clients !== undefined;
   // Senders that are among the receivers have not all sent to the same replicas.
-  const isMutual = others.length > 1 && fact.who.some((id) => others.includes(id)) && !isAsPrepared(run);
+  const isMutual = others.length > 1 && fact.who.some((id) => others.includes(id));
   const isToFew = others.length < frame.replicas.length - 1 && !isMutual;
   const to = isToFew || others.some(isClient) ? ` to ${groupName(others)}` : '';
   const asked = others.length === 1 ? `${groupName(others)} ` : '';

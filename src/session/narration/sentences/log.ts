@@ -4,7 +4,6 @@
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { plural, sentenceCase } from '../../../core/text/names.ts';
 import type { Fact } from '../../frames/narration.ts';
-import { isAsPrepared } from '../as-prepared.ts';
 import type { Delivery } from '../deliveries.ts';
 import { decidesPayment } from '../old-news.ts';
 import { narrationOf } from '../replica-facts.ts';
@@ -34,7 +33,7 @@ export function passedWords(passed: readonly Delivery[], told: readonly Fact[], 
     ...new Set(facts.flatMap(listSlots).map(({ slot }) => slot)),
   ];
   const named = told
-    .filter(({ kind }) => kind === 'decision' && hasSlots(frame) && !isAsPrepared(telling.run))
+    .filter(({ kind }) => kind === 'decision' && hasSlots(frame))
     .flatMap((fact) => listConcurrent(fact, telling.ranked));
   const slots = slotsOf(decisions).filter((slot) => !slotsOf(named).includes(slot));
   if (slots.length === 0 || frame.task) return '';
@@ -46,10 +45,10 @@ export function passedWords(passed: readonly Delivery[], told: readonly Fact[], 
   return `Before that, ${nameSlots(slots)} ${plural(slots.length, 'was', 'were')} committed${manner}.`;
 }
 
-/** Empty unless the user's faults have made a leader commit what an earlier one had committed. */
+/** Empty unless a leader commits what an earlier one had committed. */
 export function committedBeforeWords(fact: Fact, telling: Telling): string {
-  const { run, frame, earlier, start } = telling;
-  if (fact.kind !== 'decision' || !fact.isKey || !hasSlots(frame) || isAsPrepared(run)) return '';
+  const { frame, earlier, start } = telling;
+  if (fact.kind !== 'decision' || !fact.isKey || !hasSlots(frame)) return '';
   const own = listSlots(fact).filter(({ value }) => letterOf(value, telling) !== null);
   const sharedWith = (other: Fact): typeof own =>
     own.filter(({ slot, value }) => listSlots(other).some((one) => one.slot === slot && one.value === value));
@@ -135,7 +134,7 @@ export function caughtUpWords(telling: Telling): string {
   const executesMissed = (id: ReplicaId): boolean => {
     const decisions = current.filter(({ kind, who }) => kind === 'decision' && who.includes(id));
     // Whoever learns a decision as soon as a message can bring it was not behind.
-    if (!decisions.some(({ isLate }) => isLate) && !isAsPrepared(telling.run)) return false;
+    if (!decisions.some(({ isLate }) => isLate)) return false;
     const values = decisions.flatMap(({ values = [] }) => values).filter((value) => decided.includes(value));
     return earlier.some((fact) => isLossOf(id, fact) && values.includes(fact.message?.digest ?? ''));
   };

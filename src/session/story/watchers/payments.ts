@@ -3,7 +3,6 @@ import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import { requestName } from '../../../core/replica/say/seen.ts';
-import { toMicroseconds } from '../../../core/scenario/types.ts';
 import type { RequestNote } from '../../history/request-log.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
@@ -110,8 +109,6 @@ export class PaymentWatcher implements Watcher {
       return reached.size <= 1 && replicas > 2 && !isAimed && !notes.some(({ kind }) => kind === 'executed');
     });
     const patience = 2 * this.condition.run.assembly.plan.network.delay.max;
-    // Until the first act, a prepared run keeps the story that its author saw.
-    const hasUserActed = run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) < instant.at);
     const executed = histories
       .filter(({ notes }) =>
         notes.some(
@@ -120,7 +117,7 @@ export class PaymentWatcher implements Watcher {
             instant.at - this.condition.run.recording.log.index.timeOf(cursor - 1) > patience,
         ),
       )
-      .filter((resend) => !hasUserActed || this.isAnswerable(resend, instant));
+      .filter((resend) => this.isAnswerable(resend, instant));
     for (const group of [unheard, executed]) {
       const [first] = group;
       if (first === undefined) continue;
