@@ -56,7 +56,7 @@ export function Figures({ telling, layout, walking, onListPlaced }: FiguresProps
       aria-label={layout.paymentList ? 'Replicas and payments' : 'Replicas and clients'}
     >
       {hasClients && layout.paymentList && (
-        <PaymentList frame={frame} box={layout.paymentList} onPlaced={onListPlaced} />
+        <PaymentList frame={frame} box={layout.paymentList} bubble={telling.bubble} onPlaced={onListPlaced} />
       )}
       {hasClients && !layout.paymentList && (
         <Clients

@@ -108,7 +108,7 @@ it('tells a screen reader the whole row, and in a local view only what the repli
     const { paymentList } = layOutWithList(frame, ...PHONE);
     const list = <PaymentList frame={frame} box={paymentList} onPlaced={() => {}} />;
     const html = await markup(<svg aria-hidden="true">{list}</svg>);
-    return [...html.matchAll(/aria-label="(.*?)"/g)].map(([, label]) => label);
+    return [...html.matchAll(/aria-description="(.*?)"/g)].map(([, label]) => label);
   };
   const { frame } = page.now();
   expect(await readLabels(frame)).toEqual([expect.stringMatching(/25 USD.*held by R1.*ignored by R0/)]);

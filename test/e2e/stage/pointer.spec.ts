@@ -92,7 +92,7 @@ test(
       for (let step = 0; step < 3; step += 1) await page.keyboard.press('ArrowDown');
       await expect(replica(page, 3)).toBeFocused();
       await page.keyboard.press('ArrowDown');
-      await expect(page.getByRole('button', { name: /^Alice/ })).toBeFocused();
+      await expect(page.locator('.stage').getByRole('button', { name: /Alice to/ })).toBeFocused();
       await page.keyboard.press('ArrowDown');
       const message = page.getByRole('button', { name: /^PRE-PREPARE .* from R0 to R1/ });
       await expect(message).toBeFocused();
