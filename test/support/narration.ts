@@ -226,11 +226,15 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
       kind !== 'commit' || !run.recording.log.values.names.find(digest, index + 1)?.requests?.length;
     if (isPassedBlock(index) && effects.every(isEmpty)) continue;
     const verb = /decide|deliver|commit|execute|finalise|confirm|chosen|back on/;
+    // If Deliver has passed over the first replica, the caption may tell the slot with those that follow.
+    const isPassed = index < captions.find(({ to }) => index < to)?.frame.narration.start;
+    const namesSlot = (sentence: string) => isPassed && new RegExp(`slot ${slot}\\b`).test(sentence);
     demand(
       'decision',
       index,
       (sentence) =>
-        (verb.test(sentence) && names(sentence, replica)) || listPassedSlots(sentence).includes(slot),
+        (verb.test(sentence) && (names(sentence, replica) || namesSlot(sentence))) ||
+        listPassedSlots(sentence).includes(slot),
     );
   }
   // Of the violations in one delivery, a caption tells one. The Verdicts tab lists them all.

@@ -5,6 +5,7 @@
  */
 import type { Fact, FactKind } from '../frames/narration.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { hasRivalPayments } from '../run/rivals.ts';
 import type { Delivery } from './deliveries.ts';
 import { sameKey } from './rank.ts';
 
@@ -23,6 +24,7 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
   if (plan.commands.some((command) => command.do === 'control')) return old;
   const hasBlocks = manifest.board?.kind === 'tree' || manifest.board?.kind === 'graph';
   const keyOf = (fact: Fact): string => `${fact.who} ${sameKey(fact, manifest)}`;
+  const hasRivals = hasRivalPayments(run);
   const told = new Set<string>();
   /** Those whose lies have been told since the last act. */
   const liars = new Set<string>();
@@ -31,6 +33,8 @@ export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): Read
   const isOld = (fact: Fact, isAfterDecision: boolean): boolean => {
     const { kind, weight, isKey, isLate } = fact;
     if (isKey || isLate) return false;
+    // Only the answers show which of two rival payments was made.
+    if (kind === 'answer' && hasRivals) return false;
     if (kind === 'step' && told.has(keyOf(fact))) return true;
     if (kind === 'decision' && hasBlocks) return weight !== 'essential' || !decidesPayment(fact, run);
     if (progress !== 'told' && !isAfterDecision) return false;

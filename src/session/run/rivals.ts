@@ -30,6 +30,10 @@ export function rivalsAt(run: PageRun, frame: Frame): Pick<Frame, 'rivals'> {
   return { rivals: { text, isNews: true } };
 }
 
+export function hasRivalPayments({ session }: PageRun): boolean {
+  return session.interventions.some((act) => isRivalPayment(act, session.interventions));
+}
+
 /**
  * A liar's second payment belongs to the story of its lie. A challenge tells its own story too, and its
  * script never asks for a new client.

@@ -65,7 +65,10 @@ describe.each(defaults)('%s', (id) => {
         await hashOf(page),
       ]);
       const sentences = await listSentences(page);
-      expect(await listSentences(fresh)).toEqual(sentences);
+      // The event of a later fault is known only once the run has been simulated that far.
+      const settled = (list) =>
+        list.map((one) => (one.at > page.now().frame.at ? { ...one, event: 0 } : one));
+      expect(settled(await listSentences(fresh))).toEqual(settled(sentences));
       expect(sentences.map(({ parts }) => sentenceText(parts)).join()).not.toMatch(/undefined|null|NaN/);
 
       await page.press(page.engine.undo());
