@@ -32,8 +32,12 @@ export function passedWords(passed: readonly Delivery[], told: readonly Fact[], 
   const slotsOf = (facts: readonly Fact[]): readonly number[] => [
     ...new Set(facts.flatMap(listSlots).map(({ slot }) => slot)),
   ];
+  // The sentence about an act takes the place of all but essential news.
+  const hasAct = Boolean(frame.act) || frame.line?.where === 'session';
   const named = told
-    .filter(({ kind }) => kind === 'decision' && hasSlots(frame))
+    .filter(
+      ({ kind, weight }) => kind === 'decision' && hasSlots(frame) && (!hasAct || weight === 'essential'),
+    )
     .flatMap((fact) => listConcurrent(fact, telling.ranked));
   const slots = slotsOf(decisions).filter((slot) => !slotsOf(named).includes(slot));
   if (slots.length === 0 || frame.task) return '';
