@@ -87,6 +87,8 @@ export interface Fact {
   readonly timer?: string;
   /** For `leader`: the view change is not complete yet. */
   readonly isPending?: boolean;
+  /** For `leader`: it is down or cut off. */
+  readonly isAbsent?: true;
   /** For `repair`, whose `message` is the one that the user has dropped or delayed. */
   readonly repair?: Repair;
 }

@@ -7,6 +7,7 @@ import { limits } from '../limits.ts';
 import { PageRun } from '../run/page-run.ts';
 import { factsBefore, factsBetween } from './deliveries.ts';
 import { sameKey } from './rank.ts';
+import { approachTo } from './stops.ts';
 import { needsElection } from './text/replicas.ts';
 
 const CONSEQUENCES: readonly FactKind[] = ['timeout', 'takeover', 'decision', 'restored', 'repair'];
@@ -52,7 +53,7 @@ export function findEndless(run: PageRun, from: number, to: number): StopReason 
   const frame = run.frame(to);
   const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
   const hasNews = factsBetween(run, from, to).some(({ weight }) => weight !== 'routine');
-  if (keepsOwnEnd(run, frame) || (isWaiting && hasNews)) return null;
+  if (keepsOwnEnd(run, frame) || (isWaiting && hasNews && approachTo(run, to).isStop)) return null;
   return { kind: 'endless', lasted: periodsAt(to) * limits.consequenceTime };
 }
 

@@ -26,10 +26,12 @@ export async function deliver(
     if (findBlockage(run, arrival.cursor)) return { ...arrival, stopped: { kind: 'stuck' } };
     if (approachTo(run, arrival.cursor, followed).isStop) break;
     const next = await deliverOnce(run, arrival.cursor);
-    if (next.cursor === arrival.cursor) break;
+    // What was to be passed over is the end of the run, so the caption tells how that has ended.
+    if (next.cursor === arrival.cursor) return { ...arrival, stopped: next.stopped };
     arrival = next;
   }
-  return arrival;
+  const isStuck = arrival.stopped?.kind === 'endless' && findBlockage(run, arrival.cursor);
+  return isStuck ? { ...arrival, stopped: { kind: 'stuck' } } : arrival;
 }
 
 async function deliverOnce(run: PageRun, from: number): Promise<Arrival> {

@@ -7,6 +7,7 @@
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { CommandEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
+import { isAway } from '../frames/cut-links.ts';
 import type { Fact } from '../frames/narration.ts';
 import { applyEvent, type Picture } from '../frames/picture.ts';
 import { lastUpTo } from '../history/last-up-to.ts';
@@ -156,7 +157,7 @@ class Section {
     applyEvent(this.picture, event, { isRefusal: () => false });
     const facts = [...this.reader.read(event), ...replyFacts(this.run, event, this.picture, this.facts)];
     for (const found of [...facts, ...repairs]) {
-      const fact = this.isIdleTurn(found) ? { ...found, weight: 'routine' as const } : found;
+      const fact = found.kind === 'leader' ? this.inPicture(found) : found;
       this.facts.push(fact);
       this.open.hasNews ||= fact.weight !== 'routine';
       this.open.hasEssential ||= fact.weight === 'essential';
@@ -179,9 +180,17 @@ class Section {
     return prompt.length === 0 ? picture : { ...picture, flights: new Map(prompt) };
   }
 
+  private inPicture(leader: Fact): Fact {
+    const { picture } = this;
+    const isAbsent = leader.who
+      .map(Number)
+      .every((id) => picture.replicas[id]?.status !== 'up' || isAway(picture, id, picture.replicas.length));
+    return { ...leader, ...(isAbsent && { isAbsent }), ...(this.isIdleTurn() && { weight: 'routine' }) };
+  }
+
   /** The leaders of a chain go on taking turns when every client has its answer. That is no news. */
-  private isIdleTurn({ kind }: Fact): boolean {
-    if (kind !== 'leader' || this.run.assembly.manifest.board?.kind !== 'tree') return false;
+  private isIdleTurn(): boolean {
+    if (this.run.assembly.manifest.board?.kind !== 'tree') return false;
     return [...this.picture.clients.values()].every(
       ({ submitted, result }) => submitted > 0 && result !== null,
     );

@@ -12,7 +12,7 @@ import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { withoutOpenChoices } from './before-choice.ts';
 import { deliveriesBefore, deliveryStart, factsBefore } from './deliveries.ts';
-import { withFollowedFirst } from './following.ts';
+import { isTrouble, withFollowedFirst } from './following.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
 import { isOnItsWay, repairsInFlight } from './repairs/words.ts';
@@ -149,9 +149,9 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const isPastShortage = (fact: Fact): boolean =>
     fact.kind === 'replies' && replyWords(fact, frame).length === 0;
   const isPastRepair = ({ repair }: Fact): boolean => repair !== undefined && !isOnItsWay(repair, frame);
-  const isOldCheckpoint = ({ kind, code, event, slot = 0 }: Fact): boolean =>
+  const isOldCheckpoint = ({ kind, code, who, slot = 0 }: Fact): boolean =>
     kind === 'checkpoint' &&
-    current.some((other) => other.code === code && other.event === event && (other.slot ?? 0) > slot);
+    current.some((other) => other.code === code && `${other.who}` === `${who}` && (other.slot ?? 0) > slot);
   // The caption of a repair says that a repeated request gets the stored reply.
   const isToldByRepair = ({ kind, request }: Fact): boolean =>
     kind === 'copy' && request !== undefined && current.some(({ repair }) => repair?.answers === 'REQUEST');
@@ -316,13 +316,17 @@ function tell(top: Fact, telling: Telling): Narration {
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
-  const isTold = ({ kind, who }: Fact): boolean =>
-    (kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id))) ||
-    (kind === 'leader' && isMereTurn(top, telling)) ||
-    (kind === 'retry' && retryWords(top, telling) !== '');
+  const isTold = (fact: Fact): boolean =>
+    (fact.kind === 'decision' && !!forked && fact.who.every((id) => forked.who.includes(id))) ||
+    (fact.kind === 'leader' && isMereTurn(fact, top, telling)) ||
+    (fact.kind === 'checkpoint' && isMereCheckpoint(top, telling)) ||
+    (fact.kind === 'retry' && retryWords(top, telling) !== '');
+  // What a replica learns while it catches up is old news to everybody else.
+  const isPast = (fact: Fact): boolean =>
+    isOvertaken(fact, telling) ||
+    (top.isLate === true && fact.kind === 'quorum' && `${fact.who}` === `${top.who}`);
   for (const fact of ranked)
-    if (fact.isKey ? !isOvertaken(fact, telling) : fact.weight === 'essential' && !isTold(fact))
-      add(fact, true);
+    if (fact.isKey ? !isPast(fact) : fact.weight === 'essential' && !isTold(fact)) add(fact, true);
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
   // A copy that the user has made needs its explanation also beside greater news.
   const doubled = facts.find((fact) => fact !== top && fact.kind === 'copy' && fact.message);
@@ -375,10 +379,25 @@ function listHighlights(top: Fact, telling: Telling): readonly Candidate[] {
   ];
 }
 
-/** Beside a decision, it matters little whose turn it is in a chain. A prepared run tells it all the same. */
-function isMereTurn(top: Fact, { run, frame: { board } }: Telling): boolean {
+/**
+ * Beside other news, it matters little whose turn it is, unless that replica is absent or proposes a payment.
+ * Beside the decision of a chain, not even that does. A prepared run tells it all the same.
+ */
+function isMereTurn(leader: Fact, top: Fact, { run, frame: { board }, ranked }: Telling): boolean {
+  const { who, isAbsent, slot, view } = leader;
   const hasBlocks = board !== undefined && 'blocks' in board;
-  return hasBlocks && top.kind === 'decision' && run.session.interventions.length > 0;
+  const isTurn = hasBlocks || (slot !== undefined && view === 0);
+  if (!isTurn || run.session.interventions.length === 0) return false;
+  const proposes = (fact: Fact): boolean =>
+    fact !== top && fact.kind === 'proposal' && `${fact.who}` === `${who}` && !fact.message?.hollow;
+  return (hasBlocks && top.kind === 'decision') || !(isAbsent || ranked.some(proposes));
+}
+
+/** In an improvised run, a checkpoint beside a fault or after an earlier one matters only if it is missed. */
+function isMereCheckpoint(top: Fact, telling: Telling): boolean {
+  const { run, earlier, start } = telling;
+  if (run.session.interventions.length === 0 || missedCheckpointWords(telling) !== '') return false;
+  return isTrouble(top) || earlier.some(({ kind, event }) => kind === 'checkpoint' && event < start);
 }
 
 /** A refusal that the protocol explains, such as that of a ballot, is worth telling beside greater news. */

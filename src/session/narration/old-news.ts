@@ -1,75 +1,157 @@
 /**
- * Finds the deliveries that tell nothing new. After each act and each timeout, one payment is told round by
- * round. From then on, only the first decision of a payment is news in a chain, and nowhere is it news that
- * followers learn a decision.
+ * Finds the deliveries that tell nothing new. After each act, each kind of step is told once, whoever takes it
+ * and in whichever slot. The rounds of a slot are told again under each replica that takes over as the leader.
  */
-import type { Fact, FactKind } from '../frames/narration.ts';
+import { isDigest } from '../../core/kernel/form.ts';
+import type { Digest } from '../../core/kernel/ids.ts';
+import type { Fact, FactKind, Followed } from '../frames/narration.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { hasRivalPayments } from '../run/rivals.ts';
 import type { Delivery } from './deliveries.ts';
-import { sameKey } from './rank.ts';
+import { rankOf } from './rank.ts';
+import { patternOf } from './repeated-slots.ts';
 
-/** What happens for every block of a chain or a graph. */
-const BLOCK_ROUTINE: readonly FactKind[] = ['proposal', 'step', 'sent', 'quorum', 'leader', 'answer'];
+/** They are told each time. */
+const OUTCOMES: readonly FactKind[] = [
+  'violation',
+  'replies',
+  'command',
+  'repair',
+  'restored',
+  'stable',
+  'late',
+  'ignored',
+  'held-back',
+];
 
-/** How far the payment has come that is told round by round. */
-type Progress = 'begun' | 'decided' | 'told';
+/** The rounds of a slot. */
+const ROUNDS: readonly FactKind[] = ['proposal', 'step', 'sent', 'quorum', 'decision', 'answer'];
 
-export function findOldNews(run: PageRun, deliveries: readonly Delivery[]): ReadonlySet<Delivery> {
-  const old = new Set<Delivery>();
-  // A prepared run has the pace that its author saw, and in a lab the news is in what a slot executes.
-  if (run.session.interventions.length === 0 || run.narrators.length > 0) return old;
-  const { manifest, plan } = run.assembly;
-  // Whoever plays a liar may choose in any round, also when it only replies to a client.
-  if (plan.commands.some((command) => command.do === 'control')) return old;
-  const hasBlocks = manifest.board?.kind === 'tree' || manifest.board?.kind === 'graph';
-  const keyOf = (fact: Fact): string => `${fact.who} ${sameKey(fact, manifest)}`;
-  const hasRivals = hasRivalPayments(run);
-  const told = new Set<string>();
-  /** Those whose lies have been told since the last act. */
-  const liars = new Set<string>();
-  const cases = new Set<unknown>();
-  let progress: Progress = 'begun';
-  const isOld = (fact: Fact, isAfterDecision: boolean): boolean => {
-    const { kind, weight, isKey, isLate } = fact;
-    if (isKey || isLate) return false;
-    // Only the answers show which of two rival payments was made.
-    if (kind === 'answer' && hasRivals) return false;
-    if (kind === 'step' && told.has(keyOf(fact))) return true;
-    if (kind === 'decision' && hasBlocks) return weight !== 'essential' || !decidesPayment(fact, run);
-    if (progress !== 'told' && !isAfterDecision) return false;
-    if (kind === 'decision') return weight !== 'essential';
-    if (kind === 'equivocation' || kind === 'lie') return liars.has(`${fact.who}`);
-    // A special case of a rule, such as a block for a secret chain, is news the first time.
-    if (fact.because?.case !== undefined && !cases.has(fact.because.case)) return false;
-    return weight === 'minor' || (hasBlocks && BLOCK_ROUTINE.includes(kind));
-  };
-  for (const delivery of deliveries) {
-    const { facts, hasAct } = delivery;
-    const news = facts.filter(({ weight }) => weight !== 'routine');
-    if (hasAct) {
-      told.clear();
-      liars.clear();
-    }
-    if (hasAct || news.some(({ kind }) => kind === 'timeout' || kind === 'takeover')) progress = 'begun';
-    const isAfterDecision =
-      hasBlocks && progress === 'decided' && news.some(({ kind }) => kind === 'decision');
-    if (!hasAct && news.length > 0 && news.every((fact) => isOld(fact, isAfterDecision))) old.add(delivery);
-    if (progress === 'decided' && news.some(({ kind }) => kind === 'answer')) progress = 'told';
-    if (news.some((fact) => fact.weight === 'essential' && decidesPayment(fact, run)))
-      progress = progress === 'begun' ? 'decided' : 'told';
-    for (const fact of news) {
-      told.add(keyOf(fact));
-      cases.add(fact.because?.case);
-      if (fact.kind === 'equivocation' || fact.kind === 'lie') liars.add(`${fact.who}`);
-    }
-  }
-  return old;
+export function findOldNews(
+  run: PageRun,
+  deliveries: readonly Delivery[],
+  followed?: Followed,
+): ReadonlySet<Delivery> {
+  if (!passesOldNews(run)) return new Set();
+  const viewer = new Viewer(run, followed);
+  return new Set(deliveries.filter((delivery) => viewer.passes(delivery)));
 }
 
-export function decidesPayment({ kind, values = [], event }: Fact, { recording }: PageRun): boolean {
-  const { names } = recording.log.values;
-  return (
-    kind === 'decision' && values.some((digest) => digest && names.find(digest, event + 1)?.requests?.length)
-  );
+/**
+ * A prepared run has the pace that its author saw, and in a lab the news is in what a slot executes. Whoever
+ * plays a liar may choose in any round. A run with a single decision has no slots that could repeat.
+ */
+function passesOldNews({ session, narrators, assembly: { manifest, plan } }: PageRun): boolean {
+  if (session.interventions.length === 0 || narrators.length > 0 || manifest.spec?.values) return false;
+  return !plan.commands.some((command) => command.do === 'control');
+}
+
+/** What somebody has been told who presses Deliver again and again. */
+class Viewer {
+  private readonly run: PageRun;
+  private readonly followed: Followed | undefined;
+  private readonly hasBlocks: boolean;
+  private readonly hasRivals: boolean;
+  /** The rounds since the last act or new leader. */
+  private readonly rounds = new Set<string>();
+  /** Everything else since the last act. */
+  private readonly troubles = new Set<string>();
+  private leader = '';
+  private hasTimedOut = false;
+  /** After a violation, the caption of minor news is the alarm again. */
+  private hasAlarm = false;
+  /** The first decision after a fault shows whether the others go on, even if it is of an empty block. */
+  private awaitsDecision = false;
+
+  constructor(run: PageRun, followed: Followed | undefined) {
+    this.run = run;
+    this.followed = followed;
+    const { kind } = run.assembly.manifest.board ?? {};
+    this.hasBlocks = kind === 'tree' || kind === 'graph';
+    this.hasRivals = hasRivalPayments(run);
+  }
+
+  /** Call it for each delivery in order. True if its caption would hold nothing new. */
+  passes({ facts, hasAct }: Delivery): boolean {
+    if (hasAct) {
+      this.rounds.clear();
+      this.troubles.clear();
+    }
+    const news = facts.filter(({ weight }) => weight !== 'routine');
+    const top = Math.min(...news.map((fact) => rankOf(fact)));
+    // Only these are sure to be in the caption.
+    const told = news.filter((fact) => fact.isKey || fact.weight === 'essential' || rankOf(fact) === top);
+    const fresh = told.filter((fact) => this.isNews(fact));
+    for (const fact of facts) this.notice(fact);
+    // A long stretch of routine is told once, if a client waits for it to end.
+    const isWait = news.length === 0 && !this.hasAlarm && facts.some(({ kind }) => kind === 'retry');
+    return !hasAct && fresh.length === 0 && !(isWait && addNew(this.troubles, 'wait'));
+  }
+
+  /** From then on, the fact counts as told. */
+  private isNews(fact: Fact): boolean {
+    const { kind, who, isKey, isLate, weight } = fact;
+    // Only the answers show which of two rival payments was made.
+    if (OUTCOMES.includes(kind) || (kind === 'answer' && this.hasRivals)) return true;
+    const { run, followed, troubles, rounds } = this;
+    const isFollowed = followed !== undefined && 'replica' in followed && who.includes(followed.replica);
+    const pattern = `${patternOf(fact, run)} ${isFollowed}`;
+    const payments = listPayments(fact, run);
+    if (kind === 'leader') return this.isLeaderNews(fact);
+    if (weight === 'minor' && this.hasAlarm) return false;
+    // A message that changes nothing is worth a stop only while it shows what a fault holds up.
+    if (kind === 'received' && !this.awaitsDecision && fact.message?.type !== 'REQUEST') return false;
+    if (kind === 'decision') {
+      if (weight === 'essential') return this.awaitsDecision || decidesPayment(fact, run);
+      if (isLate) return decidesPayment(fact, run);
+      if (this.hasBlocks || !rounds.has('decided')) return false;
+    }
+    if (kind === 'takeover' && !isKey) return addNew(troubles, `${pattern} ${who}`);
+    if (kind === 'timeout') return addNew(troubles, `${pattern} ${this.leader}`);
+    if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
+    const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
+    const told = isRound ? rounds : troubles;
+    // A step for a payment is news after the same step for an empty block. A key event is so for each payment.
+    const isFirstPayment = payments.length > 0 && addNew(told, `${pattern} ${isKey ? payments : 'payment'}`);
+    return addNew(told, pattern) || isFirstPayment;
+  }
+
+  /** Whose turn it is matters only if that replica cannot take it, or an epoch begins. */
+  private isLeaderNews({ who, isAbsent, view = 0 }: Fact): boolean {
+    const { slotsPerEpoch } = this.run.assembly.manifest.board ?? {};
+    if (isAbsent) return addNew(this.troubles, `absent ${who}`);
+    return slotsPerEpoch !== undefined && view % slotsPerEpoch === 0 && addNew(this.troubles, 'epoch');
+  }
+
+  private notice({ kind, who, weight }: Fact): void {
+    if (kind === 'command') this.awaitsDecision = true;
+    if (kind === 'timeout') this.hasTimedOut = true;
+    if (kind === 'violation') this.hasAlarm = true;
+    if (kind === 'decision' && weight === 'essential') {
+      this.awaitsDecision = false;
+      this.rounds.add('decided');
+    }
+    if (kind !== 'leader') return;
+    this.leader = `${who}`;
+    if (this.hasTimedOut && addNew(this.troubles, `new leader ${who}`)) this.rounds.clear();
+    this.hasTimedOut = false;
+  }
+}
+
+function addNew(set: Set<string>, key: string): boolean {
+  return !set.has(key) && set.add(key).has(key);
+}
+
+/** The values with payments that a fact is about. */
+function listPayments({ values = [], message, because = {}, event }: Fact, run: PageRun): readonly Digest[] {
+  const digests = [...values, message?.digest, ...Object.values(because)].filter(isDigest);
+  return [...new Set(digests)].filter((digest) => holdsPayment(digest, event, run));
+}
+
+export function decidesPayment({ kind, values = [], event }: Fact, run: PageRun): boolean {
+  return kind === 'decision' && values.some((digest) => digest && holdsPayment(digest, event, run));
+}
+
+function holdsPayment(digest: Digest, event: number, { recording }: PageRun): boolean {
+  return Boolean(recording.log.values.names.find(digest, event + 1)?.requests?.length);
 }

@@ -26,9 +26,14 @@ export function rankFacts(
     const replaces = kind === 'leader' && (hasTimeout || others.some((id) => absent.includes(id)));
     return replaces && !isPending && !manifest.board?.slotsPerEpoch ? 'takeover' : kind;
   };
-  const rank = (fact: Fact): number => tierOf(fact) * FACT_KINDS.length + FACT_KINDS.indexOf(ranksAs(fact));
+  const rank = (fact: Fact): number => rankOf(fact, ranksAs(fact));
   joined.sort((a, b) => rank(a) - rank(b) || b.who.length - a.who.length);
   return withDecisionFirst(joined, earlier);
+}
+
+/** The lower it is, the more the fact matters. */
+export function rankOf(fact: Fact, kind: FactKind = fact.kind): number {
+  return tierOf(fact) * FACT_KINDS.length + FACT_KINDS.indexOf(kind);
 }
 
 /** A key event may explain a decision of the same replicas. At other replicas, it matters less. */

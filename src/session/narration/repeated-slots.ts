@@ -75,7 +75,7 @@ function advance(progress: Progress, { kind, weight }: Fact): Progress {
 }
 
 /** What a fact has in common with its like in another slot. A refused payment is unlike one that is paid. */
-function patternOf(fact: Fact, run: PageRun): string {
+export function patternOf(fact: Fact, run: PageRun): string {
   const { kind, code, because, message, event: index } = fact;
   const event = kind === 'answer' ? run.recording.glance(index) : undefined;
   const reply = event?.kind === 'client' && event.action.kind === 'received' ? event.action : undefined;

@@ -22,7 +22,10 @@ export interface Approach {
 /** How Deliver comes to a cursor. It always stops at the end of a section, which limits one move. */
 export function approachTo(run: PageRun, cursor: number, followed?: Followed): Approach {
   const deliveries = deliveriesBefore(run, cursor);
-  const repetitions = new Set([...findRepetitions(run, deliveries), ...findOldNews(run, deliveries)]);
+  const repetitions = new Set([
+    ...findRepetitions(run, deliveries),
+    ...findOldNews(run, deliveries, followed),
+  ]);
   const mismatches = findRepeatedMismatches(deliveries);
   const replacements = findReplacements(deliveries.flatMap(({ facts }) => facts));
   const isStop = (delivery: Delivery): boolean => {

@@ -5,6 +5,7 @@ import { weightOf } from '../../core/kernel/members.ts';
 import { fateOfMessages } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Fact } from '../frames/narration.ts';
+import { limits } from '../limits.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { deliveriesBefore, deliveryEnd } from './deliveries.ts';
@@ -23,8 +24,10 @@ export interface Blockage {
 /** Undefined unless a client waits in vain, and the delivery that ends at the cursor has changed nothing. */
 export function findBlockage(run: PageRun, cursor: number): Blockage | undefined {
   const { manifest, plan } = run.assembly;
-  if (run.session.interventions.length === 0 || manifest.cluster.work || manifest.cluster.leakRule)
-    return undefined;
+  if (run.session.interventions.length === 0 || manifest.cluster.work) return undefined;
+  // An inactivity leak may restore the quorum, so it gets its time first.
+  const lasted = run.recording.log.index.timeOf(cursor - 1) - (plan.commands.at(-1)?.at ?? 0);
+  if (manifest.cluster.leakRule && lasted < limits.consequenceTime) return undefined;
   if (cursor === 0 || !isRepetition(run, cursor)) return undefined;
   const frame = run.frame(cursor);
   const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');

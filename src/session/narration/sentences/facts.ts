@@ -479,11 +479,15 @@ function lossWords(
     return `${about(others, '{who} {was|were} down, so {it|they} missed')} t${what.slice(1)}.`;
   const isPartition = code === 'cut' && groups.length > 1;
   const why = isPartition ? 'of the partition' : about(others, LOSSES[code] ?? code);
+  if (isPartition && who.some((id) => others.includes(id)))
+    return `The partition keeps ${pluralOf(type)} from reaching the other side.`;
   if (who.length > 1 && code !== 'crashed')
     return isPartition
       ? `The partition keeps ${pluralOf(type)} from reaching ${groupName(others)}.`
       : `Some ${pluralOf(type)} from {who} are lost.`;
   if (code === 'crashed')
     return `${about(others, '{who} {is|are} down, so {it misses|they miss}')} t${what.slice(1)}.`;
-  return `${what} is lost on its way to ${groupName(others)}, because ${why}.`;
+  const isForAll =
+    others.length > 3 && others.length === replicas.length - 1 && others.every(Number.isInteger);
+  return `${what} is lost on its way to ${isForAll ? 'the others' : groupName(others)}, because ${why}.`;
 }

@@ -55,11 +55,13 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
 }
 
 /** True if this liar has lied before, a decision has followed, and no command has changed anything since. */
-function hasFailedBefore(lie: Fact, { earlier }: Telling): boolean {
+function hasFailedBefore(lie: Fact, { earlier, start }: Telling): boolean {
   const past = earlier.filter(({ event }) => event < lie.event);
   const since = past.slice(past.findLastIndex(({ kind }) => kind === 'command') + 1);
   const first = since.find(({ kind, who }) => kind === 'equivocation' && `${who}` === `${lie.who}`);
-  return since.some((fact) => fact.kind === 'decision' && first?.values?.some((value) => backs(fact, value)));
+  // In a chain, the next lie comes before the first one is decided.
+  const decisions = earlier.filter(({ kind, event }) => kind === 'decision' && event < start);
+  return decisions.some((fact) => first?.values?.some((value) => backs(fact, value)));
 }
 
 /** The lie as the cause of a headline that is not its outcome. */
@@ -87,15 +89,23 @@ export function lieCause(top: Fact, telling: Telling): string {
     return about(top.who, `{who} wants to equivocate, but ${why}.`);
   }
   const lie = findLie(top, telling);
-  if (lie === undefined) return '';
+  if (lie === undefined || isKnownLie(lie, telling)) return '';
   const since = earlier.filter(({ event }) => event > lie.event && event < top.event);
-  if (lie.values?.some((value) => backs(top, value))) {
-    const isRepeated = since.some(({ kind, event }) => kind === top.kind && event < start);
-    return !isRepeated && ['quorum', 'decision'].includes(top.kind) ? versionsWords(lie, telling) : '';
-  }
+  if (since.some(({ kind, event }) => kind === top.kind && event < start)) return '';
+  if (lie.values?.some((value) => backs(top, value)))
+    return ['quorum', 'decision'].includes(top.kind) ? versionsWords(lie, telling) : '';
   const isOver = since.some(({ kind }) => kind === 'decision' || kind === 'leader');
   const isEffect = top.kind === 'timeout' || (top.kind === 'decision' && frame.task);
   return isEffect && !isOver ? versionsWords(lie, telling) : '';
+}
+
+/** In an improvised run, a liar that goes on lying is no explanation for a later slot. */
+function isKnownLie({ who, event }: Fact, { run, earlier }: Telling): boolean {
+  if (run.session.interventions.length === 0) return false;
+  const past = earlier.filter((fact) => fact.event < event);
+  const lasting = past.slice(past.findLastIndex(({ kind }) => kind === 'command') + 1);
+  const first = lasting.findIndex((fact) => fact.kind === 'equivocation' && `${fact.who}` === `${who}`);
+  return first >= 0 && lasting.slice(first).some(({ kind }) => kind === 'decision' || kind === 'timeout');
 }
 
 /** The latest equivocation before the fact and in its slot, if possible about its value. */

@@ -5,7 +5,7 @@ import { endpointName, endpointNames, numberWord } from '../../../core/text/name
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 
 /** A longer list is shortened: to a range if it has no gap, or else to its first names. */
-const NAMED = { inRow: 4, apart: 6, clients: 3 };
+const NAMED = { inRow: 4, apart: 4, clients: 3 };
 
 /** "R1 and R2", "R1 to R15", "R0, R2 and 9 others" */
 export function groupName(ends: readonly Endpoint[]): string {
