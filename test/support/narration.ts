@@ -178,13 +178,14 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
   };
   const names = (sentence: string, id: number) =>
     namedIn(sentence, run).includes(id) || /\d others/.test(sentence);
+  const hasActs = run.session.interventions.length > 0;
+  const formerLeaders = new Set<string>();
   // After an act, Deliver passes over the turns and the empty blocks of a chain. A stuck run tells only that.
   const isPassedBlock = (index: number, isTurn = false): boolean => {
     const { frame, text } = captions.find(({ to }) => index < to);
     const hasBlocks = ['tree', 'graph'].includes(run.assembly.manifest.board?.kind);
-    const { start, facts } = frame.narration;
-    const isMinor = index < start || (isTurn && facts[0]?.kind === 'decision');
-    const isPassed = hasBlocks && run.session.interventions.length > 0 && isMinor;
+    const { start } = frame.narration;
+    const isPassed = hasBlocks && hasActs && (isTurn || index < start);
     return isPassed || text.startsWith('The run is stuck');
   };
   let led = { slot: run.firstView.slot ?? 0, view: run.firstView.number, leaders: run.firstView.leaders };
@@ -197,7 +198,11 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
       glyph?.leaders.length &&
       ((glyph.slot - led.slot || glyph.view - led.view) > 0 || !led.leaders.length)
     ) {
-      const isNews = !isRoutineTurn(run, index, glyph.view) && !isPassedBlock(index, true);
+      // After an act, it also passes over the next in turn, and over a leader that it has told before.
+      const isOld =
+        hasActs && ((glyph.slot > 0 && glyph.view === 0) || formerLeaders.has(`${glyph.leaders}`));
+      const isNews = !isOld && !isRoutineTurn(run, index, glyph.view) && !isPassedBlock(index, true);
+      formerLeaders.add(`${glyph.leaders}`);
       if (`${glyph.leaders}` !== `${led.leaders}` && isNews)
         demand(
           'leader',
@@ -233,6 +238,7 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
       'decision',
       index,
       (sentence) =>
+        (hasActs && /requests are answered/.test(sentence)) ||
         (verb.test(sentence) && (names(sentence, replica) || namesSlot(sentence))) ||
         listPassedSlots(sentence).includes(slot),
     );

@@ -322,9 +322,9 @@ function tell(top: Fact, telling: Telling): Narration {
     (fact.kind === 'checkpoint' && isMereCheckpoint(top, telling)) ||
     (fact.kind === 'retry' && retryWords(top, telling) !== '');
   // What a replica learns while it catches up is old news to everybody else.
+  const isCatchingUp = top.isLate === true && telling.run.session.interventions.length > 0;
   const isPast = (fact: Fact): boolean =>
-    isOvertaken(fact, telling) ||
-    (top.isLate === true && fact.kind === 'quorum' && `${fact.who}` === `${top.who}`);
+    isOvertaken(fact, telling) || (isCatchingUp && fact.kind === 'quorum' && `${fact.who}` === `${top.who}`);
   for (const fact of ranked)
     if (fact.isKey ? !isPast(fact) : fact.weight === 'essential' && !isTold(fact)) add(fact, true);
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };

@@ -5,11 +5,13 @@
 import { isDigest } from '../../core/kernel/form.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { Fact, FactKind, Followed } from '../frames/narration.ts';
+import type { RequestId } from '../frames/requests.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { hasRivalPayments } from '../run/rivals.ts';
 import type { Delivery } from './deliveries.ts';
 import { rankOf } from './rank.ts';
 import { patternOf } from './repeated-slots.ts';
+import { narrationOf } from './replica-facts.ts';
 
 /** They are told each time. */
 const OUTCOMES: readonly FactKind[] = [
@@ -57,7 +59,9 @@ class Viewer {
   /** Everything else since the last act. */
   private readonly troubles = new Set<string>();
   private leader = '';
-  private hasTimedOut = false;
+  private hasLeaderFailed = false;
+  /** How many more certified blocks will show that the row of the commit rule has a gap. */
+  private gapBlocks = 0;
   /** After a violation, the caption of minor news is the alarm again. */
   private hasAlarm = false;
   /** The first decision after a fault shows whether the others go on, even if it is of an empty block. */
@@ -79,13 +83,19 @@ class Viewer {
     }
     const news = facts.filter(({ weight }) => weight !== 'routine');
     const top = Math.min(...news.map((fact) => rankOf(fact)));
-    // Only these are sure to be in the caption.
-    const told = news.filter((fact) => fact.isKey || fact.weight === 'essential' || rankOf(fact) === top);
+    const told = news.filter((fact) => rankOf(fact) === top || this.isToldBesideMore(fact));
     const fresh = told.filter((fact) => this.isNews(fact));
     for (const fact of facts) this.notice(fact);
     // A long stretch of routine is told once, if a client waits for it to end.
     const isWait = news.length === 0 && !this.hasAlarm && facts.some(({ kind }) => kind === 'retry');
     return !hasAct && fresh.length === 0 && !(isWait && addNew(this.troubles, 'wait'));
+  }
+
+  /** True if a caption has room for the fact even when its headline is another. */
+  private isToldBesideMore({ kind, isKey, weight, code }: Fact): boolean {
+    if (kind === 'answer') return this.hasRivals;
+    if (kind === 'refusal' && narrationOf(this.run.assembly.manifest, code)?.why) return true;
+    return isKey === true || weight === 'essential';
   }
 
   /** From then on, the fact counts as told. */
@@ -95,46 +105,58 @@ class Viewer {
     if (OUTCOMES.includes(kind) || (kind === 'answer' && this.hasRivals)) return true;
     const { run, followed, troubles, rounds } = this;
     const isFollowed = followed !== undefined && 'replica' in followed && who.includes(followed.replica);
-    const pattern = `${patternOf(fact, run)} ${isFollowed}`;
+    const pattern = `${patternOf(fact, run)} ${fact.message?.forNone} ${isFollowed}`;
     const payments = listPayments(fact, run);
     if (kind === 'leader') return this.isLeaderNews(fact);
     if (weight === 'minor' && this.hasAlarm) return false;
     // A message that changes nothing is worth a stop only while it shows what a fault holds up.
-    if (kind === 'received' && !this.awaitsDecision && fact.message?.type !== 'REQUEST') return false;
+    const showsWait = this.awaitsDecision && run.assembly.manifest.board?.kind !== 'graph';
+    if (kind === 'received' && !showsWait && fact.message?.type !== 'REQUEST') return false;
     if (kind === 'decision') {
-      if (weight === 'essential') return this.awaitsDecision || decidesPayment(fact, run);
-      if (isLate) return decidesPayment(fact, run);
+      if (this.awaitsDecision) return true;
+      if (weight === 'essential' || isLate) return decidesPayment(fact, run);
       if (this.hasBlocks || !rounds.has('decided')) return false;
     }
-    if (kind === 'takeover' && !isKey) return addNew(troubles, `${pattern} ${who}`);
+    if (kind === 'takeover') return addNew(troubles, `${pattern} ${who} ${isKey && payments}`);
     if (kind === 'timeout') return addNew(troubles, `${pattern} ${this.leader}`);
     if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
     const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
     const told = isRound ? rounds : troubles;
     // A step for a payment is news after the same step for an empty block. A key event is so for each payment.
     const isFirstPayment = payments.length > 0 && addNew(told, `${pattern} ${isKey ? payments : 'payment'}`);
-    return addNew(told, pattern) || isFirstPayment;
+    const showsGap = kind === 'quorum' && !isKey && this.showsGap(fact);
+    return addNew(told, pattern) || isFirstPayment || showsGap;
   }
 
-  /** Whose turn it is matters only if that replica cannot take it, or an epoch begins. */
-  private isLeaderNews({ who, isAbsent, view = 0 }: Fact): boolean {
+  private showsGap({ because = {} }: Fact): boolean {
+    const block = because.certified ?? because.digest;
+    if (this.gapBlocks === 0 || !isDigest(block) || !addNew(this.rounds, block)) return false;
+    this.gapBlocks--;
+    return true;
+  }
+
+  /** Where leaders take turns, one matters only if it cannot take its own, or an epoch begins. */
+  private isLeaderNews({ who, isAbsent, slot, view = 0 }: Fact): boolean {
     const { slotsPerEpoch } = this.run.assembly.manifest.board ?? {};
-    if (isAbsent) return addNew(this.troubles, `absent ${who}`);
+    const isTurn = this.hasBlocks || (slot !== undefined && view === 0);
+    if (isAbsent || !isTurn) return addNew(this.troubles, `leader ${who}`);
     return slotsPerEpoch !== undefined && view % slotsPerEpoch === 0 && addNew(this.troubles, 'epoch');
   }
 
-  private notice({ kind, who, weight }: Fact): void {
+  private notice({ kind, who, weight, isAbsent = false }: Fact): void {
     if (kind === 'command') this.awaitsDecision = true;
-    if (kind === 'timeout') this.hasTimedOut = true;
+    if (kind === 'timeout') this.hasLeaderFailed = true;
     if (kind === 'violation') this.hasAlarm = true;
-    if (kind === 'decision' && weight === 'essential') {
-      this.awaitsDecision = false;
-      this.rounds.add('decided');
-    }
+    if (kind === 'decision') this.awaitsDecision = false;
+    if (kind === 'decision' && weight === 'essential') this.rounds.add('decided');
     if (kind !== 'leader') return;
     this.leader = `${who}`;
-    if (this.hasTimedOut && addNew(this.troubles, `new leader ${who}`)) this.rounds.clear();
-    this.hasTimedOut = false;
+    if (this.hasLeaderFailed && addNew(this.troubles, `new leader ${who}`)) {
+      this.rounds.clear();
+      this.gapBlocks = (this.run.assembly.manifest.board?.commitRow ?? 1) - 1;
+    }
+    // Where a clock sets the turns, an absent leader fails without a timeout.
+    this.hasLeaderFailed = isAbsent;
   }
 }
 
@@ -142,16 +164,19 @@ function addNew(set: Set<string>, key: string): boolean {
   return !set.has(key) && set.add(key).has(key);
 }
 
-/** The values with payments that a fact is about. */
-function listPayments({ values = [], message, because = {}, event }: Fact, run: PageRun): readonly Digest[] {
+/** The requests in the values that a fact is about. */
+function listPayments({ values = [], message, because = {}, event }: Fact, run: PageRun): readonly string[] {
   const digests = [...values, message?.digest, ...Object.values(because)].filter(isDigest);
-  return [...new Set(digests)].filter((digest) => holdsPayment(digest, event, run));
+  const requests = digests.flatMap((digest) => listRequests(digest, event, run));
+  return [...new Set(requests.map(({ client, timestamp }) => `${client} ${timestamp}`))];
 }
 
 export function decidesPayment({ kind, values = [], event }: Fact, run: PageRun): boolean {
-  return kind === 'decision' && values.some((digest) => digest && holdsPayment(digest, event, run));
+  return (
+    kind === 'decision' && values.some((digest) => digest && listRequests(digest, event, run).length > 0)
+  );
 }
 
-function holdsPayment(digest: Digest, event: number, { recording }: PageRun): boolean {
-  return Boolean(recording.log.values.names.find(digest, event + 1)?.requests?.length);
+function listRequests(digest: Digest, event: number, { recording }: PageRun): readonly RequestId[] {
+  return recording.log.values.names.find(digest, event + 1)?.requests ?? [];
 }

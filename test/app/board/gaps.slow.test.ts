@@ -36,7 +36,7 @@ it('three certified blocks with a gap count as two in a row', async () => {
 it.each([LAPTOP, PHONE])('the fork of a lying leader stays in sight in $width px', async (room) => {
   const page = await sandbox('jolteon-first');
   await page.use('lie', 0);
-  await page.play(5);
+  await page.play(4);
   const { board, subject } = page.now().frame;
   const { tree } = fitTree({ ...board, subject }, room);
   const names = tree.items.flatMap(({ isFold, blocks }) => (isFold ? [] : blocks[0].shortName));

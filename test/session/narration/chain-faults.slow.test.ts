@@ -26,10 +26,10 @@ const cutOffR3 = (page: Sandbox) => page.act([{ do: 'partition', groups: [[3], [
 const namesBySentence = ({ narration }) => narration.sentences.map(findBlockNames);
 
 it('Mysticeti follows a payment past a crashed leader', async () => {
-  const frames = await play('mysticeti', 0, (page) => page.use('crash', 1), 9);
-  expect(frames[1].narration.sentences[0].match(/R\d/g)).toEqual(['R0', 'R2', 'R3']);
-  expect(namesBySentence(frames[3])).toContainEqual(['R2’s block 3']);
-  expect(frames[8].narration.facts[0].kind).toBe('decision');
+  const frames = await play('mysticeti', 0, (page) => page.use('crash', 1), 7);
+  expect(frames[0].narration.sentences[0].match(/R\d/g)).toEqual(['R0', 'R2', 'R3']);
+  expect(namesBySentence(frames[2])).toContainEqual(['R2’s block 3']);
+  expect(frames[6].narration.facts[0].kind).toBe('decision');
 });
 
 it('Mysticeti tells the divided votes on a liar’s two blocks', async () => {
@@ -61,9 +61,9 @@ it('Gasper does not call a liar’s block dropped before it has arrived', async 
 });
 
 it('Gasper says when a link that was completed late will count', async () => {
-  const frames = await play('gasper', 1, (page) => page.use('crash', 2), 6);
-  expect(frames[4].board.progress.text.match(/\d/g)).toEqual(['2', '3']);
-  expect(frames.slice(4).map(({ board }) => board.epochs.justified[0].epoch)).toEqual([1, 2]);
+  const frames = await play('gasper', 1, (page) => page.use('crash', 2), 5);
+  expect(frames[3].board.progress.text.match(/\d/g)).toEqual(['2', '3']);
+  expect(frames.slice(3).map(({ board }) => board.epochs.justified[0].epoch)).toEqual([1, 3]);
 });
 
 it('Gasper says who never got an abandoned block', async () => {
@@ -93,6 +93,6 @@ it('Streamlet expects no block in its first epoch, and sees no broken row in tha
 });
 
 it('a payment does not return from a block that is still notarised', async () => {
-  const frame = (await play('streamlet', 2, cutOffR3, 4)).at(-1);
+  const frame = (await play('streamlet', 2, cutOffR3, 3)).at(-1);
   expect(namesBySentence(frame).at(-1)).toEqual(['block 2']);
 });

@@ -24,7 +24,7 @@ it('the block that confirms a payment is named', async () => {
   const page = await sandbox('nakamoto-payment');
   await page.play(2);
   await page.use('crash', 1);
-  await readCaptions(page, 4);
+  await readCaptions(page, 3);
   const { subject, board } = page.now().frame;
   const named = board.blocks.filter(({ id }) => subject.namedBlocks.includes(id));
   expect(named.map(({ place }) => place)).toEqual([1, 3]);

@@ -38,10 +38,9 @@ it('follows a payment whose entry is overwritten into its later slot', async () 
 });
 
 it('passes the turns of a chain’s leaders, and Back finds the same stops', async () => {
-  const plain = await deliverAll(await openLog('hotstuff-log', queued(2)));
   const log = await openLog('hotstuff-log', queued(2), { client: 'c0', timestamp: 3 });
   const captions = await deliverAll(log);
-  expect(captions.length).toBeLessThan(plain.length);
+  expect(headlines(captions)).not.toContain('leader');
   expect(headlines(captions)).toContain('decision');
   expect(checkTold(log, captions)).toEqual([]);
   for (const { from } of captions.slice(1).toReversed()) {

@@ -32,3 +32,26 @@ it('tells each commit of a chain once, and marks a rule that the viewer has met'
   const [first, second] = commits;
   expect([first.knownRule, second.knownRule]).toEqual([undefined, second.sentences[1]]);
 });
+
+it('tells once that a follower which is cut off stands for election', async () => {
+  const page = await sandbox('raft-log');
+  await page.play(7);
+  await page.use('partition', 0);
+  const narrations = await listNarrations(page);
+  expect(narrations.filter(({ facts }) => facts[0]?.kind === 'timeout')).toHaveLength(1);
+  expect(page.now().stopped.kind).toBe('endless');
+});
+
+it('ends on the closing caption, and not on what a replica that is cut off waits for', async () => {
+  const page = await sandbox('simplex-log');
+  await page.use('partition', 0);
+  await page.play();
+  expect(['rests', 'done']).toContain(page.caption().said.kind);
+});
+
+it('rests in Gasper too, once an inactivity leak would have had its time', async () => {
+  const page = await sandbox('gasper-log');
+  for (const replica of [1, 2]) await page.use('crash', replica);
+  expect(await page.play()).toBeLessThan(12);
+  expect(page.now().stopped).toEqual({ kind: 'stuck' });
+});
