@@ -3,7 +3,7 @@
  * While a caption is on the screen, moves stop at the scenario's turning points.
  */
 
-import { type ComponentType, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type ComponentType, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Told } from '../parts/term.tsx';
 import { withChips } from '../parts/value-chip.tsx';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
@@ -40,11 +40,10 @@ export function Caption({ Offer, words: given, createReader }: CaptionProps) {
   const words = given ?? (isRoutine ? ROUTINE_WORDS : undefined);
   const said = frame && info && !words ? captionForFrame(frame, info, stopped) : null;
   const shown = words ?? (said && frame && info && markedWords(said, frame, info));
-  const opening = useOpening();
+  const isAfterDeliver = useUi((state) => state.isAfterDeliver);
   const [explained, setExplained] = useState<unknown>();
-  // Whoever arrives by a link or a slide has not read the earlier captions. Only the sandbox folds rules.
-  const isFolded =
-    Offer !== undefined && said?.kind === 'narrated' && frame?.cursor !== opening && frame !== explained;
+  // Whoever arrives by a link, a slide or a jump has not read the earlier captions. Only the sandbox folds rules.
+  const isFolded = Offer !== undefined && said?.kind === 'narrated' && isAfterDeliver && frame !== explained;
   const rule = isFolded ? frame?.narration?.knownRule : undefined;
   const isOurs = said?.kind === 'broken' && said.broken.event === mistakeAt;
   return (
@@ -64,14 +63,6 @@ export function Caption({ Offer, words: given, createReader }: CaptionProps) {
       )}
     </section>
   );
-}
-
-/** The cursor at which the open run was first shown. */
-function useOpening(): number | undefined {
-  const { store } = usePage();
-  const generation = useUi(({ info }) => info?.generation);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another run has another opening.
-  return useMemo(() => store.getState().frame?.cursor, [store, generation]);
 }
 
 interface WordsProps extends CaptionWords {

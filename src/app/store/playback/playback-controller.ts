@@ -223,6 +223,7 @@ export class PlaybackController {
       reach,
       landed: frame,
       isAfterStep,
+      isAfterDeliver: false,
       displayTime,
       stopped,
       spoken: '',
@@ -251,7 +252,10 @@ export class PlaybackController {
     const { beside, frame, displayTime } = this.store.getState();
     const isForward = move === 'play' || (move.kind === 'round' && !move.back);
     const keepsTime = beside !== null && isForward && moved.frame.cursor === frame?.cursor;
-    await this.arrive(moved, keepsTime && pace === null ? { displayTime } : {});
+    await this.arrive(moved, {
+      isAfterDeliver: isForward,
+      ...(keepsTime && pace === null && { displayTime }),
+    });
     return true;
   }
 

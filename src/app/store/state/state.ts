@@ -98,6 +98,8 @@ export interface UiState extends PanelState, Preferences, ToolState, TeachingSta
   readonly landed: Frame | null;
   /** True if the last move passed exactly one event, as Step does. */
   readonly isAfterStep: boolean;
+  /** True if Deliver or Play has led here, so the user has seen the captions before this one. */
+  readonly isAfterDeliver: boolean;
   readonly verdicts: readonly PageVerdict[];
   /** The clock's time at rest. During an animation clock.ts is ahead of it. */
   readonly displayTime: TimeUs;
@@ -313,6 +315,7 @@ export function initialState(kept: Preferences): UiState {
     info: null,
     landed: null,
     isAfterStep: false,
+    isAfterDeliver: false,
     reach: 0,
     verdicts: [],
     displayTime: 0,
