@@ -58,6 +58,10 @@ class Viewer {
   private readonly rounds = new Set<string>();
   /** Everything else since the last act. */
   private readonly troubles = new Set<string>();
+  /** The payments that a lie or a key event was about. */
+  private readonly watched = new Set<string>();
+  /** The client of the latest request. */
+  private payer = '';
   private leader = '';
   private hasLeaderFailed = false;
   /** How many more certified blocks will show that the row of the commit rule has a gap. */
@@ -100,7 +104,7 @@ class Viewer {
 
   /** From then on, the fact counts as told. */
   private isNews(fact: Fact): boolean {
-    const { kind, who, isKey, isLate, weight } = fact;
+    const { kind, who, isKey, weight } = fact;
     // Only the answers show which of two rival payments was made.
     if (OUTCOMES.includes(kind) || (kind === 'answer' && this.hasRivals)) return true;
     const { run, followed, troubles, rounds } = this;
@@ -108,24 +112,47 @@ class Viewer {
     const pattern = `${patternOf(fact, run)} ${fact.message?.forNone} ${isFollowed}`;
     const payments = listPayments(fact, run);
     if (kind === 'leader') return this.isLeaderNews(fact);
-    if (weight === 'minor' && this.hasAlarm) return false;
-    // A message that changes nothing is worth a stop only while it shows what a fault holds up.
-    const showsWait = this.awaitsDecision && run.assembly.manifest.board?.kind !== 'graph';
-    if (kind === 'received' && !showsWait && fact.message?.type !== 'REQUEST') return false;
-    if (kind === 'decision') {
-      if (this.awaitsDecision) return true;
-      if (weight === 'essential' || isLate) return decidesPayment(fact, run);
-      if (this.hasBlocks || !rounds.has('decided')) return false;
-    }
+    if (kind === 'decision') return this.isDecisionNews(fact, pattern, payments);
+    if (this.isIdle(fact, payments)) return false;
     if (kind === 'takeover') return addNew(troubles, `${pattern} ${who} ${isKey && payments}`);
     if (kind === 'timeout') return addNew(troubles, `${pattern} ${this.leader}`);
     if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
     const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
     const told = isRound ? rounds : troubles;
-    // A step for a payment is news after the same step for an empty block. A key event is so for each payment.
-    const isFirstPayment = payments.length > 0 && addNew(told, `${pattern} ${isKey ? payments : 'payment'}`);
+    // A step for a payment is news after the same step for an empty block. A key event is so for each payment,
+    // but the votes that follow it are not.
+    const subject = isKey && kind !== 'step' ? payments : 'payment';
+    const isFirstPayment = payments.length > 0 && addNew(told, `${pattern} ${subject}`);
     const showsGap = kind === 'quorum' && !isKey && this.showsGap(fact);
     return addNew(told, pattern) || isFirstPayment || showsGap;
+  }
+
+  /** Of the payments that are decided as usual, only the first and the user's latest are told. */
+  private isDecisionNews(
+    { who, weight, isLate, isKey }: Fact,
+    pattern: string,
+    payments: readonly string[],
+  ): boolean {
+    const { rounds, troubles, watched, payer } = this;
+    if (payments.length === 0) return this.awaitsDecision || (isKey === true && addNew(troubles, pattern));
+    if (isLate) return addNew(troubles, `late ${who}`) || this.awaitsDecision;
+    const isFollower = weight !== 'essential';
+    if (isFollower && (this.hasBlocks || !rounds.has('decided'))) return this.awaitsDecision;
+    const isWatched = payments.some((payment) => watched.has(payment) || payment.startsWith(`${payer} `));
+    return addNew(rounds, `${pattern} ${isFollower}`) || this.awaitsDecision || (isWatched && !isFollower);
+  }
+
+  /** True if the fact is not worth a stop even the first time. */
+  private isIdle({ kind, isKey, weight, message }: Fact, payments: readonly string[]): boolean {
+    const { board, cluster } = this.run.assembly.manifest;
+    if (kind === 'request' || (weight === 'minor' && this.hasAlarm)) return true;
+    // It answers an earlier slot than the one that is being told.
+    if (kind === 'answer') return !this.rounds.has('decided');
+    // A message that changes nothing can at most show what a fault holds up.
+    if (kind === 'received')
+      return message?.type !== 'REQUEST' && (!this.awaitsDecision || board?.kind === 'graph');
+    const isChain = board?.commitRow !== undefined && !cluster.work;
+    return isChain && !isKey && (kind === 'proposal' || kind === 'step') && payments.length === 0;
   }
 
   private showsGap({ because = {} }: Fact): boolean {
@@ -143,7 +170,11 @@ class Viewer {
     return slotsPerEpoch !== undefined && view % slotsPerEpoch === 0 && addNew(this.troubles, 'epoch');
   }
 
-  private notice({ kind, who, weight, isAbsent = false }: Fact): void {
+  private notice(fact: Fact): void {
+    const { kind, who, weight, isKey, isAbsent = false } = fact;
+    if (isKey || kind === 'equivocation' || kind === 'lie')
+      for (const payment of listPayments(fact, this.run)) this.watched.add(payment);
+    if (kind === 'request') this.payer = `${who}`;
     if (kind === 'command') this.awaitsDecision = true;
     if (kind === 'timeout') this.hasLeaderFailed = true;
     if (kind === 'violation') this.hasAlarm = true;

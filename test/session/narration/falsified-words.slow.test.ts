@@ -76,7 +76,7 @@ describe('a false caption', () => {
     ['only quorum', `Only ${MARK}B${MARK} has a quorum.`],
     ['split vote', 'R1 and R2 have split the vote, so nobody wins view 0.'],
     ['held-up slot', `R1 has committed ${A} in slot 2, but cannot execute it yet.`],
-    ['quorum of the others', 'The others are a quorum without R1 and R2, so they need not wait.'],
+    ['quorum of the others', 'The others are a quorum without R1 and R2.'],
     ['forced timeout', 'The timer of R1 was made to run out early.'],
     ['longer timeout', 'The timeout has doubled since view 0, from 400 ms to 800 ms.'],
     ['nobody follows', 'Nobody follows R0, because a lone VIEW-CHANGE could be a lie.'],

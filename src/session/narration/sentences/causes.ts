@@ -9,6 +9,7 @@ import { inMs } from '../../../core/kernel/time-text.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
 import { pluralOf, sentenceCase, withFullStop } from '../../../core/text/names.ts';
 import { subjectWords } from '../../../core/text/waiting.ts';
+import { fateOfMessages } from '../../frames/fault-tools.ts';
 import { focusTimer } from '../../frames/focus.ts';
 import type { ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
@@ -49,7 +50,9 @@ export function factCause(fact: Fact, telling: Telling): string {
       if (code === PRETENCE_RULE) return String(because.whyBelieved);
       return because.why && code !== 'lie/untold' ? `The reason is that ${because.why}.` : '';
     case 'equivocation':
-      return 'Each of them sees only the version that was sent to it.';
+      return fateOfMessages(Number(fact.who[0]), telling.frame) === 'dropped'
+        ? 'Neither version arrives, because its messages are dropped.'
+        : 'Each of them sees only the version that was sent to it.';
     case 'quorum':
       return message?.forNone ? 'These votes back no value, so they decide nothing.' : '';
     case 'gap':
@@ -245,7 +248,10 @@ export function leaderTrouble({ run, frame, earlier, ranked }: Telling): string 
     return about(top.who, `The leader, R${leader.id}, is ${fault}, but {who} cannot know that.`);
   if (fault) return `The leader, R${leader.id}, is ${fault}.`;
   // Those who give up on a liar do not know that it lies. They know only how long they have waited.
-  return top?.kind === 'timeout' && leader.behaviour !== 'honest'
+  const hasProposed = earlier
+    .filter(({ event }) => event >= (change?.event ?? 0) && event < before)
+    .some(({ kind, who }) => (kind === 'proposal' || kind === 'equivocation') && who.includes(leader.id));
+  return top?.kind === 'timeout' && leader.behaviour !== 'honest' && !hasProposed
     ? about(top.who, `The leader, R${leader.id}, has kept {it|them} waiting too long.`)
     : '';
 }

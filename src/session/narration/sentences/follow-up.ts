@@ -105,8 +105,7 @@ function countedWords(top: Fact, absent: readonly ReplicaId[], telling: Telling)
   if (task) return '';
   if (goesOnWithoutLeader(top, absent, telling))
     return 'The leader {who} is no longer needed for this, because the others are a quorum.';
-  if (isQuorumWithout(top, absent, telling))
-    return 'The others are a quorum without {who}, so they need not wait.';
+  if (isQuorumWithout(top, absent, telling)) return 'The others are a quorum without {who}.';
   // A chain may decide a block by the votes for a later one.
   if (!hasSlots(telling.frame)) return '';
   const voters = recordedParts(telling.run, top).find((part) => part.form === 'count')?.voters ?? [];

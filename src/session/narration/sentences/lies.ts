@@ -4,6 +4,7 @@ import { votesTo } from '../../../core/kernel/cluster.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
+import { fateOfMessages } from '../../frames/fault-tools.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { styleOf } from '../replica-facts.ts';
@@ -31,7 +32,9 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
   const lie = findLie(top, telling);
   const isSafe = frame.faulty.agreement.broken.length === 0 && !frame.broken && !frame.violated;
   if (!lie || !isSafe || hasChangedRules(run.assembly) || frame.faulty.work !== undefined) return undefined;
-  if (hasFailedBefore(lie, telling)) return undefined;
+  // A lie that the network has dropped was not defeated by any quorum.
+  if (hasFailedBefore(lie, telling) || fateOfMessages(Number(lie.who[0]), frame) === 'dropped')
+    return undefined;
   const isUsers = run.session.interventions.some((act) => act.do === 'behave' && act.replica === lie.who[0]);
   const failed = `${isUsers ? 'Your' : 'The'} lie has failed:`;
   const winner = listVersions(lie).find(({ value }) => backs(top, value));
@@ -89,7 +92,9 @@ export function lieCause(top: Fact, telling: Telling): string {
     return about(top.who, `{who} wants to equivocate, but ${why}.`);
   }
   const lie = findLie(top, telling);
-  if (lie === undefined || isKnownLie(lie, telling)) return '';
+  if (lie === undefined) return '';
+  // Whoever has made the replica lie has just been told who got which version.
+  if (lie.event < start && !frame.task && telling.run.session.interventions.length > 0) return '';
   const since = earlier.filter(({ event }) => event > lie.event && event < top.event);
   if (since.some(({ kind, event }) => kind === top.kind && event < start)) return '';
   if (lie.values?.some((value) => backs(top, value)))
@@ -97,15 +102,6 @@ export function lieCause(top: Fact, telling: Telling): string {
   const isOver = since.some(({ kind }) => kind === 'decision' || kind === 'leader');
   const isEffect = top.kind === 'timeout' || (top.kind === 'decision' && frame.task);
   return isEffect && !isOver ? versionsWords(lie, telling) : '';
-}
-
-/** In an improvised run, a liar that goes on lying is no explanation for a later slot. */
-function isKnownLie({ who, event }: Fact, { run, earlier }: Telling): boolean {
-  if (run.session.interventions.length === 0) return false;
-  const past = earlier.filter((fact) => fact.event < event);
-  const lasting = past.slice(past.findLastIndex(({ kind }) => kind === 'command') + 1);
-  const first = lasting.findIndex((fact) => fact.kind === 'equivocation' && `${fact.who}` === `${who}`);
-  return first >= 0 && lasting.slice(first).some(({ kind }) => kind === 'decision' || kind === 'timeout');
 }
 
 /** The latest equivocation before the fact and in its slot, if possible about its value. */

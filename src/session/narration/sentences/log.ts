@@ -2,7 +2,7 @@
  * Tells the life of a log: the slots that Deliver passes, a filled gap, and who falls behind or catches up.
  */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { plural, sentenceCase } from '../../../core/text/names.ts';
+import { numberWord, plural } from '../../../core/text/names.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { Delivery } from '../deliveries.ts';
 import { decidesPayment } from '../old-news.ts';
@@ -107,9 +107,9 @@ export function otherAnswersWords(top: Fact, telling: Telling): string {
   const who = telling.ranked
     .filter((fact) => fact.kind === 'answer' && `${fact.who}` !== `${top.who}`)
     .flatMap((fact) => (factCause(fact, telling) === result ? fact.who : []));
-  return who.length === 0
-    ? ''
-    : sentenceCase(about([...new Set(who)], '{Client|Clients} {who} {has|have} the same result.'));
+  const others = [...new Set(who)];
+  if (others.length > 1) return `${numberWord(others.length)} more clients have the same result.`;
+  return others.length === 0 ? '' : about(others, 'Client {who} has the same result.');
 }
 
 /** Empty unless a fault has kept a replica behind a new checkpoint. */

@@ -6,6 +6,7 @@ import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
 import { formatCount, plural } from '../../../core/text/names.ts';
+import { fateOfMessages } from '../../frames/fault-tools.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { sameKey } from '../rank.ts';
@@ -164,7 +165,8 @@ function findLoneTimeout(telling: Telling): LoneTimeout | undefined {
   // Without their leader, the others are about to time out by themselves.
   const leaders = others.flatMap(({ glyph }) => glyph?.leaders ?? []);
   const isLeaderAbsent = frame.replicas.some((one) => leaders.includes(one.id) && isAbsent(one));
-  if (!areWaiting || haveOthersLeft || isLeaderAbsent || few.some(isAbsent)) return undefined;
+  const isUnheard = few.some((one) => isAbsent(one) || fateOfMessages(one.id, frame) === 'dropped');
+  if (!areWaiting || haveOthersLeft || isLeaderAbsent || isUnheard) return undefined;
 
   // A liar's timeouts are no facts, so it may have asked too.
   const who = few.map(({ id }) => id);
