@@ -26,8 +26,9 @@ export async function deliver(
     if (findBlockage(run, arrival.cursor)) return { ...arrival, stopped: { kind: 'stuck' } };
     if (approachTo(run, arrival.cursor, followed).isStop) break;
     const next = await deliverOnce(run, arrival.cursor);
-    // What was to be passed over is the end of the run, so the caption tells how that has ended.
-    if (next.cursor === arrival.cursor) return { ...arrival, stopped: next.stopped };
+    // An improvised run does not end on old news. Its caption says how it has ended instead.
+    if (next.cursor === arrival.cursor)
+      return run.session.interventions.length > 0 ? { ...arrival, stopped: next.stopped } : arrival;
     arrival = next;
   }
   const isStuck = arrival.stopped?.kind === 'endless' && findBlockage(run, arrival.cursor);

@@ -114,8 +114,11 @@ class Viewer {
     if (kind === 'leader') return this.isLeaderNews(fact);
     if (kind === 'decision') return this.isDecisionNews(fact, pattern, payments);
     if (this.isIdle(fact, payments)) return false;
+    // Among miners, it is the race that matters: each secret block, and who else finds one.
+    if (kind === 'proposal' && run.assembly.manifest.cluster.work)
+      return isKey || addNew(rounds, `mined ${who}`);
     if (kind === 'takeover') return addNew(troubles, `${pattern} ${who} ${isKey && payments}`);
-    if (kind === 'timeout') return addNew(troubles, `${pattern} ${this.leader}`);
+    if (kind === 'timeout') return addNew(troubles, `${fact.code} ${isFollowed} ${this.leader}`);
     if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
     const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
     const told = isRound ? rounds : troubles;
@@ -135,10 +138,12 @@ class Viewer {
   ): boolean {
     const { rounds, troubles, watched, payer } = this;
     if (payments.length === 0) return this.awaitsDecision || (isKey === true && addNew(troubles, pattern));
-    if (isLate) return addNew(troubles, `late ${who}`) || this.awaitsDecision;
+    if (isLate) return !this.hasBlocks || addNew(troubles, `late ${who}`) || this.awaitsDecision;
     const isFollower = weight !== 'essential';
     if (isFollower && (this.hasBlocks || !rounds.has('decided'))) return this.awaitsDecision;
-    const isWatched = payments.some((payment) => watched.has(payment) || payment.startsWith(`${payer} `));
+    const isWatched =
+      this.run.assembly.manifest.cluster.work !== undefined ||
+      payments.some((payment) => watched.has(payment) || payment.startsWith(`${payer} `));
     return addNew(rounds, `${pattern} ${isFollower}`) || this.awaitsDecision || (isWatched && !isFollower);
   }
 

@@ -20,8 +20,7 @@ export function rankFacts(
 ): readonly Fact[] {
   const joined = [...groupBy(facts, (fact) => sameKey(fact, manifest)).values()].map(join);
   const hasTimeout = joined.some(({ kind }) => kind === 'timeout');
-  const ranksAs = ({ kind, weight, isPending, isLate, others = [] }: Fact): FactKind => {
-    if (kind === 'decision' && weight !== 'essential' && !isLate) return 'quorum';
+  const ranksAs = ({ kind, isPending, others = [] }: Fact): FactKind => {
     // Leaders that merely take turns matter less than one that replaces a failed leader.
     const replaces = kind === 'leader' && (hasTimeout || others.some((id) => absent.includes(id)));
     return replaces && !isPending && !manifest.board?.slotsPerEpoch ? 'takeover' : kind;
@@ -33,7 +32,8 @@ export function rankFacts(
 
 /** The lower it is, the more the fact matters. */
 export function rankOf(fact: Fact, kind: FactKind = fact.kind): number {
-  return tierOf(fact) * FACT_KINDS.length + FACT_KINDS.indexOf(kind);
+  const isFollowing = kind === 'decision' && fact.weight !== 'essential' && !fact.isLate;
+  return tierOf(fact) * FACT_KINDS.length + FACT_KINDS.indexOf(isFollowing ? 'quorum' : kind);
 }
 
 /** A key event may explain a decision of the same replicas. At other replicas, it matters less. */

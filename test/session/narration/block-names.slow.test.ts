@@ -165,7 +165,7 @@ it('a payment that returns in a new block is told with both blocks, and later wi
 
 it.each([
   ['hotstuff', 1, 10, ['block 1', 'block 5', 'block 6']],
-  ['streamlet', 2, 6, ['block 2', 'block 4', 'block 5']],
+  ['streamlet', 2, 5, ['block 2', 'block 4', 'block 5']],
 ])('%s names a row of blocks that has a gap', async (protocol, replica, clicks, row) => {
   const page = await sandbox(`${protocol}-payment`);
   await page.play(1);
@@ -179,7 +179,7 @@ it('a decision comes before the proposal of a replica that is cut off', async ()
   const page = await sandbox('streamlet-payment');
   await page.play(2);
   await page.act([{ do: 'partition', groups: [[3], [0, 1, 2]] }]);
-  const { facts } = (await listFrames(page, 8)).at(-1).narration;
+  const { facts } = (await listFrames(page, 6)).at(-1).narration;
   expect(facts.slice(0, 2).map(({ kind }) => kind)).toEqual(['decision', 'takeover']);
 });
 

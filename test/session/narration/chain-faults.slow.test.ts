@@ -73,7 +73,14 @@ it('Gasper says who never got an abandoned block', async () => {
 });
 
 it('HotStuff names the certificate in a liar’s next block, and the block that its victim lacks', async () => {
-  const frames = await play('hotstuff', 0, (page) => page.use('lie', 0), 8);
+  const page = await sandbox('hotstuff-payment');
+  await page.use('lie', 0);
+  // Deliver passes over the liar's empty block, but a link may still lead there.
+  const frames = [];
+  while (frames.length < 8) {
+    await page.press(page.engine.move(page.now().frame.cursor, { kind: 'round' }));
+    frames.push(page.now().frame);
+  }
   expect(namesBySentence(frames[2])).toEqual([['block 2'], ['block 1']]);
   const named = frames.map(({ narration }) => narration.sentences.at(-1).match(/R?\d/g));
   expect(named).toContainEqual(['R3', '1']);

@@ -36,7 +36,7 @@ it('lets no follower catch up that learns a decision at once, and sums up no slo
   const { narration, telling } = await openAt('prompt followers', 188);
   expect(narration.facts[0]).toMatchObject({ kind: 'decision', slot: 9 });
   expect(caughtUpWords(telling)).toBe('');
-  expect(narration.passed).toBeUndefined();
+  expect(narration.passed.match(/\d+/g)).toEqual(['7', '8']);
 });
 
 it('does not blame the work of a former liar for a fork across a partition', async () => {

@@ -63,7 +63,7 @@ it('tells only the later of two snapshots, and every client that is answered', a
   const captions = await deliver(page, 9);
   const [{ facts }] = headedBy(captions, 'decision');
   expect(facts.filter(({ kind }) => kind === 'checkpoint').map(({ slot }) => slot)).toEqual([8]);
-  expect(headedBy(captions, 'answer')[0].words).toMatch(/c\d.* Four clients /);
+  expect(headedBy(captions, 'answer')[0].words).toMatch(/c\d.* Four more clients /);
 });
 
 it('tells the entry that Paxos replaces', async () => {

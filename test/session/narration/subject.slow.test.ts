@@ -112,7 +112,7 @@ it('does not take the lowercase names of a scenario for the letters of a local v
 it('marks the leader that the headline decides, in both graphs of a comparison', async () => {
   const page = await sandbox('mysticeti-first');
   await page.use('crash', 2);
-  await page.play(7);
+  await page.play(6);
   const { board, narration, cursor } = page.now().frame;
   await compare(page);
   const { frames } = good(await page.engine.wayBeside(WITHOUT_FAULT, cursor, cursor, 1));

@@ -36,7 +36,7 @@ it('a partition forks the chain, and after it R2 and R3 give up B', async () => 
       ],
     },
   ]);
-  const apart = await deliver(page, 6);
+  const apart = await deliver(page, 5);
   expect(apart.filter(({ words }) => /fork/.test(words)).map(({ facts }) => facts[0].who)).toEqual([[3]]);
 
   await page.act([{ do: 'heal' }]);

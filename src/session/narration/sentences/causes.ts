@@ -245,11 +245,17 @@ export function leaderTrouble({ run, frame, earlier, ranked }: Telling): string 
   if (leader === undefined) return '';
   const fault = faultOf(leader, replicas);
   if (fault && top?.kind === 'timeout')
-    return about(top.who, `The leader, R${leader.id}, is ${fault}, but {who} cannot know that.`);
+    return about(
+      top.who,
+      `The leader, R${leader.id}, is ${fault}, but ${top.who.length > 3 ? 'they' : '{who}'} cannot know that.`,
+    );
   if (fault) return `The leader, R${leader.id}, is ${fault}.`;
   // Those who give up on a liar do not know that it lies. They know only how long they have waited.
+  const turn = earlier.findLast(
+    ({ kind, who, event }) => kind === 'leader' && who.includes(leader.id) && event < before,
+  );
   const hasProposed = earlier
-    .filter(({ event }) => event >= (change?.event ?? 0) && event < before)
+    .filter(({ event }) => event >= (turn?.event ?? 0) && event < before)
     .some(({ kind, who }) => (kind === 'proposal' || kind === 'equivocation') && who.includes(leader.id));
   return top?.kind === 'timeout' && leader.behaviour !== 'honest' && !hasProposed
     ? about(top.who, `The leader, R${leader.id}, has kept {it|them} waiting too long.`)

@@ -11,13 +11,14 @@ it('a follower that is cut off raises its term, and deposes the leader when it r
   await page.use('partition', 0);
   await page.play();
   expect(page.now().stopped).toEqual({ kind: 'endless', lasted: 10_000_000 });
-  const [term] = terms(page);
+  const [before] = terms(page);
   await page.play(1);
-  expect(terms(page)).toEqual([term + 1, 1, 1]);
+  const [term, ...others] = terms(page);
+  expect([term > before, others]).toEqual([true, [1, 1]]);
 
   await page.act([{ do: 'heal' }]);
   expect((await listTold(page)).map(({ kind }) => kind)).toContain('takeover');
-  expect(Math.min(...terms(page))).toBeGreaterThan(term + 1);
+  expect(Math.min(...terms(page))).toBeGreaterThan(term);
   expect(page.now().stopped.kind).toBe('done');
 });
 
