@@ -1,6 +1,6 @@
 /** The ways in which the condition of a run can change, as data. Each becomes one line of the story. */
 import type { Because } from '../../core/kernel/effect.ts';
-import type { Digest, ReplicaId, Slot, TimeUs } from '../../core/kernel/ids.ts';
+import type { Digest, Endpoint, ReplicaId, Slot, TimeUs } from '../../core/kernel/ids.ts';
 import type { Request } from '../../core/kernel/message.ts';
 import type { Leader } from '../../core/sim/leadership.ts';
 import type { Violation } from '../frames/outcome.ts';
@@ -8,9 +8,43 @@ import type { Timeout } from '../history/condition-log.ts';
 
 /** What is wrong with one replica. `muted`: all that it sends is dropped. */
 export interface Trouble {
-  readonly kind: 'down' | 'paused' | 'silent' | 'muted' | 'cut-off' | 'delayed' | 'lying' | 'behind';
+  readonly kind:
+    | 'down'
+    | 'paused'
+    | 'silent'
+    | 'muted'
+    | 'cut-off'
+    | 'delayed'
+    | 'lying'
+    | 'behind'
+    | 'deposed';
   readonly replica: ReplicaId;
 }
+
+/** A message that was dropped, although its sender and its receiver take part in the run. */
+export interface Loss {
+  readonly kind: 'loss';
+  readonly type: string;
+  readonly to: Endpoint;
+  /** True if a rule or a cut link goes on dropping such messages. */
+  readonly isLasting: boolean;
+  /** True if the rule or the cut has ended. */
+  readonly isOver?: boolean;
+}
+
+/** No quorum can form without one of these liars or delayed replicas. */
+export interface Strain {
+  readonly kind: 'strain';
+  readonly needed: readonly Trouble[];
+}
+
+/** Without these replicas, each of which was absent for some of a wait, there is no quorum. */
+export interface Shortfall {
+  readonly kind: 'shortfall';
+  readonly away: readonly ReplicaId[];
+}
+
+export type Cause = Trouble | Loss | Strain | Shortfall;
 
 /** One value of a liar, and who got it. */
 export interface Version {
@@ -28,7 +62,7 @@ export interface TimedOut extends Timeout, Who {
   readonly reach: 'view' | 'lone' | 'futile';
   /** True if other replicas are still waiting in this view. */
   readonly areFirst: boolean;
-  readonly cause?: Trouble | undefined;
+  readonly cause?: Cause | undefined;
   /** True if the cause has ended during the wait. */
   readonly isOver?: boolean;
 }
@@ -37,13 +71,14 @@ export type Change =
   | { readonly kind: 'harm' | 'invariant'; readonly violation: Violation }
   | { readonly kind: 'no-quorum'; readonly causes: readonly Trouble[]; readonly needed: number }
   | { readonly kind: 'quorum' }
-  /** With a liar, the faults may exceed what the protocol tolerates although a quorum runs. */
-  | { readonly kind: 'unsafe' | 'unsure'; readonly causes: readonly Trouble[] }
+  | { readonly kind: 'unsafe'; readonly causes: readonly Trouble[] }
+  | Strain
   | { readonly kind: 'lost-candidate' | 'isolated-leader'; readonly cause: Trouble }
   | TimedOut
   /** In a protocol whose views end by the clock. */
   | { readonly kind: 'empty-view'; readonly view: number; readonly cause: Trouble }
   | { readonly kind: 'leader'; readonly leader: Leader; readonly isFirst: boolean; readonly carried?: Digest }
+  | { readonly kind: 'deposed'; readonly leader: Leader }
   | { readonly kind: 'unstable' }
   | ({ readonly kind: 'rule'; readonly says: string; readonly because: Because } & Who)
   | {
@@ -61,11 +96,11 @@ export type Change =
       readonly slot: Slot;
       /** The replicas that cannot take part. */
       readonly without: readonly ReplicaId[];
-      /** How long nothing was decided, after a stall that no other line tells. */
-      readonly stall: TimeUs | undefined;
     } & Who)
+  /** A miner that the others do not hear has confirmed a block. */
+  | { readonly kind: 'lone-decision'; readonly value: Digest; readonly cause: Trouble }
   | { readonly kind: 'all-decided' }
-  | ({ readonly kind: 'behind'; readonly value: Digest } & Who)
+  | ({ readonly kind: 'behind'; readonly value: Digest; readonly cause: Trouble | Loss | undefined } & Who)
   | ({ readonly kind: 'caught-up'; readonly isCopied: boolean } & Who)
   | ({ readonly kind: 'corrupted' | 'repaired' } & Who)
   | { readonly kind: 'ignored' | 'held-back'; readonly replica: ReplicaId; readonly request: Request }
@@ -73,11 +108,20 @@ export type Change =
       readonly kind: 'resent';
       readonly requests: readonly Request[];
       readonly isExecuted: boolean;
+      readonly cause: Trouble | Loss | undefined;
+      /** True if the trouble has ended during the wait. */
+      readonly isOver?: boolean;
+    }
+  /** The client asks nobody but this absent replica, also when it retries. */
+  | { readonly kind: 'unheard'; readonly request: Request; readonly cause: Trouble }
+  | ({ readonly kind: 'discarded'; readonly values: readonly Digest[] } & Who)
+  /** `holder` is the new block that proposes its payments again. */
+  | {
+      readonly kind: 'abandoned';
+      readonly block: Digest;
+      readonly holder: Digest | undefined;
       readonly cause: Trouble | undefined;
     }
-  | ({ readonly kind: 'discarded'; readonly values: readonly Digest[] } & Who)
-  /** `holder` is another block with all its waiting payments. */
-  | { readonly kind: 'abandoned'; readonly block: Digest; readonly holder: Digest | undefined }
   | { readonly kind: 'answer'; readonly request: Request; readonly wait: TimeUs }
   | {
       readonly kind: 'late';
@@ -85,6 +129,6 @@ export type Change =
       readonly request: Request;
       readonly wait: TimeUs;
       readonly count: number;
-      /** False if they might have taken as long without any fault. */
-      readonly isCertain: boolean;
+      /** What has held it up, unless an earlier line tells that. */
+      readonly cause: Trouble | Loss | undefined;
     };

@@ -1,10 +1,12 @@
 /** What the watchers of a story share: the condition of the run, and the instant that they are reading. */
-import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
+import type { MessagePattern } from '../../core/kernel/commands/types.ts';
+import type { Endpoint, ReplicaId, Slot, TimeUs, View } from '../../core/kernel/ids.ts';
+import type { CommandEvent } from '../../core/kernel/trace.ts';
 import type { ConditionNote } from '../history/condition-log.ts';
 import type { RequestNote } from '../history/request-log.ts';
 import type { LoggedExecution } from '../history/work-log.ts';
 import type { PageRun } from '../run/page-run.ts';
-import type { Change, Trouble } from './changes.ts';
+import type { Change, Loss, Trouble } from './changes.ts';
 import type { Health } from './health.ts';
 
 export interface Condition {
@@ -23,10 +25,20 @@ export interface Condition {
   hasForked: boolean;
   /** The replicas that lack a payment, because they were away or have fallen behind. */
   readonly behind: Set<ReplicaId>;
+  /** Those among them of which a line has said so. */
+  readonly toldBehind: Set<ReplicaId>;
+  /** The receivers of the last two-faced proposal who got the version that was not decided. */
+  deceived: { readonly liar: ReplicaId; readonly slot: Slot; readonly who: readonly ReplicaId[] } | undefined;
+  /** Where the clock ends views: those that began while the messages of their leader were delayed. */
+  readonly slowTurns: Map<View, Trouble>;
   /** When each trouble began. */
   readonly began: Map<Trouble, TimeUs>;
   /** The absences that are over, the oldest first. */
   readonly ended: { readonly trouble: Trouble; readonly at: TimeUs }[];
+  /** The last loss of each receiver. */
+  readonly losses: Map<Endpoint, { readonly loss: Loss; readonly at: TimeUs }>;
+  /** The links on which a command has ever delayed a message. */
+  readonly delays: Map<string, MessagePattern>;
 }
 
 /** One command, or the other events of one time, with what the logs of the run have noted about them. */
@@ -34,6 +46,8 @@ export interface Instant {
   readonly from: number;
   readonly to: number;
   readonly at: TimeUs;
+  /** Undefined if it was refused. */
+  readonly command: CommandEvent | undefined;
   readonly notes: readonly ConditionNote[];
   readonly requests: readonly RequestNote[];
   /** Of honest replicas. */

@@ -4,6 +4,7 @@ import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { weightOf } from '../../core/kernel/members.ts';
 import { isLockStep, plainSpec } from '../../core/kernel/spec.ts';
 import { hasChangedRules } from '../../core/run/changed-thresholds.ts';
+import { ruleSender } from '../frames/fault-tools.ts';
 import { linkName, type Picture } from '../frames/picture.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -14,6 +15,12 @@ export interface Health {
   readonly troubles: readonly (Trouble | undefined)[];
   /** True also in a protocol that needs none. */
   readonly hasQuorum: boolean;
+  /** The liars, or else the liars and delayed replicas, if every quorum needs one of them. */
+  readonly needed: readonly Trouble[];
+  /** The rules that drop only some of the messages of a replica. */
+  readonly narrowRules: readonly StandingRule[];
+  /** True if there is such a rule, or a cut link between replicas that others still connect. */
+  readonly isLossy: boolean;
 }
 
 const ABSENCES: readonly (Trouble['kind'] | undefined)[] = ['down', 'paused', 'silent', 'muted', 'cut-off'];
@@ -39,7 +46,17 @@ export function readHealth(run: PageRun, cursor: number, before: Health | null):
   });
   // With a changed rule, a decision may need fewer votes.
   const needsQuorum = !cluster.work && !isLockStep(spec) && !hasChangedRules(run.assembly);
-  return { troubles, hasQuorum: !needsQuorum || weightOf(members, best) >= members.quorum };
+  const isQuorum = (ids: readonly ReplicaId[]): boolean =>
+    !needsQuorum || weightOf(members, ids) >= members.quorum;
+  const hasQuorum = isQuorum(best);
+  const unreliable = best.flatMap((id) => troubles[id] ?? []);
+  const liars = unreliable.filter(({ kind }) => kind === 'lying');
+  const isNeeded = (group: readonly Trouble[]): boolean =>
+    hasQuorum && !isQuorum(best.filter((id) => !group.some(({ replica }) => replica === id)));
+  const needed = [liars, unreliable].find(isNeeded) ?? [];
+  const hasCutLink = best.some((from) => best.some((to) => picture.cuts.has(linkName(from, to))));
+  const narrowRules = (picture.rules ?? []).filter((rule) => isBlocking(rule) && ruleSender(rule) === null);
+  return { troubles, hasQuorum, needed, narrowRules, isLossy: hasCutLink || narrowRules.length > 0 };
 }
 
 /** True if the others hear nothing of a replica with this trouble. */

@@ -1,19 +1,21 @@
 /** Puts each change of a run's condition into one line. */
 
 import { isDigest } from '../../core/kernel/form.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { PRETENCE_RULE } from '../../core/kernel/lie.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import { fill } from '../../core/text/fill.ts';
-import { endpointNames, joinWithAnd, plural, wholeSentence } from '../../core/text/names.ts';
+import { endpointNames, joinWithAnd, plural, pluralOf, wholeSentence } from '../../core/text/names.ts';
 import type { Violation } from '../frames/outcome.ts';
 import { taskOf } from '../frames/task.ts';
 import { valueNameAt } from '../history/block-names.ts';
 import { formatTime } from '../outcome/text/outcome.ts';
-import type { Change, Trouble } from './changes.ts';
+import type { Change, Loss, Strain, Trouble } from './changes.ts';
 import {
   about,
   countWord,
   inSlot,
+  inView,
   nameReplicas,
   nameRequest,
   nameValue,
@@ -36,6 +38,7 @@ const TROUBLES: Readonly<Record<Trouble['kind'], { readonly state: string; reado
   delayed: { state: 'delayed', ofMessages: true },
   lying: { state: 'lying' },
   behind: { state: 'behind' },
+  deposed: { state: 'no longer in office' },
 };
 
 export function describeChange(change: Change, source: Source): string {
@@ -54,8 +57,8 @@ function describe(change: Change, source: Source): string {
       return 'a quorum can form again';
     case 'unsafe':
       return `safety is no longer guaranteed, because ${describeTroubles(change.causes)}`;
-    case 'unsure':
-      return `progress is no longer guaranteed, because ${describeTroubles(change.causes)}`;
+    case 'strain':
+      return `every quorum now needs ${nameNeeded(change)}`;
     case 'lost-candidate':
       return `${describeTroubles([change.cause])} in the middle of its election`;
     case 'isolated-leader':
@@ -66,6 +69,8 @@ function describe(change: Change, source: Source): string {
       return describeEmptyView(change, source);
     case 'leader':
       return describeTakeover(change, source);
+    case 'deposed':
+      return `the leader R${change.leader.replica} hears of a later ${manifest.viewWord ?? 'view'}, and steps down`;
     case 'unstable':
       return 'the leader is replaced yet again';
     case 'rule':
@@ -80,13 +85,12 @@ function describe(change: Change, source: Source): string {
       return `R${change.replica} proposes ${nameValue(change.value, source, false)}`;
     case 'decision':
       return describeDecision(change, source);
+    case 'lone-decision':
+      return describeLoneDecision(change, source);
     case 'all-decided':
       return `every honest replica that runs has now ${taskOf(manifest)?.did}`;
     case 'behind':
-      return about(
-        change.who,
-        `{who} {is|are} behind, and {has|have} not executed ${nameValue(change.value, source)} yet`,
-      );
+      return describeLag(change, source);
     case 'caught-up':
       return about(
         change.who,
@@ -105,6 +109,8 @@ function describe(change: Change, source: Source): string {
       return `R${change.replica} holds back its proposal of ${nameRequest(change.request, source)}`;
     case 'resent':
       return describeResend(change);
+    case 'unheard':
+      return describeUnheard(change);
     case 'discarded':
       return describeDiscard(change, source);
     case 'abandoned':
@@ -140,26 +146,67 @@ function describeTroubles(troubles: readonly Trouble[]): string {
   return joinWithAnd(clauses);
 }
 
+function nameNeeded({ needed }: Strain): string {
+  const [first, second] = needed;
+  const isLiar = first?.kind === 'lying';
+  if (first && !second) return isLiar ? `the liar R${first.replica}` : `the slow R${first.replica}`;
+  if (needed.some(({ kind }) => kind !== first?.kind)) return 'a liar or a slow replica';
+  return isLiar ? 'a liar' : 'a slow replica';
+}
+
+/** @param subject the replicas that the line is about */
+function describeLoss({ type, to, isLasting, isOver }: Loss, subject: readonly ReplicaId[] = []): string {
+  const isSubject = subject.length === 1 && subject[0] === to;
+  const receiver = typeof to === 'number' ? ` to ${isSubject ? 'it' : `R${to}`}` : '';
+  return isLasting
+    ? `${pluralOf(type)}${receiver} ${isOver ? 'were' : 'are'} lost`
+    : `${withArticle(type)}${receiver} was lost`;
+}
+
+function withArticle(type: string): string {
+  return `${/^[AEIOU]/.test(type) ? 'an' : 'a'} ${type}`;
+}
+
+function describeLag({ who, value, cause }: Of<'behind'>, source: Source): string {
+  switch (cause?.kind) {
+    case undefined:
+      return about(who, `{who} {is|are} behind, and {has|have} not executed ${nameValue(value, source)} yet`);
+    case 'loss':
+      return about(who, `{who} falls behind, because ${describeLoss(cause, who)}`);
+    case 'muted':
+      return about(who, `{who} falls behind, because ${describeTrouble(cause.kind, 'it', {})}`);
+    case 'lying':
+      return about(who, `{who} falls behind, because the liar R${cause.replica} gave it the other version`);
+    default:
+      return about(who, '{who} is back, but still behind');
+  }
+}
+
 function describeIsolation({ kind, replica }: Trouble): string {
   return `the leader R${replica} cannot reach a quorum, because ${describeTrouble(kind, 'it', {})}`;
 }
 
 function describeTimeout(change: Of<'timeout'>, source: Source): string {
   const { who, reach, cause, leader, isOver = false } = change;
-  const view = nameView(change, source);
-  const isOwn = cause !== undefined && who.includes(cause.replica);
+  const place = inView(change, source);
+  const isOwn = cause !== undefined && 'replica' in cause && who.includes(cause.replica);
   // A line cannot know whether the others will time out too.
-  const verb = change.areFirst && !isOwn ? '{is|are} the first to time out' : '{times|time} out';
-  const timeout = about(who, `{who} ${verb} in ${view}`);
+  const isAlone = isOwn || (cause?.kind === 'loss' && reach === 'lone' && who.some((id) => id === cause.to));
+  const verb = change.areFirst && !isAlone ? '{is|are} the first to time out' : '{times|time} out';
+  const timeout = about(who, `{who} ${verb} ${place}`);
   if (reach === 'futile') return `${timeout}, while there is still no quorum`;
+  if (cause?.kind === 'shortfall')
+    return `${timeout}, because ${about(cause.away, '{who} {was|were}')} away during the wait`;
+  if (cause?.kind === 'strain') return `${timeout}, while every quorum needs ${nameNeeded(cause)}`;
+  if (cause?.kind === 'loss') return `${timeout}, because ${describeLoss(cause, who)}`;
   if (isOwn) {
     const why = describeTrouble(cause.kind, who.length === 1 ? 'it' : `R${cause.replica}`, { isOver });
     return `${timeout}, because ${why}`;
   }
   if (reach === 'lone' && cause === undefined) return timeout;
   if (leader === undefined)
-    return about(who, `{who} {knows|know} of no leader in ${view}, and {starts|start} another election`);
-  if (cause === undefined) return who.includes(leader) ? timeout : `${timeout}, which R${leader} leads`;
+    return about(who, `{who} {knows|know} of no leader ${place}, and {starts|start} another election`);
+  if (cause === undefined) return timeout;
   if (cause.kind === 'lying' && cause.replica === leader)
     return `${timeout}, which the liar R${leader} leads`;
   const role = cause.replica === leader ? 'leader' : 'next leader';
@@ -202,7 +249,9 @@ function describeRule({ says, who, because }: Of<'rule'>, source: Source): strin
 
 function describeEquivocation({ liar, type, versions }: Of<'equivocation'>, source: Source): string {
   const [one, other] = versions.map(({ value, receivers, isUnheard }) => {
-    const version = `${nameValue(value, source, type !== null)} to ${nameReplicas(receivers)}`;
+    const isMadeUp = valueNameAt(source.run, value, source.cursor) === null;
+    const name = isMadeUp ? 'a made-up value' : nameValue(value, source, type !== null);
+    const version = `${name} to ${nameReplicas(receivers)}`;
     return isUnheard ? `${version} (down)` : version;
   });
   if (type === null) return `R${liar} lies: it proposes ${one}, but ${other}`;
@@ -224,7 +273,7 @@ function describeLie({ liar, rule, because }: Of<'lie'>): string {
     : `R${liar} withholds its ${because.type} from ${to}`;
 }
 
-function describeDecision({ who, value, slot, without, stall }: Of<'decision'>, source: Source): string {
+function describeDecision({ who, value, slot, without }: Of<'decision'>, source: Source): string {
   const { manifest } = source.run.assembly;
   const name = value === null ? 'on no value' : nameValue(value, source);
   const task = taskOf(manifest);
@@ -232,20 +281,36 @@ function describeDecision({ who, value, slot, without, stall }: Of<'decision'>, 
     return about(who, `{who} ${task.did === 'decided' ? '{decides|decide}' : '{delivers|deliver}'} ${name}`);
   const verb = manifest.cluster.work ? 'confirmed' : 'decided';
   const decision = `${name} is ${verb}${inSlot(value, slot, source)}`;
-  const pause = stall === undefined ? '' : `after ${formatTime(stall)} without a decision, `;
   const others = without.length === 0 ? '' : `the others go on without ${nameReplicas(without)}: `;
-  return `${pause}${others}${decision}`;
+  return `${others}${decision}`;
 }
 
-function describeResend({ requests, isExecuted, cause }: Of<'resent'>): string {
+function describeLoneDecision({ value, cause }: Of<'lone-decision'>, source: Source): string {
+  const trouble = describeTrouble(cause.kind, 'it', {});
+  return `R${cause.replica} confirms ${nameValue(value, source)} on a chain of its own, because ${trouble}`;
+}
+
+function describeResend({ requests, isExecuted, cause, isOver = false }: Of<'resent'>): string {
   const [first] = requests;
   const who =
     first && requests.length === 1 ? `client ${first.client}` : `${countWord(requests.length)} clients`;
   const [has, asks] = requests.length === 1 ? ['has', 'asks'] : ['have', 'ask'];
-  const why = cause ? `, as ${describeTrouble(cause.kind, `the leader R${cause.replica}`, {})}` : '';
-  if (!isExecuted) return `${who} ${has} no answer${why}, and now ${asks} all replicas`;
-  const payments = plural(requests.length, 'the payment is', 'the payments are');
-  return `${who} ${has} no answer and ${asks} again, although ${payments} executed`;
+  const loss = cause?.kind === 'loss' ? describeLoss(cause) : undefined;
+  if (isExecuted) {
+    const payments = plural(requests.length, 'the payment is', 'the payments are');
+    return `${who} ${asks} again, although ${payments} executed${loss ? `, because ${loss}` : ''}`;
+  }
+  if (cause?.kind === 'deposed')
+    return `${who} ${has} asked R${cause.replica}, which is not the leader, and now ${asks} all replicas`;
+  const absence =
+    cause && cause.kind !== 'loss' && describeTrouble(cause.kind, `the leader R${cause.replica}`, { isOver });
+  const why = loss ?? absence;
+  return `${who} ${has} no answer${why ? `, as ${why}` : ''}, and now ${asks} all replicas`;
+}
+
+function describeUnheard({ request, cause }: Of<'unheard'>): string {
+  const trouble = describeTrouble(cause.kind, `R${cause.replica}`, {});
+  return `client ${request.client} asks only R${cause.replica}, and has no answer, because ${trouble}`;
 }
 
 function describeDiscard({ who, values }: Of<'discarded'>, source: Source): string {
@@ -253,14 +318,21 @@ function describeDiscard({ who, values }: Of<'discarded'>, source: Source): stri
   return about(who, `{who} {discards|discard} {its|their} ${entries}`);
 }
 
-function describeAbandoned({ block, holder }: Of<'abandoned'>, source: Source): string {
+function describeAbandoned({ block, holder, cause }: Of<'abandoned'>, source: Source): string {
   const left = `${nameValue(block, source)} is left behind`;
+  if (cause !== undefined)
+    return `${left}, because ${describeTrouble(cause.kind, `its proposer R${cause.replica}`, { isOver: true })}`;
   if (holder === undefined) return `${left}, with a payment that is still waiting`;
-  return `${left}, but ${nameValue(holder, source)} also holds its payment`;
+  return `${left}, so its payment is proposed again in ${nameValue(holder, source)}`;
 }
 
-function describeLateness({ request, wait, count, isCertain }: Of<'late'>, source: Source): string {
-  const answered = isCertain ? 'answered late,' : 'answered';
-  if (count === 1) return `${nameRequest(request, source)} is ${answered} after ${formatTime(wait)}`;
-  return `${countWord(count)} payments have been ${answered} after up to ${formatTime(wait)}`;
+function describeLateness({ request, wait, count, cause }: Of<'late'>, source: Source): string {
+  const late =
+    count === 1
+      ? `${nameRequest(request, source)} is answered late, after ${formatTime(wait)}`
+      : `${countWord(count)} payments have been answered late, after up to ${formatTime(wait)}`;
+  if (cause === undefined) return late;
+  if (cause.kind === 'loss') return `${late}, because ${describeLoss(cause)}`;
+  if (cause.kind === 'delayed') return `${late}, because a message from R${cause.replica} was delayed`;
+  return `${late}, because ${describeTrouble(cause.kind, `the leader R${cause.replica}`, { isOver: true })}`;
 }

@@ -29,6 +29,11 @@ export function nameView(
   return `${run.assembly.manifest.viewWord ?? 'view'} ${view}${slot > 0 ? ` of slot ${slot}` : ''}`;
 }
 
+/** "in view 2", or "at height 2" */
+export function inView(place: Parameters<typeof nameView>[0], source: Source): string {
+  return `${source.run.assembly.manifest.viewWord === 'height' ? 'at' : 'in'} ${nameView(place, source)}`;
+}
+
 /** "A", or "block 5 (A)" */
 export function nameValue(value: Digest, { run, cursor }: Source, namesAuthor = true): string {
   const whole = valueNameAt(run, value, cursor);

@@ -17,9 +17,10 @@ import type { PageRun } from '../run/page-run.ts';
 import { isSameRun } from '../run/session-data.ts';
 import type { Change, Trouble } from './changes.ts';
 import type { Condition, Instant, Watcher } from './condition.ts';
-import { listAbsent, readHealth } from './health.ts';
+import { isAbsence, listAbsent, readHealth } from './health.ts';
 import { DecisionWatcher } from './watchers/decisions.ts';
 import { hasTimeouts, LeaderWatcher } from './watchers/leaders.ts';
+import { NetworkWatcher } from './watchers/network.ts';
 import { PaymentWatcher } from './watchers/payments.ts';
 import { ProposalWatcher } from './watchers/proposals.ts';
 import { ReplicaWatcher } from './watchers/replicas.ts';
@@ -83,12 +84,22 @@ export class StoryReader {
       leader: undefined,
       hasForked: false,
       behind: new Set(),
+      toldBehind: new Set(),
+      deceived: undefined,
+      slowTurns: new Map(),
       began: new Map(),
       ended: [],
+      losses: new Map(),
+      delays: new Map(),
     };
-    this.watchers = [LeaderWatcher, ProposalWatcher, DecisionWatcher, ReplicaWatcher, PaymentWatcher].map(
-      (Watching) => new Watching(this.condition),
-    );
+    this.watchers = [
+      NetworkWatcher,
+      ReplicaWatcher,
+      LeaderWatcher,
+      ProposalWatcher,
+      DecisionWatcher,
+      PaymentWatcher,
+    ].map((Watching) => new Watching(this.condition));
   }
 
   get run(): PageRun {
@@ -141,6 +152,7 @@ export class StoryReader {
       from,
       to,
       at: log.index.timeOf(from),
+      command: command?.refused === null ? command : undefined,
       notes: between(log.condition.notes, from, to),
       requests: log.requests.notesBetween(from, to),
       executions: between(log.work.executions, from, to).filter(({ replica }) => isHonest(replica)),
@@ -150,7 +162,7 @@ export class StoryReader {
     if (command !== undefined) this.readCommand(command, instant);
     this.readViolations(broken, instant);
     for (const watcher of this.watchers) watcher.read(instant);
-    this.readRules(instant);
+    this.readRules(instant, broken.length > 0);
     if (told.length === 0) return;
     const news = [...told, ...instant.notes, ...instant.executions];
     const end = news.reduce((last, { cursor }) => Math.max(last, cursor), 0);
@@ -187,7 +199,7 @@ export class StoryReader {
       condition.isDisturbed = true;
     }
     if (affects(command, 'message')) return;
-    const hadQuorum = condition.health.hasQuorum;
+    const { hasQuorum: hadQuorum, needed } = condition.health;
     const absent = listAbsent(condition.health);
     condition.health = readHealth(run, cursor, condition.health);
     for (const trouble of absent)
@@ -195,7 +207,8 @@ export class StoryReader {
     for (const trouble of condition.health.troubles)
       if (trouble && !condition.began.has(trouble)) condition.began.set(trouble, instant.at);
     if (condition.health.hasQuorum !== hadQuorum) this.tellQuorum(instant);
-    this.readGuarantees(instant);
+    this.readSafety(instant);
+    this.readStrain(needed, instant);
   }
 
   private tellQuorum(instant: Instant): void {
@@ -211,20 +224,24 @@ export class StoryReader {
     );
   }
 
-  /** Each guarantee is told when liars first take it away. */
-  private readGuarantees(instant: Instant): void {
+  /** It is told when liars first take it away. */
+  private readSafety(instant: Instant): void {
     const { manifest } = this.run.assembly;
     const { health } = this.condition;
     const standing = this.run.recording.log.standingAt(instant.to);
     const liars = health.troubles.filter((trouble): trouble is Trouble => trouble?.kind === 'lying');
     if (standing === undefined || liars.length === 0 || !health.hasQuorum || manifest.cluster.work) return;
-    const { agreement, liveness } = summariseFaults(manifest, standing.members.now, standing.faults);
-    const isUnsafe = agreement.broken.length > 0;
-    const kind = isUnsafe ? 'unsafe' : 'unsure';
-    if (this.toldOnce.has(kind) || !(isUnsafe || liveness.broken.some((limit) => limit.kind === 'count')))
-      return;
-    this.toldOnce.add(kind);
-    instant.tell({ kind, causes: isUnsafe ? liars : [...listAbsent(health), ...liars] }, instant.to);
+    const { agreement } = summariseFaults(manifest, standing.members.now, standing.faults);
+    if (this.toldOnce.has('unsafe') || agreement.broken.length === 0) return;
+    this.toldOnce.add('unsafe');
+    instant.tell({ kind: 'unsafe', causes: liars }, instant.to);
+  }
+
+  /** A liar or a delay holds nobody up as long as the others are a quorum by themselves. */
+  private readStrain(before: readonly Trouble[], instant: Instant): void {
+    const { needed } = this.condition.health;
+    const isNews = needed.some(({ kind }) => !before.some((earlier) => earlier.kind === kind));
+    if (isNews && !this.toldOnce.has('unsafe')) instant.tell({ kind: 'strain', needed }, instant.to);
   }
 
   /** Each harm is told. Of the invariants, which only lead to harm, the first is enough. */
@@ -239,18 +256,23 @@ export class StoryReader {
   }
 
   /** A protocol without timeouts has other turning points. Its key rules tell them, each once. */
-  private readRules(instant: Instant): void {
+  private readRules(instant: Instant, hasViolation: boolean): void {
     if (instant.notes.length === 0 || hasTimeouts(this.run.assembly.manifest)) return;
     const keys = instant.notes
       .filter((note) => note.kind === 'rule')
-      .filter(
-        ({ words, because }) => words.isKey && words.kind !== 'decision' && because.case !== 'abandons',
-      );
+      .filter(({ words, because }) => words.isKey && words.kind !== 'decision' && because.case !== 'abandons')
+      .filter(({ replica }) => !isAbsence(this.condition.health.troubles[replica]));
     for (const [says, notes] of groupBy(keys, ({ words }) => words.says)) {
       if (this.toldOnce.has(says)) continue;
       this.toldOnce.add(says);
-      const [{ because, cursor }] = notes;
-      const alike = notes.filter((note) => isSameData({ ...note.because, self: 0 }, { ...because, self: 0 }));
+      // Of the steps that lead up to a violation at once, the last is enough.
+      if (hasViolation && says !== keys.at(-1)?.words.says) continue;
+      // What a liar does by the rules is told only if no honest replica does it too.
+      const honest = notes.filter(({ replica }) => instant.isHonest(replica));
+      const { because, cursor } = honest[0] ?? notes[0];
+      const alike = (honest.length > 0 ? honest : notes).filter((note) =>
+        isSameData({ ...note.because, self: 0 }, { ...because, self: 0 }),
+      );
       const who = [...new Set(alike.map(({ replica }) => replica))];
       instant.tell({ kind: 'rule', says, who, because }, cursor);
     }

@@ -59,7 +59,7 @@ it('does not call a liar elected that only pretends to lead', async () => {
   expect([changes('leader'), changes('lie')]).toMatchObject([[], [{ rule: 'lie/pretends' }]]);
 });
 
-it('calls no payment late that the rival of its block holds too', async () => {
+it('calls no payment late that another block holds too', async () => {
   const page = await openOwn('gasper');
   await page.use('lie', 1);
   const changes = await readChanges(page);
@@ -69,7 +69,7 @@ it('calls no payment late that the rival of its block holds too', async () => {
 it('does not call a wait late that an epoch may explain', async () => {
   const page = await openOwn('gasper');
   await page.use('crash', 1);
-  expect((await readChanges(page))('late')).toMatchObject([{ isCertain: false }]);
+  expect((await readChanges(page))('late')).toEqual([]);
 });
 
 it('goes on without a replica once, however its absence changes', async () => {
@@ -80,14 +80,14 @@ it('goes on without a replica once, however its absence changes', async () => {
   expect((await readChanges(page))('decision')).toMatchObject([{ without: [3] }]);
 });
 
-it('tells a leader that is cut off, and the decision that ends its stall', async () => {
+it('tells a leader that is cut off, and the late answer that ends its stall', async () => {
   const page = await openOwn('paxos', 3, 1, [
     { atMs: 70, do: 'partition', groups: [[1, 2], [0]] },
     { atMs: 300, do: 'heal' },
   ]);
   const changes = await readChanges(page);
   expect(changes('isolated-leader')).toMatchObject([{ cause: { replica: 0 } }]);
-  expect(changes('decision')).toMatchObject([{ stall: expect.any(Number) }]);
+  expect(changes('late')).toHaveLength(1);
 });
 
 it('counts only the requests that were sent', async () => {
@@ -120,4 +120,119 @@ it('calls a payment executed only if enough replicas to answer have executed it'
   };
   expect(await resendsAfter([2, 3])).toHaveLength(1);
   expect(await resendsAfter([1, 2, 3])).toHaveLength(0);
+});
+
+it('says when every quorum needs a slow replica, and only then blames it for a late payment', async () => {
+  const delay = { atMs: 0, do: 'delay-all', from: [2], byMs: 60 };
+  const spared = await readChanges(await openOwn('pbft', 4, 1, [delay]));
+  expect([spared('strain'), spared('late')]).toEqual([[], []]);
+  const held = await readChanges(await openOwn('pbft', 4, 1, [delay, { atMs: 0, do: 'crash', replica: 3 }]));
+  const slow = { kind: 'delayed', replica: 2 };
+  expect([held('strain'), held('late')]).toMatchObject([[{ needed: [slow] }], [{ cause: slow }]]);
+});
+
+it('calls no payment late that has only queued behind others', async () => {
+  const page = await sandbox('tendermint-log');
+  await page.act([{ do: 'pay' }]);
+  await page.play();
+  await page.use('delay', 0);
+  await page.act([{ do: 'lift' }, ...Array(5).fill({ do: 'pay' })]);
+  const changes = await readChanges(page);
+  const [usual] = changes('answer');
+  const { outcome } = await page.engine.outcome();
+  expect(Math.max(...outcome.requests.map(({ wait }) => wait))).toBeGreaterThan(2 * usual.wait);
+  expect(changes('late')).toEqual([]);
+});
+
+it.each([
+  ['timeout', { type: 'COMMIT', to: [0, 1, 2] }],
+  ['resent', { type: 'REPLY', to: ['c0'] }],
+  ['resent', { type: 'REQUEST', to: [0] }],
+])('blames a %s on the rule that drops %o', async (kind, pattern) => {
+  const page = await openOwn('pbft', 4, 1, [
+    { atMs: 0, do: 'drop-all', ...pattern },
+    { atMs: 900, do: 'lift' },
+  ]);
+  const [{ cause }] = (await readChanges(page))(kind);
+  expect(cause).toMatchObject({ kind: 'loss', type: pattern.type, isLasting: true });
+});
+
+it('says why a replica falls behind', async () => {
+  const deprived = await openOwn('hotstuff', 7, 3, [{ atMs: 30, do: 'drop-all', type: 'PROPOSE', to: [6] }]);
+  const [lag] = (await readChanges(deprived))('behind');
+  expect(lag).toMatchObject({ who: [6], cause: { kind: 'loss', type: 'PROPOSE' } });
+
+  const deceived = await openOwn('tendermint');
+  await deceived.use('lie', 0);
+  const changes = await readChanges(deceived);
+  expect(changes('behind')[0]).toMatchObject({ who: [3], cause: { kind: 'lying', replica: 0 } });
+  expect(changes('timeout')[0]).toMatchObject({ who: [3], cause: { kind: 'behind' } });
+});
+
+it('blames a timeout on the absences that have left no quorum for its wait', async () => {
+  const page = await openOwn('raft', 3, 1, [
+    { atMs: 0, do: 'crash', replica: 0 },
+    { atMs: 0, do: 'crash', replica: 1 },
+    { atMs: 700, do: 'recover', replica: 0 },
+  ]);
+  const causes = (await readChanges(page))('timeout').map(({ cause }) => cause?.kind);
+  expect(causes).toContain('shortfall');
+});
+
+it('tells a leader that a returning rival deposes', async () => {
+  const page = await openOwn('paxos', 3, 1, [
+    { atMs: 130, do: 'partition', groups: [[0, 1], [2]] },
+    { atMs: 900, do: 'heal' },
+    { atMs: 3000, do: 'heal' },
+  ]);
+  expect((await readChanges(page))('deposed')[0]).toMatchObject({ leader: { replica: 0 } });
+});
+
+it('says that a client has asked a replica that does not lead', async () => {
+  const page = await sandbox('paxos-log');
+  await page.act([{ do: 'pay' }]);
+  await playUntil(page, ({ at }) => at >= 40_000);
+  await page.use('crash', 0);
+  expect((await readChanges(page))('resent')).toMatchObject([{ cause: { kind: 'deposed', replica: 0 } }]);
+});
+
+it('says that a client asks only a replica that is absent', async () => {
+  const page = await sandbox('simplex-log');
+  await playUntil(page, ({ at }) => at >= 80_000);
+  await page.use('lie', 0);
+  await page.use('partition', 0);
+  expect((await readChanges(page))('unheard')).toMatchObject([{ cause: { kind: 'cut-off', replica: 0 } }]);
+});
+
+it('tells a miner that confirms a block on a chain of its own', async () => {
+  const page = await openOwn('nakamoto');
+  await page.use('drop', 0);
+  expect((await readChanges(page))('lone-decision')).toMatchObject([{ cause: { replica: 0 } }]);
+});
+
+it('does not go on without a replica by its own last votes', async () => {
+  const changes = await readChanges(await openOwn('pbft', 4, 1, [{ atMs: 70, do: 'crash', replica: 3 }]));
+  expect(changes('decision')).toEqual([]);
+});
+
+it('blames a delayed proposer for a block that is left behind', async () => {
+  const page = await sandbox('streamlet-log');
+  await page.use('delay', 1);
+  expect((await readChanges(page))('abandoned')).toMatchObject([{ cause: { kind: 'delayed', replica: 1 } }]);
+});
+
+it('blames a late answer on a leader that was away, although nobody has timed out', async () => {
+  const page = await openOwn('pbft', 4, 1, [
+    { atMs: 10, do: 'pause', replica: 0 },
+    { atMs: 150, do: 'resume', replica: 0 },
+  ]);
+  expect((await readChanges(page))('late')).toMatchObject([{ cause: { kind: 'paused', replica: 0 } }]);
+});
+
+it('calls no liar elected that claims the first ballot', async () => {
+  const page = await sandbox('paxos-log');
+  await playUntil(page, ({ at }) => at >= 20_000);
+  await page.use('lie', 1);
+  const changes = await readChanges(page);
+  expect(changes('leader').filter(({ leader }) => leader.replica === 1)).toEqual([]);
 });

@@ -1,19 +1,13 @@
-/** Follows the decisions that are news: the first one, the first without a replica, and one after a stall. */
-import type { ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
+/** Follows the decisions that are news: the first one, and the first without a replica. */
+import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 import { isAbsence, listAbsent } from '../health.ts';
-import { hasTimeouts } from './leaders.ts';
-
-/** No protocol with timeouts needs this many message delays for a decision, unless something holds it up. */
-const DELAYS_TO_STALL = 12;
 
 export class DecisionWatcher implements Watcher {
   private readonly condition: Condition;
   private readonly hasInputs: boolean;
   private decidedSlot: Slot = 0;
-  /** The cursor just after the last new leader or decision, even of an empty block. */
-  private progress = { slot: 0, cursor: 0 };
   /** The absent replicas without which the others are known to go on. */
   private readonly survived = new Set<ReplicaId>();
   /** Only in a protocol with inputs. */
@@ -27,21 +21,17 @@ export class DecisionWatcher implements Watcher {
   read(instant: Instant): void {
     for (const id of this.survived)
       if (!isAbsence(this.condition.health.troubles[id])) this.survived.delete(id);
-    if (instant.notes.some(({ kind }) => kind === 'leader')) this.progress.cursor = instant.to;
     const decision = instant.executions.find(
       ({ slot, commands }) => slot > this.decidedSlot && (this.hasInputs || commands.length > 0),
     );
     if (decision !== undefined) this.readDecision(decision, instant);
     if (this.hasInputs) this.readDeciders(instant);
-    for (const { slot, cursor } of instant.executions)
-      if (slot > this.progress.slot) this.progress = { slot, cursor };
   }
 
   private readDecision(execution: LoggedExecution, instant: Instant): void {
     const { slot, digest, cursor } = execution;
-    const { health, isDisturbed, hasForked } = this.condition;
+    const { health, isDisturbed, hasForked, began, run } = this.condition;
     const isFirst = this.decidedSlot === 0;
-    const stall = this.findStall(execution, instant);
     this.decidedSlot = slot;
     if (hasForked) return;
     const alike = instant.executions.filter((other) => other.slot === slot && other.digest === digest);
@@ -49,24 +39,20 @@ export class DecisionWatcher implements Watcher {
     const absent = health.hasQuorum ? listAbsent(health) : [];
     // A replica whose messages are dropped still hears the others, and decides with them.
     const isWithout = absent.every(({ kind, replica }) => kind === 'muted' || !who.includes(replica));
-    const isSurvival = isWithout && absent.some(({ replica }) => !this.survived.has(replica));
+    const isHeard = who.some((id) => !isAbsence(health.troubles[id]));
+    const cause = health.troubles[execution.replica];
+    if (!isHeard && cause && digest && run.assembly.manifest.cluster.work)
+      instant.tell({ kind: 'lone-decision', value: digest, cause }, cursor, `${cause.replica}`);
+    // Until then, the last votes of an absent replica are still arriving.
+    const settledBy = instant.at - run.assembly.plan.network.delay.max;
+    const isSettled = this.hasInputs || absent.every((trouble) => (began.get(trouble) ?? 0) < settledBy);
+    const isSurvival =
+      isWithout && isHeard && isSettled && absent.some(({ replica }) => !this.survived.has(replica));
     const isOpening = isFirst && (this.hasInputs || !isDisturbed);
-    if (!isSurvival && !isOpening && stall === undefined) return;
+    if (!isSurvival && !isOpening) return;
     if (isSurvival) for (const { replica } of absent) this.survived.add(replica);
     const without = isSurvival ? absent.map(({ replica }) => replica) : [];
-    instant.tell({ kind: 'decision', who, slot, value: digest ?? null, without, stall }, cursor);
-  }
-
-  /** A timeout or a lost quorum has its own line, and so have the late payments that end such a stall. */
-  private findStall({ commands }: LoggedExecution, instant: Instant): TimeUs | undefined {
-    const { run, isDisturbed, heldUpAt } = this.condition;
-    const { manifest, plan } = run.assembly;
-    if (!isDisturbed || this.hasInputs || !hasTimeouts(manifest)) return undefined;
-    const { index, requests } = run.recording.log;
-    const sent = Math.min(...commands.map((request) => requests.sentAt(request)));
-    if (heldUpAt >= sent) return undefined;
-    const stall = instant.at - index.timeOf(Math.max(this.progress.cursor, sent) - 1);
-    return stall > DELAYS_TO_STALL * plan.network.delay.max ? stall : undefined;
+    instant.tell({ kind: 'decision', who, slot, value: digest ?? null, without }, cursor);
   }
 
   /** With a single decision, the story ends when the last honest replica has made it. */

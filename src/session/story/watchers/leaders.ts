@@ -12,7 +12,8 @@ import { citesOf } from '../../narration/replica-facts.ts';
 import { markAt } from '../../playback/moves.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import type { TimedOut, Trouble } from '../changes.ts';
+import { findLoss } from '../causes.ts';
+import type { Cause, Loss, Shortfall, TimedOut, Trouble } from '../changes.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 import { isAbsence } from '../health.ts';
 
@@ -23,6 +24,8 @@ interface ViewTimeouts {
   readonly firstAt: TimeUs;
   /** True once enough replicas have timed out to end the view. */
   hasFailed: boolean;
+  /** The name of the cause that the last line about this view has given. */
+  told?: string;
 }
 
 /** After one fault, this many new leaders are named. Further ones are counted. */
@@ -37,6 +40,11 @@ function findSpread({ assembly: { plan } }: PageRun): TimeUs {
   return plan.network.delay.max - plan.network.delay.min;
 }
 
+function isAbout(cause: Cause | undefined, replica: ReplicaId): boolean {
+  if (cause?.kind === 'loss') return cause.to === replica;
+  return cause !== undefined && 'replica' in cause && cause.replica === replica;
+}
+
 export class LeaderWatcher implements Watcher {
   private readonly condition: Condition;
   /** By slot and view. */
@@ -48,6 +56,8 @@ export class LeaderWatcher implements Watcher {
   private candidate: ReplicaId | undefined;
   /** The last trouble that has kept a running leader from the others. */
   private isolation: Trouble | undefined;
+  /** The leader, if it has stepped down and has no successor yet. */
+  private deposed: Trouble | undefined;
   private changes = { since: 0, count: 0 };
   /** Where the clock ends views: the open one, and what was wrong with its leader when it began. */
   private turn: { readonly view: number; readonly trouble: Trouble | undefined } | undefined;
@@ -64,6 +74,7 @@ export class LeaderWatcher implements Watcher {
     this.readCandidate(instant);
     this.readIsolation(instant);
     if (instant.notes.length === 0) return;
+    this.readDeposition(instant);
     const timeouts = instant.notes.filter((note) => note.kind === 'timeout');
     const honest = timeouts.filter(({ replica }) => instant.isHonest(replica));
     for (const [place, notes] of groupBy(honest, ({ slot, view }) => `${slot} ${view}`))
@@ -90,7 +101,9 @@ export class LeaderWatcher implements Watcher {
     // The leader's own timer may run out too, but it has not waited for itself.
     const all = isElection ? notes.map(({ replica }) => replica) : [...known.who];
     const followers = all.filter((id) => id !== leader);
-    const who = followers.length > 0 ? followers : all;
+    // An absent replica times out for a reason of its own.
+    const present = followers.filter((id) => !isAbsence(troubles[id]));
+    const who = [present, followers].find((group) => group.length > 0) ?? all;
     const areFirst =
       !isElection &&
       troubles.some((trouble, id) => trouble === undefined && id !== leader && !known.who.has(id));
@@ -102,42 +115,85 @@ export class LeaderWatcher implements Watcher {
     if (known.hasFailed) condition.heldUpAt = cursor;
     // Timers that one broadcast has started run out soon after each other, and one line tells them all.
     if (!isNew && instant.at - known.firstAt <= findSpread(this.condition.run)) return;
-    const trouble = cause ? this.nameCause(cause) : condition.lastFault;
-    const isOwn = reach === 'lone' && cause !== undefined && who.includes(cause.replica);
-    instant.tell(
-      { kind: 'timeout', ...explanation, who, areFirst, view, slot, leader },
-      cursor,
-      `${reach} ${isOwn} ${trouble}`,
-    );
+    const isOwn = reach === 'lone' && who.some((id) => isAbout(cause, id));
+    const trouble = `${reach === 'futile'} ${isOwn} ${cause ? this.nameCause(cause) : condition.lastFault}`;
+    if (known.told === trouble) return;
+    known.told = trouble;
+    if (cause?.kind === 'behind') condition.toldBehind.add(cause.replica);
+    instant.tell({ kind: 'timeout', ...explanation, who, areFirst, view, slot, leader }, cursor, trouble);
   }
 
   private explain(
     note: TimeoutNote,
     who: readonly ReplicaId[],
   ): Pick<TimedOut, 'reach' | 'cause' | 'isOver'> {
-    const { health, behind } = this.condition;
+    const { health, behind, run } = this.condition;
     const { leader, because, cursor } = note;
     if (!health.hasQuorum) return { reach: 'futile' };
     const own = who.map((id) => this.findCause(id, note));
     if (who.every((id) => isAbsence(health.troubles[id])))
       return { reach: 'lone', cause: own.every(isAbsence) ? own[0] : undefined };
+    const members = membersAtCursor(run, cursor).now;
+    // Where a timeout begins an election, one replica is enough to end a view.
+    const isElection = run.assembly.manifest.cluster.campaignRule !== undefined;
+    const reach = !isElection && weightOf(members, who) <= members.faults ? 'lone' : 'view';
+    const pastOfOwn = who.length === 1 ? this.findPastAbsence(who, note) : undefined;
+    // A replica that is behind waits for what the others have long decided, whatever their leader does.
+    const [laggard] = reach === 'lone' && who.length === 1 ? who.filter((id) => behind.has(id)) : [];
+    if (laggard !== undefined) {
+      const loss = this.findLoss([laggard], note);
+      return { reach, cause: loss?.isLasting ? loss : { kind: 'behind', replica: laggard } };
+    }
+
     // In a chain, the votes go to the next leader.
     const awaited = [leader, because.to].filter((id) => typeof id === 'number');
     const troubles = awaited.map((id) => this.findCause(id, note));
     const absence = troubles.find(isAbsence);
     if (absence !== undefined) return { reach: 'view', cause: absence };
     const pastOfLeader = this.findPastAbsence(awaited, note);
-    const pastOfOwn = who.length === 1 ? this.findPastAbsence(who, note) : undefined;
-    const members = membersAtCursor(this.condition.run, cursor).now;
-    // Where a timeout begins an election, one replica is enough to end a view.
-    const isElection = this.condition.run.assembly.manifest.cluster.campaignRule !== undefined;
-    const reach = !isElection && weightOf(members, who) <= members.faults ? 'lone' : 'view';
     const past = reach === 'lone' ? (pastOfOwn ?? pastOfLeader) : (pastOfLeader ?? pastOfOwn);
     if (past !== undefined) return { reach, cause: past, isOver: true };
-    if (reach === 'lone') return { reach, cause: troubles[0] };
+    return { reach, cause: this.findShortfall(note) ?? this.findHindrance(note, who, awaited) };
+  }
+
+  /** A replica that returns has missed what was sent meanwhile, so absences add up even if they do not meet. */
+  private findShortfall(note: TimeoutNote): Shortfall | undefined {
+    const { health, run } = this.condition;
+    const everyone = [...health.troubles.keys()];
+    const away = everyone.filter(
+      (id) => isAbsence(this.findCause(id, note)) || this.findPastAbsence([id], note),
+    );
+    const members = membersAtCursor(run, note.cursor).now;
+    const rest = everyone.filter((id) => !away.includes(id));
+    return weightOf(members, rest) < members.quorum ? { kind: 'shortfall', away } : undefined;
+  }
+
+  /** What explains a timeout although nobody whom it has waited for was absent, the likeliest first. */
+  private findHindrance(
+    note: TimeoutNote,
+    who: readonly ReplicaId[],
+    awaited: readonly ReplicaId[],
+  ): Cause | undefined {
+    const { health, behind } = this.condition;
+    if (this.deposed !== undefined && this.deposed.replica === note.leader) return this.deposed;
+    const loss = this.findLoss([...who, ...awaited], note);
+    const trouble = awaited.map((id) => this.findCause(id, note)).find(Boolean);
+    if (trouble?.kind === 'lying') return trouble;
+    if (loss?.isLasting) return loss;
+    if (trouble !== undefined) return trouble;
     const laggard = awaited.find((id) => behind.has(id));
-    const lag = laggard === undefined ? undefined : ({ kind: 'behind', replica: laggard } as const);
-    return { reach, cause: troubles.find(Boolean) ?? lag };
+    if (laggard !== undefined) return { kind: 'behind', replica: laggard };
+    const { needed } = health;
+    if (needed.some((one) => this.hasHitWait(one, note))) return { kind: 'strain', needed };
+    // Whoever lacks a message cannot send the vote that the others are waiting for.
+    const distant = this.findLoss([...health.troubles.keys()], note);
+    return loss ?? (distant?.isLasting ? distant : undefined);
+  }
+
+  /** The awaited message may be lost a round trip before the timer starts. */
+  private findLoss(receivers: readonly ReplicaId[], note: TimeoutNote): Loss | undefined {
+    const roundTrip = 2 * this.condition.run.assembly.plan.network.delay.max;
+    return findLoss(this.condition, receivers, this.findTimerStart(note) - roundTrip);
   }
 
   /** The present trouble of a replica, if it can explain this timeout. */
@@ -173,7 +229,9 @@ export class LeaderWatcher implements Watcher {
     return index.timeOf(index.causeOf(cursor - 1));
   }
 
-  private nameCause(cause: Trouble): string {
+  private nameCause(cause: Cause): string {
+    if (cause.kind === 'loss') return `loss ${cause.type}`;
+    if (!('replica' in cause)) return `${cause.kind} ${this.condition.lastFault}`;
     const number = cause.kind === 'behind' ? 0 : getOrInsert(this.causes, cause, () => this.causes.size);
     return `${cause.kind} ${cause.replica} ${number}`;
   }
@@ -195,16 +253,32 @@ export class LeaderWatcher implements Watcher {
     if (health.hasQuorum) instant.tell({ kind: 'isolated-leader', cause }, instant.to);
   }
 
+  /** Where leaders are elected, a rival can end an office before anybody has timed out in it. */
+  private readDeposition(instant: Instant): void {
+    const { leader } = this;
+    if (leader === undefined || this.deposed !== undefined) return;
+    const resignation = instant.notes.find(
+      (note) => note.kind === 'rule' && note.replica === leader.replica && note.because.own === leader.view,
+    );
+    if (resignation === undefined) return;
+    this.deposed = { kind: 'deposed', replica: leader.replica };
+    if (this.changes.count >= LEADERS_NAMED || !instant.isHonest(leader.replica)) return;
+    // If its view has timed out, that line has told the end of its office.
+    if (this.views.get(`0 ${leader.view}`)?.hasFailed) return;
+    instant.tell({ kind: 'deposed', leader }, resignation.cursor);
+  }
+
   private readLeader({ leader, cursor }: Extract<ConditionNote, { kind: 'leader' }>, instant: Instant): void {
     const { lastFault } = this.condition;
     const isFirst = this.leader === undefined && leader.slot === 0;
     this.leader = leader;
     this.candidate = undefined;
+    this.deposed = undefined;
+    // A liar that only pretends to lead is told as a lie.
+    if (!instant.isHonest(leader.replica) && this.isPretence(leader.replica, instant)) return;
     if (leader.slot === 0) this.condition.leader = leader.replica;
     // Everybody knows the first leader, unless it has to be elected.
     if (isFirst && leader.view === 0) return;
-    // A liar that only pretends to lead is told as a lie.
-    if (!instant.isHonest(leader.replica) && this.isPretence(cursor)) return;
     if (this.changes.since !== lastFault) this.changes = { since: lastFault, count: 0 };
     // Where leaders take turns by slot, the count of the timeouts tells the further ones.
     if (++this.changes.count > (leader.slot > 0 ? 1 : LEADERS_NAMED)) {
@@ -217,9 +291,14 @@ export class LeaderWatcher implements Watcher {
     instant.tell({ kind: 'leader', leader, isFirst, ...(isOpen && { carried }) }, cursor);
   }
 
-  private isPretence(cursor: number): boolean {
-    const event = this.condition.run.recording.glance(cursor - 1);
-    return event?.kind === 'replica' && citesOf(event).some(({ rule }) => rule === PRETENCE_RULE);
+  /** The liar may take several steps in the instant in which it claims the office. */
+  private isPretence(liar: ReplicaId, { from, to }: Instant): boolean {
+    const { recording } = this.condition.run;
+    for (let index = from; index < to; index++) {
+      const event = recording.log.index.isAt(index, liar) ? recording.glance(index) : undefined;
+      if (event?.kind === 'replica' && citesOf(event).some(({ rule }) => rule === PRETENCE_RULE)) return true;
+    }
+    return false;
   }
 
   private isDecided(value: Digest, cursor: number): boolean {
@@ -237,6 +316,7 @@ export class LeaderWatcher implements Watcher {
       if (kind !== 'view') continue;
       const { trouble: cause, view: last = 0 } = this.turn ?? {};
       this.turn = { view, trouble: health.troubles[leaders[0] ?? -1] };
+      if (this.turn.trouble?.kind === 'delayed') this.condition.slowTurns.set(view, this.turn.trouble);
       if (!cause || !isAbsence(cause) || health.troubles[cause.replica] !== cause) continue;
       if (!health.hasQuorum) continue;
       this.condition.heldUpAt = event + 1;

@@ -3,8 +3,11 @@ import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import { requestName } from '../../../core/replica/say/seen.ts';
+import type { LostEntry } from '../../history/lost-entries.ts';
 import type { RequestNote } from '../../history/request-log.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
+import { findLoss, traceWait } from '../causes.ts';
+import type { Loss, Trouble } from '../changes.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
 import { isAbsence } from '../health.ts';
 import { hasTimeouts } from './leaders.ts';
@@ -12,42 +15,68 @@ import { hasTimeouts } from './leaders.ts';
 interface Waiting {
   readonly request: Request;
   readonly sentAt: TimeUs;
+  /** True once a line has told what holds it up. */
   isLate: boolean;
+  /** True if it has waited without a quorum. */
+  wasStuck: boolean;
+}
+
+interface LateAnswer {
+  readonly request: Request;
+  readonly wait: TimeUs;
+  readonly cause: Trouble | Loss | undefined;
 }
 
 /** A payment is also late if it takes this many times as long as any before the first fault. */
 const LATE_FACTOR = 2;
 
+/** If none was answered before: no protocol with timeouts usually needs this many message delays. */
+const DELAYS_TO_STALL = 12;
+
+/** A delay or a loss makes a payment late if it accounts for this part of its wait. */
+const TELLING_SHARE = 1 / 3;
+
 export class PaymentWatcher implements Watcher {
   private readonly condition: Condition;
   private readonly waiting = new Map<string, Waiting>();
   /** The late payments that were answered while other late ones still wait. */
-  private answered: { readonly request: Request; readonly wait: TimeUs }[] = [];
+  private answered: LateAnswer[] = [];
   private usualWait: TimeUs | undefined;
   private lastLate = { fault: 0, wait: 0 };
+  /** The last fault at the time when the waiting payments were last held up. */
+  private heldUpBy: number | undefined;
   private heldUpAt = 0;
+  /** No fault is to blame for the wait before the first election. */
+  private firstLeaderAt: TimeUs;
   private readonly discarded = new Set<Digest>();
 
   constructor(condition: Condition) {
     this.condition = condition;
+    this.firstLeaderAt = condition.run.assembly.manifest.cluster.campaignRule === undefined ? 0 : Infinity;
   }
 
   read(instant: Instant): void {
     const { condition } = this;
+    if (condition.leader !== undefined) this.firstLeaderAt = Math.min(this.firstLeaderAt, instant.at);
     for (const note of instant.requests) this.readNote(note, instant);
     this.readResends(instant);
     this.readDiscarded(instant);
     this.readAbandoned(instant);
     if (condition.heldUpAt > this.heldUpAt)
-      for (const payment of this.waiting.values()) payment.isLate = true;
+      for (const payment of this.waiting.values()) {
+        payment.isLate = true;
+        payment.wasStuck ||= !condition.health.hasQuorum;
+        this.heldUpBy = condition.lastFault;
+      }
     this.heldUpAt = condition.heldUpAt;
   }
 
   private readNote(note: RequestNote, instant: Instant): void {
     const { request, cursor } = note;
     const { health } = this.condition;
+    const wasStuck = !health.hasQuorum;
     if (note.kind === 'sent')
-      this.waiting.set(requestName(request), { request, sentAt: instant.at, isLate: !health.hasQuorum });
+      this.waiting.set(requestName(request), { request, sentAt: instant.at, isLate: wasStuck, wasStuck });
     if (note.kind === 'answered') this.readAnswer(note, instant);
     if (note.kind !== 'ignored' && note.kind !== 'held-back') return;
     const { kind, replica } = note;
@@ -68,22 +97,44 @@ export class PaymentWatcher implements Watcher {
       this.usualWait = Math.max(this.usualWait ?? 0, wait);
       return;
     }
-    if (hasForked || (!payment.isLate && !this.isSlow(wait))) return;
-    this.answered.push({ request, wait });
-    for (const { isLate } of this.waiting.values()) if (isLate) return;
+    const late = hasForked ? undefined : this.judgeAnswer(payment, cursor, wait);
+    if (late !== undefined) this.answered.push(late);
+    if (this.answered.length === 0 || [...this.waiting.values()].some(({ isLate }) => isLate)) return;
     const longest = this.answered.reduce((one, other) => (other.wait > one.wait ? other : one));
     const count = this.answered.length;
+    const fault = this.heldUpBy ?? lastFault;
     this.answered = [];
+    this.heldUpBy = undefined;
     // The count of the timeouts shows that waits recur, so only a much longer one is news again.
-    if (this.lastLate.fault === lastFault && longest.wait < LATE_FACTOR * this.lastLate.wait) return;
-    this.lastLate = { fault: lastFault, wait: longest.wait };
+    if (this.lastLate.fault === fault && longest.wait < LATE_FACTOR * this.lastLate.wait) return;
+    this.lastLate = { fault, wait: longest.wait };
+    const slow = longest.cause?.kind === 'delayed' ? `${longest.cause.replica}` : undefined;
+    instant.tell({ kind: 'late', ...longest, count }, cursor, slow);
+  }
+
+  /** Undefined unless the payment is certainly later than it would be without faults. */
+  private judgeAnswer(payment: Waiting, cursor: number, wait: TimeUs): LateAnswer | undefined {
+    const { request, sentAt, isLate, wasStuck } = payment;
+    const { run, losses, ended, leader } = this.condition;
+    const { manifest, plan } = run.assembly;
     // Without timeouts, a payment may wait as long for an epoch to end or a block to be found.
-    const wasHeldUp =
-      hasTimeouts(this.condition.run.assembly.manifest) && longest.wait > (this.usualWait ?? 0);
-    instant.tell(
-      { kind: 'late', ...longest, count, isCertain: wasHeldUp || this.isSlow(longest.wait) },
-      cursor,
-    );
+    const isPrompt = hasTimeouts(manifest);
+    if (isLate) {
+      const isCertain = (isPrompt || wasStuck) && wait > (this.usualWait ?? 0);
+      return isCertain || this.isSlow(wait) ? { request, wait, cause: undefined } : undefined;
+    }
+    const { delay, sender, idle, idleUntil } = traceWait(this.condition, cursor - 1, sentAt);
+    if (sender !== undefined && delay >= TELLING_SHARE * wait)
+      return { request, wait, cause: { kind: 'delayed', replica: sender } };
+    // A payment that has only queued behind others is not late.
+    if (idle < TELLING_SHARE * wait) return undefined;
+    if (!isPrompt || sentAt < this.firstLeaderAt)
+      return this.isSlow(wait) ? { request, wait, cause: undefined } : undefined;
+    const absence = ended.findLast(({ trouble, at }) => trouble.replica === leader && at > sentAt);
+    const lost = [...losses.values()].find(({ at }) => at >= sentAt && at < idleUntil);
+    const cause = absence?.trouble ?? (lost && findLoss(this.condition, [lost.loss.to], sentAt));
+    const isStall = this.isSlow(wait) || (!this.usualWait && wait > DELAYS_TO_STALL * plan.network.delay.max);
+    return cause !== undefined || isStall ? { request, wait, cause } : undefined;
   }
 
   private isSlow(wait: TimeUs): boolean {
@@ -94,13 +145,10 @@ export class PaymentWatcher implements Watcher {
 
   /** A resend is news if the payment is executed already, or if most replicas have not had it yet. */
   private readResends(instant: Instant): void {
-    const { isDisturbed, leader, health, lastFault, run } = this.condition;
+    const { isDisturbed, hasForked, health, lastFault, run } = this.condition;
     const resends = instant.requests.filter(({ kind }) => kind === 'resent');
-    if (resends.length === 0 || !isDisturbed || !health.hasQuorum) return;
-    // No fault is to blame for the wait before the first election.
-    if (leader === undefined && run.assembly.manifest.cluster.campaignRule !== undefined) return;
-    const trouble = health.troubles[leader ?? -1];
-    const cause = isAbsence(trouble) ? trouble : undefined;
+    if (resends.length === 0 || !isDisturbed || hasForked || !health.hasQuorum) return;
+    if (instant.at < this.firstLeaderAt) return;
     const { requests: log, replicas } = run.recording.log;
     const histories = resends.map((note) => ({ ...note, notes: log.notesOf(note.request, note.cursor) }));
     const unheard = histories.filter(({ notes }) => {
@@ -108,23 +156,15 @@ export class PaymentWatcher implements Watcher {
       const isAimed = notes.some((note) => note.kind === 'sent' && note.onlyReplica !== undefined);
       return reached.size <= 1 && replicas > 2 && !isAimed && !notes.some(({ kind }) => kind === 'executed');
     });
-    const patience = 2 * this.condition.run.assembly.plan.network.delay.max;
-    const executed = histories
-      .filter(({ notes }) =>
-        notes.some(
-          ({ kind, cursor }) =>
-            kind === 'executed' &&
-            instant.at - this.condition.run.recording.log.index.timeOf(cursor - 1) > patience,
-        ),
-      )
-      .filter((resend) => this.isAnswerable(resend, instant));
+    for (const { request, cursor, notes } of histories) this.readAimed(request, notes, cursor, instant);
+    const executed = resends.filter((resend) => this.isAnswerOverdue(resend, instant));
     for (const group of [unheard, executed]) {
       const [first] = group;
       if (first === undefined) continue;
       const requests = group.map(({ request }) => request);
       const isExecuted = group === executed;
       instant.tell(
-        { kind: 'resent', requests, isExecuted, cause },
+        { kind: 'resent', requests, isExecuted, ...this.explainResend(first.request, isExecuted) },
         first.cursor,
         `${isExecuted} ${lastFault}`,
       );
@@ -132,9 +172,38 @@ export class PaymentWatcher implements Watcher {
     }
   }
 
-  /** True if enough honest replicas have executed the request to answer its client. */
-  private isAnswerable({ request, cursor }: RequestNote, instant: Instant): boolean {
+  private readAimed(request: Request, notes: readonly RequestNote[], cursor: number, instant: Instant): void {
+    const [sent] = notes;
+    if (sent?.kind !== 'sent' || this.isExecuted(request, cursor)) return;
+    const cause = this.condition.health.troubles[sent.onlyReplica ?? -1];
+    if (cause && isAbsence(cause))
+      instant.tell({ kind: 'unheard', request, cause }, cursor, `${cause.replica}`);
+  }
+
+  private explainResend(
+    request: Request,
+    isExecuted: boolean,
+  ): { readonly cause: Trouble | Loss | undefined; readonly isOver?: boolean } {
+    const { leader, health, ended, run } = this.condition;
+    const sentAt = this.waiting.get(requestName(request))?.sentAt ?? 0;
+    if (isExecuted) return { cause: findLoss(this.condition, [request.client], sentAt) };
+    const [copy, another] = run.recording.glance(run.recording.log.requests.sentAt(request) - 1)?.sent ?? [];
+    const asked = copy?.to;
+    if (typeof asked !== 'number' || another !== undefined || leader === undefined)
+      return { cause: undefined };
+    if (asked !== leader) return { cause: { kind: 'deposed', replica: asked } };
+    const trouble = health.troubles[leader];
+    if (isAbsence(trouble)) return { cause: trouble };
+    const past = ended.findLast((absence) => absence.trouble.replica === leader && absence.at > sentAt);
+    return { cause: past?.trouble ?? findLoss(this.condition, [leader], sentAt), isOver: true };
+  }
+
+  /** True if enough honest replicas to answer had executed the request so long ago that replies were due. */
+  private isAnswerOverdue({ request }: RequestNote, instant: Instant): boolean {
     const { run } = this.condition;
+    const { index } = run.recording.log;
+    const cursor = index.cursorAt(instant.at - 2 * run.assembly.plan.network.delay.max - 1);
+    if (!this.isExecuted(request, cursor)) return false;
     const { thresholds, faults, total } = membersAtCursor(run, cursor).now;
     const needed = thresholds?.reply ?? run.assembly.manifest.cluster.replies(faults, total);
     const logs = run.recording.pictureAt(cursor).replyLogs.get(request.client);
@@ -143,12 +212,17 @@ export class PaymentWatcher implements Watcher {
   }
 
   private readDiscarded(instant: Instant): void {
-    const entries = this.condition.run.recording.log.lost
+    const { lost, work } = this.condition.run.recording.log;
+    // An entry that is decided in its slot has only made way for a snapshot, or for a harm with its own line.
+    const isDecided = ({ slot, value, cursor }: LostEntry): boolean =>
+      work.decisionsIn(slot, cursor).some(({ digest }) => digest === value);
+    const entries = lost
       .between(instant.from, instant.to)
       .filter(
         ({ replica, value, cursor }) =>
           instant.isHonest(replica) && this.requestsIn(value, cursor).length > 0,
-      );
+      )
+      .filter((entry) => !isDecided(entry));
     const [first] = entries;
     if (first === undefined) return;
     const who = [...new Set(entries.map(({ replica }) => replica))];
@@ -169,22 +243,28 @@ export class PaymentWatcher implements Watcher {
       const requests = this.requestsIn(block, note.cursor).filter((request) =>
         this.waiting.has(requestName(request)),
       );
-      if (requests.length === 0 || !this.condition.health.hasQuorum) continue;
-      const holder = this.findHolder(requests, note.cursor);
-      if (holder === undefined) this.markLate(requests);
-      const trouble = `${holder === undefined} ${this.condition.lastFault}`;
-      instant.tell({ kind: 'abandoned', block, holder }, note.cursor, trouble);
+      const holders = requests.map((request) => this.findHolder(request, note.cursor));
+      const { blocks } = this.condition.run.recording.log;
+      const place = blocks.find(block)?.place ?? 0;
+      // A payment loses nothing with this block if a rival or an earlier block holds it too.
+      const isSafe = (id: Digest | undefined): boolean => !!id && (blocks.find(id)?.place ?? 0) <= place;
+      if (holders.every(isSafe) || !this.condition.health.hasQuorum) continue;
+      const holder = holders.includes(undefined) ? undefined : holders.find((id) => !isSafe(id));
+      this.markLate(requests);
+      const cause = this.condition.slowTurns.get(place);
+      instant.tell({ kind: 'abandoned', block, holder, cause }, note.cursor, `${this.condition.lastFault}`);
     }
   }
 
-  /** The newest block with all these requests that nobody has left behind. */
-  private findHolder(requests: readonly Request[], cursor: number): Digest | undefined {
+  /** The oldest block with this request that nobody has left behind. */
+  private findHolder(request: Request, cursor: number): Digest | undefined {
     const { log } = this.condition.run.recording;
-    const since = Math.min(...requests.map((request) => log.requests.sentAt(request)));
-    return log.blocks.listBetween(since, cursor).findLast(({ id }) => {
-      const held = this.requestsIn(id, cursor).map(requestName);
-      return !this.discarded.has(id) && requests.every((request) => held.includes(requestName(request)));
-    })?.id;
+    const name = requestName(request);
+    return log.blocks
+      .listBetween(log.requests.sentAt(request), cursor)
+      .find(
+        ({ id }) => !this.discarded.has(id) && this.requestsIn(id, cursor).map(requestName).includes(name),
+      )?.id;
   }
 
   private markLate(requests: readonly Request[]): void {
@@ -192,6 +272,13 @@ export class PaymentWatcher implements Watcher {
       const payment = this.waiting.get(requestName(request));
       if (payment !== undefined) payment.isLate = true;
     }
+    this.heldUpBy = this.condition.lastFault;
+  }
+
+  private isExecuted(request: Request, cursor: number): boolean {
+    return this.condition.run.recording.log.requests
+      .notesOf(request, cursor)
+      .some(({ kind }) => kind === 'executed');
   }
 
   private requestsIn(value: Digest, cursor: number): readonly Request[] {

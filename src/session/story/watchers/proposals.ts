@@ -28,7 +28,9 @@ export class ProposalWatcher implements Watcher {
   private readonly liars = new Map<Trouble, Liar>();
   private hasProposal = false;
   /** The two-faced proposal whose place is not decided yet. */
-  private open: { readonly message: MessageSummary; readonly versions: readonly Version[] } | undefined;
+  private open:
+    | { readonly liar: ReplicaId; readonly message: MessageSummary; readonly versions: readonly Version[] }
+    | undefined;
 
   constructor(condition: Condition) {
     this.condition = condition;
@@ -104,7 +106,8 @@ export class ProposalWatcher implements Watcher {
       const isFirst = liar.told !== 'proposal';
       liar.told = isProposal ? 'proposal' : 'message';
       // With a single decision, that decision itself shows what has become of the lie.
-      if (isProposal && isFirst && manifest.spec?.values === undefined) this.open = { message, versions };
+      if (isProposal && isFirst && manifest.spec?.values === undefined)
+        this.open ??= { liar: event.replica, message, versions };
       const type = isProposal ? null : message.type;
       instant.tell(
         { kind: 'equivocation', liar: event.replica, type, versions },
@@ -142,7 +145,7 @@ export class ProposalWatcher implements Watcher {
   /** The first decision in the place of the lie ends it, unless the liars are enough for a fork. */
   private readOutcome(instant: Instant): void {
     if (this.open === undefined) return;
-    const { message, versions } = this.open;
+    const { liar, message, versions } = this.open;
     const { log } = this.condition.run.recording;
     const { manifest } = this.condition.run.assembly;
     const isVersion = (digest: Digest | null | undefined): boolean =>
@@ -162,6 +165,12 @@ export class ProposalWatcher implements Watcher {
       return;
     if (summariseFaults(manifest, standing.members.now, standing.faults).agreement.broken.length > 0) return;
     const winner = isVersion(decision.digest) ? (decision.digest ?? null) : null;
+    const losers = versions.filter(({ value }) => winner !== null && value !== winner);
+    this.condition.deceived = {
+      liar,
+      slot: decision.slot,
+      who: losers.flatMap(({ receivers }) => receivers),
+    };
     instant.tell({ kind: 'lie-fails', winner, slot: decision.slot }, decision.cursor);
   }
 }

@@ -2,8 +2,10 @@
 import type { Digest, ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import type { LoggedExecution } from '../../history/work-log.ts';
-import type { Trouble } from '../changes.ts';
+import { findLoss } from '../causes.ts';
+import type { Loss, Trouble } from '../changes.ts';
 import type { Condition, Instant, Watcher } from '../condition.ts';
+import { isAbsence } from '../health.ts';
 
 /** A slot with a payment that most replicas have executed. */
 interface Settled {
@@ -19,8 +21,6 @@ interface Progress {
   lacks: number;
   /** The last time at which it could not hear the others. */
   awayAt: TimeUs;
-  /** True if the story has said that it is behind. */
-  isTold: boolean;
 }
 
 /** A replica is behind if it still lacks a payment this many message delays after most others. */
@@ -39,7 +39,7 @@ export class ReplicaWatcher implements Watcher {
 
   constructor(condition: Condition) {
     this.condition = condition;
-    this.replicas = condition.health.troubles.map(() => ({ slot: 0, lacks: 0, awayAt: 0, isTold: false }));
+    this.replicas = condition.health.troubles.map(() => ({ slot: 0, lacks: 0, awayAt: 0 }));
   }
 
   read(instant: Instant): void {
@@ -65,22 +65,26 @@ export class ReplicaWatcher implements Watcher {
   }
 
   private readReturns(instant: Instant): void {
-    const { behind, lastFault } = this.condition;
-    const steps = instant.executions.filter(
-      ({ replica }) => behind.has(replica) && this.replicas[replica]?.lacks === this.settled.length,
-    );
+    const { behind, toldBehind, health, lastFault } = this.condition;
+    // A replica that cannot answer will only fall behind again.
+    const steps = instant.executions
+      .filter(({ replica }) => behind.has(replica) && !isAbsence(health.troubles[replica]))
+      .filter(({ replica }) => this.replicas[replica]?.lacks === this.settled.length);
     const [first] = steps;
     if (first === undefined) return;
     const who = [...new Set(steps.map(({ replica }) => replica))];
     const copiers = new Set(steps.filter(({ digest }) => digest === undefined).map(({ replica }) => replica));
-    for (const id of who) behind.delete(id);
+    for (const id of who) {
+      behind.delete(id);
+      toldBehind.delete(id);
+    }
     const isCopied = copiers.size === who.length;
     instant.tell({ kind: 'caught-up', who, isCopied }, first.cursor, `${who} ${lastFault}`);
   }
 
   /** That a replica misses payments while it is away is no news. It then gets some time to fetch them. */
   private readLags(instant: Instant): void {
-    const { behind, health, lastFault } = this.condition;
+    const { behind, toldBehind, health, lastFault } = this.condition;
     const { network, options } = this.condition.run.assembly.plan;
     const who: ReplicaId[] = [];
     let missed: Settled | undefined;
@@ -88,8 +92,7 @@ export class ReplicaWatcher implements Watcher {
       const lacking = this.settled[progress.lacks];
       const isAway = DEAF.includes(health.troubles[id]?.kind);
       if (isAway) progress.awayAt = instant.at;
-      if (lacking === undefined) progress.isTold = false;
-      if (lacking === undefined || progress.isTold || !instant.isHonest(id)) continue;
+      if (lacking === undefined || toldBehind.has(id) || !instant.isHonest(id)) continue;
       if (isAway) behind.add(id);
       const patience = Math.max(
         DELAYS_TO_LAG * network.delay.max,
@@ -97,11 +100,32 @@ export class ReplicaWatcher implements Watcher {
       );
       if (instant.at - Math.max(lacking.at, progress.awayAt) <= patience) continue;
       behind.add(id);
-      progress.isTold = true;
+      toldBehind.add(id);
       who.push(id);
       missed ??= lacking;
     }
-    if (missed) instant.tell({ kind: 'behind', who, value: missed.value }, instant.to, `${who} ${lastFault}`);
+    if (missed === undefined) return;
+    const cause = this.explainLag(who, missed);
+    // It was true before this instant, and may explain what happens in it.
+    instant.tell(
+      { kind: 'behind', who, value: missed.value, cause },
+      instant.from + 1,
+      `${who} ${lastFault}`,
+    );
+  }
+
+  private explainLag([id, another]: readonly ReplicaId[], missed: Settled): Trouble | Loss | undefined {
+    if (id === undefined || another !== undefined) return undefined;
+    const { ended, run, health, deceived } = this.condition;
+    if (health.troubles[id]?.kind === 'muted') return health.troubles[id];
+    if (deceived?.slot === missed.slot && deceived.who.includes(id))
+      return { kind: 'lying', replica: deceived.liar };
+    const decidedFrom = missed.at - DELAYS_TO_LAG * run.assembly.plan.network.delay.max;
+    const loss = findLoss(this.condition, [id], decidedFrom);
+    const absence = ended.findLast(
+      ({ trouble, at }) => trouble.replica === id && DEAF.includes(trouble.kind) && at >= decidedFrom,
+    );
+    return loss?.isLasting ? loss : (absence?.trouble ?? loss);
   }
 
   private readDamage(instant: Instant): void {
