@@ -288,6 +288,7 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
     async ({ probe }) => !(await probe()).isAnswered,
   ],
   ['next', 'a further request may be answered, but that is not guaranteed', () => true],
+  ['next', String.raw`messages to or from R\d+ are lost or slow, so it may not stay the leader`, () => true],
   [
     'next',
     String.raw`(?:R\d+ (?:is down|cannot reach a quorum), so the|The) next request needs a new leader`,

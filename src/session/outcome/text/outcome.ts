@@ -331,7 +331,10 @@ function describeNextRequest({ next, replicas }: Outcome): string {
     case 'unsure':
       return 'a further request may be answered, but that is not guaranteed';
     case 'needs-leader': {
-      const status = replicas[next.leader]?.status ?? 'crashed';
+      const { status = 'crashed', isCutOff } = replicas[next.leader] ?? {};
+      // A rule that drops or delays some of its messages need not stop it.
+      if (status === 'up' && !isCutOff)
+        return `messages to or from R${next.leader} are lost or slow, so it may not stay the leader`;
       const trouble = { crashed: 'is down', paused: 'is paused', up: 'cannot reach a quorum' }[status];
       return `R${next.leader} ${trouble}, so the next request needs a new leader`;
     }
