@@ -32,7 +32,7 @@ export interface Loss {
   readonly isOver?: boolean;
 }
 
-/** No quorum can form without one of these liars or delayed replicas. */
+/** No quorum can form without one of these replicas, which lie, are delayed or are behind. */
 export interface Strain {
   readonly kind: 'strain';
   readonly needed: readonly Trouble[];
@@ -120,7 +120,7 @@ export type Change =
       readonly kind: 'abandoned';
       readonly block: Digest;
       readonly holder: Digest | undefined;
-      readonly cause: Trouble | undefined;
+      readonly cause: Trouble | Strain | undefined;
     }
   | { readonly kind: 'answer'; readonly request: Request; readonly wait: TimeUs }
   | {

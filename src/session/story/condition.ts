@@ -29,8 +29,8 @@ export interface Condition {
   readonly toldBehind: Set<ReplicaId>;
   /** The receivers of the last two-faced proposal who got the version that was not decided. */
   deceived: { readonly liar: ReplicaId; readonly slot: Slot; readonly who: readonly ReplicaId[] } | undefined;
-  /** Where the clock ends views: those that began while the messages of their leader were delayed. */
-  readonly slowTurns: Map<View, Trouble>;
+  /** Where the clock ends views: those that began while their leader was absent or delayed. */
+  readonly hinderedTurns: Map<View, Trouble>;
   /** When each trouble began. */
   readonly began: Map<Trouble, TimeUs>;
   /** The absences that are over, the oldest first. */

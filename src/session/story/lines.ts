@@ -148,6 +148,7 @@ function describeTroubles(troubles: readonly Trouble[]): string {
 
 function nameNeeded({ needed }: Strain): string {
   const [first, second] = needed;
+  if (first?.kind === 'behind') return `${second ? 'a replica that' : `R${first.replica}, which`} is behind`;
   const isLiar = first?.kind === 'lying';
   if (first && !second) return isLiar ? `the liar R${first.replica}` : `the slow R${first.replica}`;
   if (needed.some(({ kind }) => kind !== first?.kind)) return 'a liar or a slow replica';
@@ -320,6 +321,7 @@ function describeDiscard({ who, values }: Of<'discarded'>, source: Source): stri
 
 function describeAbandoned({ block, holder, cause }: Of<'abandoned'>, source: Source): string {
   const left = `${nameValue(block, source)} is left behind`;
+  if (cause?.kind === 'strain') return `${left}, while every quorum needs ${nameNeeded(cause)}`;
   if (cause !== undefined)
     return `${left}, because ${describeTrouble(cause.kind, `its proposer R${cause.replica}`, { isOver: true })}`;
   if (holder === undefined) return `${left}, with a payment that is still waiting`;

@@ -86,7 +86,7 @@ export class StoryReader {
       behind: new Set(),
       toldBehind: new Set(),
       deceived: undefined,
-      slowTurns: new Map(),
+      hinderedTurns: new Map(),
       began: new Map(),
       ended: [],
       losses: new Map(),

@@ -236,3 +236,22 @@ it('calls no liar elected that claims the first ballot', async () => {
   const changes = await readChanges(page);
   expect(changes('leader').filter(({ leader }) => leader.replica === 1)).toEqual([]);
 });
+
+it('does not take a replica that catches up for a new decision', async () => {
+  const page = await sandbox('pbft-log');
+  await page.act([{ do: 'drop-all', type: 'PRE-PREPARE', to: [1] }, ...Array(4).fill({ do: 'pay' })]);
+  await playUntil(page, ({ at }) => at >= 120_000);
+  await page.act([{ do: 'lift' }, { do: 'crash', replica: 0 }, { do: 'pay' }]);
+  const changes = await readChanges(page);
+  expect(changes('caught-up')).toMatchObject([{ who: [1] }]);
+  expect(changes('decision')).toMatchObject([{ who: [1, 2, 3], without: [0] }]);
+});
+
+it('blames no leader if every quorum needs a replica that a loss keeps behind', async () => {
+  const page = await openOwn('hotstuff', 4, 3, [
+    { atMs: 30, do: 'drop-all', type: 'PROPOSE', to: [3] },
+    { atMs: 700, do: 'crash', replica: 1 },
+  ]);
+  const causes = (await readChanges(page))('timeout').map(({ cause }) => cause);
+  expect(causes).toContainEqual({ kind: 'strain', needed: [{ kind: 'behind', replica: 3 }] });
+});

@@ -32,7 +32,8 @@ export class DecisionWatcher implements Watcher {
     const { slot, digest, cursor } = execution;
     const { health, isDisturbed, hasForked, began, run } = this.condition;
     const isFirst = this.decidedSlot === 0;
-    this.decidedSlot = slot;
+    const decided = instant.executions.filter(({ commands }) => commands.length > 0);
+    this.decidedSlot = Math.max(slot, ...decided.map((other) => other.slot));
     if (hasForked) return;
     const alike = instant.executions.filter((other) => other.slot === slot && other.digest === digest);
     const who = alike.map(({ replica }) => replica);
@@ -40,9 +41,7 @@ export class DecisionWatcher implements Watcher {
     // A replica whose messages are dropped still hears the others, and decides with them.
     const isWithout = absent.every(({ kind, replica }) => kind === 'muted' || !who.includes(replica));
     const isHeard = who.some((id) => !isAbsence(health.troubles[id]));
-    const cause = health.troubles[execution.replica];
-    if (!isHeard && cause && digest && run.assembly.manifest.cluster.work)
-      instant.tell({ kind: 'lone-decision', value: digest, cause }, cursor, `${cause.replica}`);
+    if (!isHeard) this.readLoneDecision(execution, instant);
     // Until then, the last votes of an absent replica are still arriving.
     const settledBy = instant.at - run.assembly.plan.network.delay.max;
     const isSettled = this.hasInputs || absent.every((trouble) => (began.get(trouble) ?? 0) < settledBy);
@@ -53,6 +52,16 @@ export class DecisionWatcher implements Watcher {
     if (isSurvival) for (const { replica } of absent) this.survived.add(replica);
     const without = isSurvival ? absent.map(({ replica }) => replica) : [];
     instant.tell({ kind: 'decision', who, slot, value: digest ?? null, without }, cursor);
+  }
+
+  /** A miner needs no quorum, so it may confirm a block that it has mined while nobody could hear it. */
+  private readLoneDecision({ replica, digest, cursor }: LoggedExecution, instant: Instant): void {
+    const { health, began, run } = this.condition;
+    const { blocks, index } = run.recording.log;
+    const cause = health.troubles[replica];
+    if (!cause || !digest || !run.assembly.manifest.cluster.work) return;
+    const isShared = blocks.find(digest, index.cursorAt(began.get(cause) ?? 0)) !== undefined;
+    if (!isShared) instant.tell({ kind: 'lone-decision', value: digest, cause }, cursor, `${replica}`);
   }
 
   /** With a single decision, the story ends when the last honest replica has made it. */

@@ -145,6 +145,8 @@ export class LeaderWatcher implements Watcher {
       return { reach, cause: loss?.isLasting ? loss : { kind: 'behind', replica: laggard } };
     }
 
+    const deprived = this.findDeprived(note);
+    if (deprived.length > 0) return { reach, cause: { kind: 'strain', needed: deprived } };
     // In a chain, the votes go to the next leader.
     const awaited = [leader, because.to].filter((id) => typeof id === 'number');
     const troubles = awaited.map((id) => this.findCause(id, note));
@@ -154,6 +156,17 @@ export class LeaderWatcher implements Watcher {
     const past = reach === 'lone' ? (pastOfOwn ?? pastOfLeader) : (pastOfLeader ?? pastOfOwn);
     if (past !== undefined) return { reach, cause: past, isOver: true };
     return { reach, cause: this.findShortfall(note) ?? this.findHindrance(note, who, awaited) };
+  }
+
+  /** The replicas that a lasting loss keeps behind, if the others are no quorum. No leader can help then. */
+  private findDeprived(note: TimeoutNote): readonly Trouble[] {
+    const { health, behind, run } = this.condition;
+    if (!health.isLossy) return [];
+    const present = [...health.troubles.keys()].filter((id) => !isAbsence(health.troubles[id]));
+    const deprived = present.filter((id) => behind.has(id) && this.findLoss([id], note)?.isLasting);
+    const members = membersAtCursor(run, note.cursor).now;
+    const isNeeded = weightOf(members, present) - weightOf(members, deprived) < members.quorum;
+    return isNeeded ? deprived.map((replica) => ({ kind: 'behind', replica })) : [];
   }
 
   /** A replica that returns has missed what was sent meanwhile, so absences add up even if they do not meet. */
@@ -316,7 +329,8 @@ export class LeaderWatcher implements Watcher {
       if (kind !== 'view') continue;
       const { trouble: cause, view: last = 0 } = this.turn ?? {};
       this.turn = { view, trouble: health.troubles[leaders[0] ?? -1] };
-      if (this.turn.trouble?.kind === 'delayed') this.condition.slowTurns.set(view, this.turn.trouble);
+      const { trouble } = this.turn;
+      if (trouble && trouble.kind !== 'lying') this.condition.hinderedTurns.set(view, trouble);
       if (!cause || !isAbsence(cause) || health.troubles[cause.replica] !== cause) continue;
       if (!health.hasQuorum) continue;
       this.condition.heldUpAt = event + 1;

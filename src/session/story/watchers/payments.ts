@@ -34,7 +34,7 @@ const LATE_FACTOR = 2;
 const DELAYS_TO_STALL = 12;
 
 /** A delay or a loss makes a payment late if it accounts for this part of its wait. */
-const TELLING_SHARE = 1 / 3;
+const TELLING_SHARE = 1 / 4;
 
 export class PaymentWatcher implements Watcher {
   private readonly condition: Condition;
@@ -251,7 +251,10 @@ export class PaymentWatcher implements Watcher {
       if (holders.every(isSafe) || !this.condition.health.hasQuorum) continue;
       const holder = holders.includes(undefined) ? undefined : holders.find((id) => !isSafe(id));
       this.markLate(requests);
-      const cause = this.condition.slowTurns.get(place);
+      const { hinderedTurns, health } = this.condition;
+      const strain =
+        health.needed.length > 0 ? ({ kind: 'strain', needed: health.needed } as const) : undefined;
+      const cause = hinderedTurns.get(place) ?? strain;
       instant.tell({ kind: 'abandoned', block, holder, cause }, note.cursor, `${this.condition.lastFault}`);
     }
   }
