@@ -21,7 +21,7 @@ export interface Trouble {
   readonly replica: ReplicaId;
 }
 
-/** A message that was dropped, although its sender and its receiver take part in the run. */
+/** A message that was dropped, although its sender is heard and its receiver can hear. */
 export interface Loss {
   readonly kind: 'loss';
   readonly type: string;
@@ -76,7 +76,7 @@ export type Change =
   | { readonly kind: 'lost-candidate' | 'isolated-leader'; readonly cause: Trouble }
   | TimedOut
   /** In a protocol whose views end by the clock. */
-  | { readonly kind: 'empty-view'; readonly view: number; readonly cause: Trouble }
+  | { readonly kind: 'empty-view'; readonly view: number; readonly cause: Trouble; readonly isOver: boolean }
   | { readonly kind: 'leader'; readonly leader: Leader; readonly isFirst: boolean; readonly carried?: Digest }
   | { readonly kind: 'deposed'; readonly leader: Leader }
   | { readonly kind: 'unstable' }

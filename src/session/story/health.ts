@@ -40,7 +40,10 @@ export function readHealth(run: PageRun, cursor: number, before: Health | null):
     (a, b) => weightOf(members, b) - weightOf(members, a) || countLinks(b) - countLinks(a),
   );
   const troubles = everyone.map((replica) => {
-    const kind = heard.includes(replica) && !best.includes(replica) ? 'cut-off' : own[replica];
+    const isDeafToo =
+      own[replica] === 'muted' && best.length > 0 && !best.some((id) => isOpen(picture, id, replica));
+    const isCutOff = isDeafToo || (heard.includes(replica) && !best.includes(replica));
+    const kind = isCutOff ? 'cut-off' : own[replica];
     const earlier = before?.troubles[replica];
     return kind && (earlier?.kind === kind ? earlier : { kind, replica });
   });

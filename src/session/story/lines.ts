@@ -70,7 +70,7 @@ function describe(change: Change, source: Source): string {
     case 'leader':
       return describeTakeover(change, source);
     case 'deposed':
-      return `the leader R${change.leader.replica} hears of a later ${manifest.viewWord ?? 'view'}, and steps down`;
+      return describeDeposition(change, source);
     case 'unstable':
       return 'the leader is replaced yet again';
     case 'rule':
@@ -227,8 +227,13 @@ function describeTrouble(
 
 function describeEmptyView(change: Of<'empty-view'>, source: Source): string {
   const { kind, replica } = change.cause;
-  const cause = describeTrouble(kind, `the leader R${replica}`, {});
+  const cause = describeTrouble(kind, `the leader R${replica}`, change);
   return `${nameView(change, source)} is wasted, because ${cause}`;
+}
+
+function describeDeposition({ leader }: Of<'deposed'>, { run }: Source): string {
+  const { viewWord = 'view' } = run.assembly.manifest;
+  return `the leader R${leader.replica} hears of a later ${viewWord}, and steps down`;
 }
 
 function describeTakeover({ leader, isFirst, carried }: Of<'leader'>, source: Source): string {
@@ -322,8 +327,10 @@ function describeDiscard({ who, values }: Of<'discarded'>, source: Source): stri
 function describeAbandoned({ block, holder, cause }: Of<'abandoned'>, source: Source): string {
   const left = `${nameValue(block, source)} is left behind`;
   if (cause?.kind === 'strain') return `${left}, while every quorum needs ${nameNeeded(cause)}`;
-  if (cause !== undefined)
-    return `${left}, because ${describeTrouble(cause.kind, `its proposer R${cause.replica}`, { isOver: true })}`;
+  if (cause !== undefined) {
+    const trouble = describeTrouble(cause.kind, `its proposer R${cause.replica}`, { isOver: true });
+    return `${left}, because ${trouble}`;
+  }
   if (holder === undefined) return `${left}, with a payment that is still waiting`;
   return `${left}, so its payment is proposed again in ${nameValue(holder, source)}`;
 }

@@ -255,3 +255,20 @@ it('blames no leader if every quorum needs a replica that a loss keeps behind', 
   const causes = (await readChanges(page))('timeout').map(({ cause }) => cause);
   expect(causes).toContainEqual({ kind: 'strain', needed: [{ kind: 'behind', replica: 3 }] });
 });
+
+it('blames the lag of a replica on what it does not get, before what it cannot send', async () => {
+  const muted = { atMs: 0, do: 'drop-all', from: [3] };
+  const deprived = await openOwn('pbft', 4, 3, [muted, { atMs: 0, do: 'drop-all', type: 'COMMIT', to: [3] }]);
+  expect((await readChanges(deprived))('behind')).toMatchObject([{ cause: { kind: 'loss' } }]);
+  const cutOff = await openOwn('pbft', 4, 3, [muted, { atMs: 0, do: 'partition', groups: [[0, 1, 2], [3]] }]);
+  expect((await readChanges(cutOff))('behind')).toEqual([]);
+});
+
+it('calls an epoch wasted whose leader goes from one absence to another', async () => {
+  const partition = { atMs: 0, do: 'partition', groups: [[0, 2, 3], [1]] };
+  const { points } = await (await openOwn('streamlet', 4, 1, [partition])).engine.outcome();
+  const { at: end } = points.find(({ id }) => id.endsWith('empty-view'));
+  const crash = { atMs: end / 1000 - 1, do: 'crash', replica: 1 };
+  const changes = await readChanges(await openOwn('streamlet', 4, 1, [partition, crash]));
+  expect(changes('empty-view')).toMatchObject([{ view: 2, cause: { kind: 'cut-off' }, isOver: true }]);
+});

@@ -169,7 +169,7 @@ export class LeaderWatcher implements Watcher {
     return isNeeded ? deprived.map((replica) => ({ kind: 'behind', replica })) : [];
   }
 
-  /** A replica that returns has missed what was sent meanwhile, so absences add up even if they do not meet. */
+  /** A replica that returns has missed what was sent meanwhile, so absences at different times add up. */
   private findShortfall(note: TimeoutNote): Shortfall | undefined {
     const { health, run } = this.condition;
     const everyone = [...health.troubles.keys()];
@@ -331,10 +331,11 @@ export class LeaderWatcher implements Watcher {
       this.turn = { view, trouble: health.troubles[leaders[0] ?? -1] };
       const { trouble } = this.turn;
       if (trouble && trouble.kind !== 'lying') this.condition.hinderedTurns.set(view, trouble);
-      if (!cause || !isAbsence(cause) || health.troubles[cause.replica] !== cause) continue;
+      if (!cause || !isAbsence(cause) || !isAbsence(health.troubles[cause.replica])) continue;
       if (!health.hasQuorum) continue;
       this.condition.heldUpAt = event + 1;
-      instant.tell({ kind: 'empty-view', view: last, cause }, event + 1, this.nameCause(cause));
+      const isOver = health.troubles[cause.replica] !== cause;
+      instant.tell({ kind: 'empty-view', view: last, cause, isOver }, event + 1, `${cause.replica}`);
     }
   }
 }

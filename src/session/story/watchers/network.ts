@@ -1,4 +1,4 @@
-/** Notes the messages that are dropped or delayed one by one. They are no turning points, but may cause one. */
+/** Notes which messages are dropped or delayed. That is no turning point, but may be the cause of one. */
 import { fitsPattern, patternId } from '../../../core/kernel/commands/standing-rules.ts';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { type CommandEvent, type Envelope, parseMessageEnds } from '../../../core/kernel/trace.ts';
@@ -38,7 +38,8 @@ export class NetworkWatcher implements Watcher {
   private addLoss({ from, to, message, lost }: Envelope, { at }: Instant): void {
     const { health, losses, run } = this.condition;
     const isAbsent = (end: Endpoint): boolean => typeof end === 'number' && isAbsence(health.troubles[end]);
-    if (isAbsent(from) || isAbsent(to)) return;
+    const isMuted = typeof to === 'number' && health.troubles[to]?.kind === 'muted';
+    if (isAbsent(from) || (isAbsent(to) && !isMuted)) return;
     const summary = run.assembly.manifest.summary(message);
     const rule = health.narrowRules.find(({ pattern }) => fitsPattern(pattern, { from, to }, summary));
     // A rule also drops the messages that only pass on one of its type.

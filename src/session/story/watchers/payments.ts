@@ -42,9 +42,9 @@ export class PaymentWatcher implements Watcher {
   /** The late payments that were answered while other late ones still wait. */
   private answered: LateAnswer[] = [];
   private usualWait: TimeUs | undefined;
-  private lastLate = { fault: 0, wait: 0 };
-  /** The last fault at the time when the waiting payments were last held up. */
-  private heldUpBy: number | undefined;
+  private lastLate = { trouble: '', wait: 0 };
+  /** Names the trouble that has last held up the waiting payments, usually by the last fault before it. */
+  private heldUpBy: string | undefined;
   private heldUpAt = 0;
   /** No fault is to blame for the wait before the first election. */
   private firstLeaderAt: TimeUs;
@@ -66,7 +66,7 @@ export class PaymentWatcher implements Watcher {
       for (const payment of this.waiting.values()) {
         payment.isLate = true;
         payment.wasStuck ||= !condition.health.hasQuorum;
-        this.heldUpBy = condition.lastFault;
+        this.heldUpBy = `${condition.lastFault}`;
       }
     this.heldUpAt = condition.heldUpAt;
   }
@@ -102,12 +102,12 @@ export class PaymentWatcher implements Watcher {
     if (this.answered.length === 0 || [...this.waiting.values()].some(({ isLate }) => isLate)) return;
     const longest = this.answered.reduce((one, other) => (other.wait > one.wait ? other : one));
     const count = this.answered.length;
-    const fault = this.heldUpBy ?? lastFault;
+    const trouble = this.heldUpBy ?? `${lastFault}`;
     this.answered = [];
     this.heldUpBy = undefined;
     // The count of the timeouts shows that waits recur, so only a much longer one is news again.
-    if (this.lastLate.fault === fault && longest.wait < LATE_FACTOR * this.lastLate.wait) return;
-    this.lastLate = { fault, wait: longest.wait };
+    if (this.lastLate.trouble === trouble && longest.wait < LATE_FACTOR * this.lastLate.wait) return;
+    this.lastLate = { trouble, wait: longest.wait };
     const slow = longest.cause?.kind === 'delayed' ? `${longest.cause.replica}` : undefined;
     instant.tell({ kind: 'late', ...longest, count }, cursor, slow);
   }
@@ -124,7 +124,7 @@ export class PaymentWatcher implements Watcher {
       return isCertain || this.isSlow(wait) ? { request, wait, cause: undefined } : undefined;
     }
     const { delay, sender, idle, idleUntil } = traceWait(this.condition, cursor - 1, sentAt);
-    if (sender !== undefined && delay >= TELLING_SHARE * wait)
+    if (sender !== undefined && delay >= Math.max(idle, TELLING_SHARE * wait))
       return { request, wait, cause: { kind: 'delayed', replica: sender } };
     // A payment that has only queued behind others is not late.
     if (idle < TELLING_SHARE * wait) return undefined;
@@ -163,12 +163,16 @@ export class PaymentWatcher implements Watcher {
       if (first === undefined) continue;
       const requests = group.map(({ request }) => request);
       const isExecuted = group === executed;
+      const explanation = this.explainResend(first.request, isExecuted);
+      // Each client has to find the new leader for itself, whatever faults come meanwhile.
+      const trouble =
+        explanation.cause?.kind === 'deposed' ? `R${explanation.cause.replica}` : `${lastFault}`;
       instant.tell(
-        { kind: 'resent', requests, isExecuted, ...this.explainResend(first.request, isExecuted) },
+        { kind: 'resent', requests, isExecuted, ...explanation },
         first.cursor,
-        `${isExecuted} ${lastFault}`,
+        `${isExecuted} ${trouble}`,
       );
-      this.markLate(requests);
+      this.markLate(requests, trouble);
     }
   }
 
@@ -250,7 +254,7 @@ export class PaymentWatcher implements Watcher {
       const isSafe = (id: Digest | undefined): boolean => !!id && (blocks.find(id)?.place ?? 0) <= place;
       if (holders.every(isSafe) || !this.condition.health.hasQuorum) continue;
       const holder = holders.includes(undefined) ? undefined : holders.find((id) => !isSafe(id));
-      this.markLate(requests);
+      this.markLate(requests, `${this.condition.lastFault}`);
       const { hinderedTurns, health } = this.condition;
       const strain =
         health.needed.length > 0 ? ({ kind: 'strain', needed: health.needed } as const) : undefined;
@@ -270,12 +274,12 @@ export class PaymentWatcher implements Watcher {
       )?.id;
   }
 
-  private markLate(requests: readonly Request[]): void {
+  private markLate(requests: readonly Request[], trouble: string): void {
     for (const request of requests) {
       const payment = this.waiting.get(requestName(request));
       if (payment !== undefined) payment.isLate = true;
     }
-    this.heldUpBy = this.condition.lastFault;
+    this.heldUpBy = trouble;
   }
 
   private isExecuted(request: Request, cursor: number): boolean {

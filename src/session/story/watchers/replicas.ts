@@ -117,7 +117,6 @@ export class ReplicaWatcher implements Watcher {
   private explainLag([id, another]: readonly ReplicaId[], missed: Settled): Trouble | Loss | undefined {
     if (id === undefined || another !== undefined) return undefined;
     const { ended, run, health, deceived } = this.condition;
-    if (health.troubles[id]?.kind === 'muted') return health.troubles[id];
     if (deceived?.slot === missed.slot && deceived.who.includes(id))
       return { kind: 'lying', replica: deceived.liar };
     const decidedFrom = missed.at - DELAYS_TO_LAG * run.assembly.plan.network.delay.max;
@@ -125,7 +124,10 @@ export class ReplicaWatcher implements Watcher {
     const absence = ended.findLast(
       ({ trouble, at }) => trouble.replica === id && DEAF.includes(trouble.kind) && at >= decidedFrom,
     );
-    return loss?.isLasting ? loss : (absence?.trouble ?? loss);
+    if (loss?.isLasting) return loss;
+    // It cannot ask for what it lacks.
+    if (health.troubles[id]?.kind === 'muted') return health.troubles[id];
+    return absence?.trouble ?? loss;
   }
 
   private readDamage(instant: Instant): void {
