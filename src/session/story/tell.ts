@@ -5,7 +5,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { describeChange, NOTHING_CHANGED } from './lines.ts';
 import { type Line, type Occurrence, passReaderOn, readStory } from './reader.ts';
-import { CONCLUSION, findScriptEnd, listWritten, loadScript, type Script } from './written.ts';
+import { CONCLUSION, findScriptEnd, listWritten, loadScript, markDeciding, type Script } from './written.ts';
 
 export async function tellPast(session: OpenSession, upTo: number): Promise<Story> {
   const script = await loadScript(session);
@@ -30,12 +30,7 @@ export function listPoints(run: PageRun, script: Script, upTo: number): readonly
     ...kept.map((point) => ({ ...point, isHarm: harms.has(point.cursor) })),
     ...changes.filter(({ cursor }) => !kept.some((point) => point.cursor === cursor)),
   ];
-  const deciding = points.findLast(
-    ({ cursor }) => cursor === script.deciding && cursor <= findScriptEnd(run, script),
-  );
-  return points
-    .map((point) => (point === deciding ? { ...point, isDeciding: true } : point))
-    .sort((a, b) => a.cursor - b.cursor);
+  return markDeciding(points, run, script).sort((a, b) => a.cursor - b.cursor);
 }
 
 /** The cursors of the turning points that are known so far, in no particular order. */

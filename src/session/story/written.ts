@@ -62,6 +62,13 @@ export function listWritten(run: PageRun, script: Script): readonly TurningPoint
   return [...points, toPoint(run, CONCLUSION, concludedAt, conclusion)];
 }
 
+export function markDeciding(points: readonly TurningPoint[], run: PageRun, script: Script): TurningPoint[] {
+  const deciding = points.findLast(
+    ({ cursor }) => cursor === script.deciding && cursor <= findScriptEnd(run, script),
+  );
+  return points.map((point) => (point === deciding ? { ...point, isDeciding: true } : point));
+}
+
 function toPoint({ recording }: PageRun, id: string, cursor: number, text = ''): TurningPoint {
   const [firstSentence = ''] = text.split(/(?<=[.!?])\s/);
   return {

@@ -4,6 +4,7 @@ import { Recording } from '../../../src/session/history/recording.ts';
 import { withoutMarks } from '../../../src/session/narration/text/values.ts';
 import { summariseReport } from '../../../src/session/outcome/text/report.ts';
 import { readStory } from '../../../src/session/story/reader.ts';
+import { tellPast } from '../../../src/session/story/tell.ts';
 import { ReplicaWatcher } from '../../../src/session/story/watchers/replicas.ts';
 import { listChoices, playToChoice, takeLiarWithRival } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
@@ -144,6 +145,18 @@ it('takes a prepared run’s written moments, marks the deciding one, and keeps 
   const changed = await tell(page);
   expect(changed.points.slice(0, 3)).toEqual(points.slice(0, 3));
   expect(listKinds(changed).slice(3)).toEqual(['no-quorum', 'timeout']);
+});
+
+it('tells an unchanged prepared run without its watchers, and just as they would', async () => {
+  const { points } = await (await sandbox('primary-crash')).engine.outcome();
+  for (const { cursor } of points) {
+    const page = await sandbox('primary-crash', cursor);
+    const instants = vi.spyOn(ReplicaWatcher.prototype, 'read');
+    const story = await tell(page);
+    expect(instants).not.toHaveBeenCalled();
+    instants.mockRestore();
+    expect(story).toEqual(await tellPast(page.session, cursor));
+  }
 });
 
 it.each([
