@@ -8,7 +8,7 @@ import type { Fact, FactKind, Followed } from '../frames/narration.ts';
 import type { RequestId } from '../frames/requests.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { hasRivalPayments } from '../run/rivals.ts';
-import type { Delivery } from './deliveries.ts';
+import { type Delivery, deliveriesBefore } from './deliveries.ts';
 import { rankOf } from './rank.ts';
 import { patternOf } from './repeated-slots.ts';
 import { narrationOf } from './replica-facts.ts';
@@ -36,6 +36,10 @@ export function findOldNews(
 ): ReadonlySet<Delivery> {
   if (!passesOldNews(run)) return new Set();
   const viewer = new Viewer(run, followed);
+  // A trouble that lasts was told in the section before, unless the user has acted since.
+  const start = deliveries[0]?.start ?? 0;
+  if (start > 0 && !deliveries.some(({ hasAct }) => hasAct))
+    for (const delivery of deliveriesBefore(run, start)) viewer.passes(delivery);
   return new Set(deliveries.filter((delivery) => viewer.passes(delivery)));
 }
 

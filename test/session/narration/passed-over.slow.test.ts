@@ -3,11 +3,13 @@
  * that a link to it would show, and that must hold no outcome. `RUNS=20` sets the number of seeds.
  */
 import { expect, it } from 'vitest';
+import { limits } from '../../../src/session/limits.ts';
 import { createTelling } from '../../../src/session/narration/narrate.ts';
 import { tellSurvivedFault } from '../../../src/session/narration/sentences/follow-up.ts';
 import { tellFailedLie } from '../../../src/session/narration/sentences/lies.ts';
 import { approachTo } from '../../../src/session/narration/stops.ts';
 import { improvise, ledgerScenarios } from '../../support/app/improvised.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
 import { isSoak } from '../../support/suite.ts';
 
 const SEEDS = Number(process.env.RUNS ?? (isSoak ? 10 : 1));
@@ -43,4 +45,18 @@ it.each(ledgerScenarios)('%s', { timeout: 60_000 * SEEDS }, async (id) => {
   }
   expect(lost).toEqual([]);
   expect(passed).toBeGreaterThan(0);
+});
+
+it('tells a lie that recurs only once, although the run is read in sections', async () => {
+  const page = await sandbox('streamlet-log');
+  await page.use('lie', 2);
+  await page.use('delay', 1);
+  await page.act([{ do: 'pay' }]);
+  const lies = [];
+  while (page.now().frame.cursor < 3 * limits.eventsPerSection && (await page.play(1)) === 1) {
+    const { cursor, narration } = page.now().frame;
+    if (narration.facts[0]?.kind === 'equivocation') lies.push(cursor);
+  }
+  expect(page.now().frame.cursor).toBeGreaterThan(2 * limits.eventsPerSection);
+  expect(lies.filter((cursor) => cursor > limits.eventsPerSection + 200)).toEqual([]);
 });
