@@ -13,7 +13,7 @@ import type { PageRun } from '../run/page-run.ts';
 import { withoutOpenChoices } from './before-choice.ts';
 import { deliveriesBefore, deliveryStart, factsBefore } from './deliveries.ts';
 import { isTrouble, withFollowedFirst } from './following.ts';
-import { rankFacts } from './rank.ts';
+import { rankFacts, sameKey } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
 import { isOnItsWay, repairsInFlight } from './repairs/words.ts';
 import { narrationOf, replicaFacts, type Tallies } from './replica-facts.ts';
@@ -321,10 +321,8 @@ function tell(top: Fact, telling: Telling): Narration {
     (fact.kind === 'leader' && isMereTurn(fact, top, telling)) ||
     (fact.kind === 'checkpoint' && isMereCheckpoint(top, telling)) ||
     (fact.kind === 'retry' && retryWords(top, telling) !== '');
-  // What a replica learns while it catches up is old news to everybody else.
-  const isCatchingUp = top.isLate === true && telling.run.session.interventions.length > 0;
-  const isPast = (fact: Fact): boolean =>
-    isOvertaken(fact, telling) || (isCatchingUp && fact.kind === 'quorum' && `${fact.who}` === `${top.who}`);
+  const isPast = (fact: Fact): boolean => isOvertaken(fact, telling) || isLearntLate(fact, telling);
+  if (top.isKey) add(findFirstLie(telling), true);
   for (const fact of ranked)
     if (fact.isKey ? !isPast(fact) : fact.weight === 'essential' && !isTold(fact)) add(fact, true);
   if (top.kind === 'violation' || top.kind === 'repair') return { facts, sentences };
@@ -398,6 +396,23 @@ function isMereCheckpoint(top: Fact, telling: Telling): boolean {
   const { run, earlier, start } = telling;
   if (run.session.interventions.length === 0 || missedCheckpointWords(telling) !== '') return false;
   return isTrouble(top) || earlier.some(({ kind, event }) => kind === 'checkpoint' && event < start);
+}
+
+/** In an improvised run, a quorum that others have had before is no news beside the headline. */
+function isLearntLate(fact: Fact, { run, earlier, start }: Telling): boolean {
+  if (fact.kind !== 'quorum' || run.session.interventions.length === 0) return false;
+  const { manifest } = run.assembly;
+  const key = sameKey(fact, manifest);
+  return earlier.some((old) => old.event < start && old.code === fact.code && sameKey(old, manifest) === key);
+}
+
+/** The lie that the user waits for is told even beside a key event. */
+function findFirstLie({ run, ranked, earlier, start }: Telling): Fact | undefined {
+  const before = earlier.findLast(
+    ({ kind, event }) => event < start && ['command', 'equivocation'].includes(kind),
+  );
+  const isAwaited = run.session.interventions.length > 0 && before?.kind === 'command';
+  return isAwaited ? ranked.find(({ kind }) => kind === 'equivocation') : undefined;
 }
 
 /** A refusal that the protocol explains, such as that of a ballot, is worth telling beside greater news. */

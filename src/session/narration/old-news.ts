@@ -103,7 +103,7 @@ class Viewer {
   private isToldBesideMore({ kind, isKey, weight, code }: Fact): boolean {
     if (kind === 'answer') return this.hasRivals;
     if (kind === 'refusal' && narrationOf(this.run.assembly.manifest, code)?.why) return true;
-    return isKey === true || weight === 'essential';
+    return isKey === true || weight === 'essential' || (kind === 'equivocation' && weight === undefined);
   }
 
   /** From then on, the fact counts as told. */

@@ -56,12 +56,16 @@ function withCatchingUpFirst(ranked: readonly Fact[]): readonly Fact[] {
   return late && before.every(isAside) ? [late, ...ranked.filter((fact) => fact !== late)] : ranked;
 }
 
-/** True if a graph has already skipped this leader in an earlier round. Such a fact names no block. */
-function isRepeatedSkip({ code, because = {} }: Fact, earlier: readonly Fact[]): boolean {
+/** True if a graph has already skipped this leader, here or elsewhere. Such a fact names no block. */
+function isRepeatedSkip({ code, event, because = {} }: Fact, earlier: readonly Fact[]): boolean {
   const { leader, round, digest } = because;
   if (leader === undefined || typeof round !== 'number' || digest !== undefined) return false;
   return earlier.some(
-    (other) => other.code === code && other.because?.leader === leader && Number(other.because.round) < round,
+    (other) =>
+      other.code === code &&
+      other.because?.leader === leader &&
+      other.event < event &&
+      Number(other.because.round) <= round,
   );
 }
 

@@ -339,7 +339,7 @@ function describeLateness({ request, wait, count, cause }: Of<'late'>, source: S
   const late =
     count === 1
       ? `${nameRequest(request, source)} is answered late, after ${formatTime(wait)}`
-      : `${countWord(count)} payments have been answered late, after up to ${formatTime(wait)}`;
+      : `${countWord(count)} payments have now been answered, the slowest after ${formatTime(wait)}`;
   if (cause === undefined) return late;
   if (cause.kind === 'loss') return `${late}, because ${describeLoss(cause)}`;
   if (cause.kind === 'delayed') return `${late}, because a message from R${cause.replica} was delayed`;

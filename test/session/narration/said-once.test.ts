@@ -55,3 +55,13 @@ it('rests in Gasper too, once an inactivity leak would have had its time', async
   expect(await page.play()).toBeLessThan(12);
   expect(page.now().stopped).toEqual({ kind: 'stuck' });
 });
+
+it('gives no reason that rests on a message which is dropped', async () => {
+  const page = await sandbox('pbft-log');
+  await page.use('lie', 3);
+  await page.use('drop', 3);
+  const narrations = await listNarrations(page);
+  const lie = narrations.find(({ facts }) => facts[0]?.kind === 'equivocation');
+  expect(lie.sentences.join()).toMatch(/drop/);
+  expect(narrations.filter(({ sentences }) => /lie has failed/.test(sentences[0]))).toEqual([]);
+});

@@ -272,3 +272,25 @@ it('calls an epoch wasted whose leader goes from one absence to another', async 
   const changes = await readChanges(await openOwn('streamlet', 4, 1, [partition, crash]));
   expect(changes('empty-view')).toMatchObject([{ view: 2, cause: { kind: 'cut-off' }, isOver: true }]);
 });
+
+it('calls it no takeover if a replica that is behind opens a round of a decided slot', async () => {
+  const page = await sandbox('tendermint-log');
+  const at = (ms: number) =>
+    page.press(page.engine.move(page.now().frame.cursor, { kind: 'time', target: 1000 * ms }));
+  const acts = [
+    [0, 'pay'],
+    [20, 'pay'],
+    [40, 0],
+    [40, 'pay'],
+    [220, 3],
+    [220, 'pay'],
+    [260, 'pay'],
+    [440, 'heal'],
+  ];
+  for (const [ms, act] of acts) {
+    await at(ms);
+    await (typeof act === 'number' ? page.use('partition', act) : page.act([{ do: act }]));
+  }
+  const leaders = (await readChanges(page))('leader').map(({ leader }) => [leader.replica, leader.slot]);
+  expect(leaders).toEqual([[1, 5]]);
+});

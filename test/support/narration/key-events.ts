@@ -28,12 +28,12 @@ export function checkKeyEvents(delivery: Delivery, shown: readonly string[], aud
   if (/ vanishes at .* secret chain is longer/.test(caption)) return;
   for (const step of delivery.steps.filter(({ isHonest, isStart }) => isHonest && !isStart)) {
     const { replica, index } = step;
-    // After an act, Deliver passes over a rule that has fired before, and over what a replica catches up on.
-    const { start = 0, facts = [] } = delivery.frame.narration ?? {};
-    const isRepeated = (cite) =>
-      delivery.past.some((old) => old.index < index && old.cites.some(({ rule }) => rule === cite.rule));
-    const isOld =
-      index < start ? step.cites.every(isRepeated) : facts[0]?.isLate && facts[0].who.includes(replica);
+    // After an act, a key rule need not be told again once it has fired before this Deliver's last delivery.
+    const since = Math.min(index, delivery.frame.narration?.start ?? 0);
+    const keyCites = step.cites.filter((cite) => rowOf(manifest, cite)?.isKey);
+    const isOld = (keyCites.length > 0 ? keyCites : step.cites).every((cite) =>
+      delivery.past.some((old) => old.index < since && old.cites.some(({ rule }) => rule === cite.rule)),
+    );
     if (isOld && run.session.interventions.length > 0) continue;
     const where = (name: string) => `${name} at R${replica} in event ${index}: “${caption}”`;
     for (const event of fixtures[manifest.id].narration.keyEvents(step, delivery.knowledge)) {

@@ -213,8 +213,8 @@ function goesOnWithoutLeader(top: Fact, absent: readonly ReplicaId[], telling: T
   const isLostLeader = (id: ReplicaId): boolean => frame.replicas[id]?.status === 'crashed' && isLeader(id);
   const members = membersAtCursor(run, frame.cursor).now;
   const weight = weightOf(members, who.map(Number));
-  // Where a clock sets the slots, whose turn it is has nothing to do with a decision.
-  if (run.assembly.manifest.board?.slotsPerEpoch) return false;
+  // In a chain, the block that is decided need not be that of the present leader.
+  if (!hasSlots(frame)) return false;
   if (absent.length !== 1 || !absent.every(isLostLeader)) return false;
   return weight >= mostVotesNeeded(members) && isQuorumWithout(top, absent, telling);
 }

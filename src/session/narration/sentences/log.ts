@@ -45,7 +45,8 @@ export function passedWords(passed: readonly Delivery[], told: readonly Fact[], 
     const last = decisions.flatMap(({ values = [] }) => values).slice(-1);
     return `Before that, everything up to ${valueNames(last, telling)} was committed.`;
   }
-  const manner = frame.followed ? '' : ' as usual';
+  // Whoever times out may be one that has missed these slots.
+  const manner = frame.followed || told[0]?.kind === 'timeout' ? '' : ' as usual';
   return `Before that, ${nameSlots(slots)} ${plural(slots.length, 'was', 'were')} committed${manner}.`;
 }
 

@@ -292,6 +292,9 @@ export class LeaderWatcher implements Watcher {
     if (leader.slot === 0) this.condition.leader = leader.replica;
     // Everybody knows the first leader, unless it has to be elected.
     if (isFirst && leader.view === 0) return;
+    // A replica that is behind may open a new round of a slot that the others have decided.
+    if (leader.slot > 0 && this.condition.run.recording.log.work.decisionsIn(leader.slot, cursor).length > 0)
+      return;
     if (this.changes.since !== lastFault) this.changes = { since: lastFault, count: 0 };
     // Where leaders take turns by slot, the count of the timeouts tells the further ones.
     if (++this.changes.count > (leader.slot > 0 ? 1 : LEADERS_NAMED)) {
