@@ -122,7 +122,7 @@ class Viewer {
     if (kind === 'proposal' && run.assembly.manifest.cluster.work)
       return isKey || addNew(rounds, `mined ${who}`);
     if (kind === 'takeover') return addNew(troubles, `${pattern} ${who} ${isKey && payments}`);
-    if (kind === 'timeout') return addNew(troubles, `${fact.code} ${isFollowed} ${this.leader}`);
+    if (kind === 'timeout') return addNew(troubles, `${pattern} ${this.leader}`);
     if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
     const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
     const told = isRound ? rounds : troubles;
