@@ -359,7 +359,9 @@ function Sheet({ title, foot, size, height, inset = 0, children, ...props }: She
   const bottom = top + height;
   const whole = Math.floor(size.height + Math.max(0, height - room));
   const lineHeight = LEGEND_LINE_HEIGHT * small;
-  const values = useDescription().hasListBeside ? foot.key.filter(needsNote) : foot.key;
+  // A bubble of two quorums may cover the list of payments.
+  const mayCoverList = useUi(({ landed }) => landed?.narration?.reason?.parts[0]?.form === 'quorums');
+  const values = useDescription().hasListBeside && !mayCoverList ? foot.key.filter(needsNote) : foot.key;
   // A lesson's large text has little room, and its caption says who pays.
   const key = size.isLarge ? values.map(({ withPayer: _withPayer, ...value }) => value) : values;
   const lines = Math.floor((whole + 2 - bottom) / lineHeight);

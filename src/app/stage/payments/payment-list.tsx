@@ -45,7 +45,7 @@ export function PaymentList({ frame, box, bubble, onPlaced }: PaymentListProps):
   const rows = list.rows.filter((row) => !isCovered(row.box, bubble));
   return (
     <g className="payment-list" fontSize={TEXT}>
-      {drawLine(heading, box.top - 1)}
+      {(rows.length > 0 || list.rows.length === 0) && drawLine(heading, box.top - 1)}
       {rows.map((row) => (
         <Row key={followedId(row.request)} row={row} frame={frame} />
       ))}
