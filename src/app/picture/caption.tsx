@@ -42,7 +42,8 @@ export function Caption({ Offer, words: given, createReader }: CaptionProps) {
   const shown = words ?? (said && frame && info && markedWords(said, frame, info));
   const isAfterDeliver = useUi((state) => state.isAfterDeliver);
   const [explained, setExplained] = useState<unknown>();
-  // Whoever arrives by a link, a slide or a jump has not read the earlier captions. Only the sandbox folds rules.
+  // Whoever arrives by a link, a slide or a jump has not read the earlier captions.
+  // Only the sandbox folds rules.
   const isFolded = Offer !== undefined && said?.kind === 'narrated' && isAfterDeliver && frame !== explained;
   const rule = isFolded ? frame?.narration?.knownRule : undefined;
   const isOurs = said?.kind === 'broken' && said.broken.event === mistakeAt;

@@ -1,6 +1,6 @@
 /**
- * Finds the deliveries that tell nothing new. After each act, each kind of step is told once, whoever takes it
- * and in whichever slot. The rounds of a slot are told again under each replica that takes over as the leader.
+ * Finds the deliveries that tell nothing new. After each act, each kind of step is told once, whoever takes
+ * it and in whichever slot. The rounds of a slot are told again under each new leader.
  */
 import { isDigest } from '../../core/kernel/form.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
@@ -126,8 +126,8 @@ class Viewer {
     if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
     const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
     const told = isRound ? rounds : troubles;
-    // A step for a payment is news after the same step for an empty block. A key event is so for each payment,
-    // but the votes that follow it are not.
+    // A step for a payment is news after the same step for an empty block. A key event is so for each
+    // payment, but the votes that follow it are not.
     const subject = isKey && kind !== 'step' ? payments : 'payment';
     const isFirstPayment = payments.length > 0 && addNew(told, `${pattern} ${subject}`);
     const showsGap = kind === 'quorum' && !isKey && this.showsGap(fact);

@@ -1,6 +1,6 @@
 /**
- * Deliver loses no outcome of a fault. Each delivery that it passes over in an improvised run gets the caption
- * that a link to it would show, and that must hold no outcome. `RUNS=20` sets the number of seeds.
+ * Deliver loses no outcome of a fault. Each delivery that it passes over in an improvised run gets the
+ * caption that a link to it would show, and that must hold no outcome. `RUNS=20` sets the number of seeds.
  */
 import { expect, it } from 'vitest';
 import { limits } from '../../../src/session/limits.ts';

@@ -244,11 +244,10 @@ export function leaderTrouble({ run, frame, earlier, ranked }: Telling): string 
   const leader = replicas[Number((own ?? change?.who ?? mark?.leaders ?? run.firstView.leaders)[0])];
   if (leader === undefined) return '';
   const fault = faultOf(leader, replicas);
-  if (fault && top?.kind === 'timeout')
-    return about(
-      top.who,
-      `The leader, R${leader.id}, is ${fault}, but ${top.who.length > 3 ? 'they' : '{who}'} cannot know that.`,
-    );
+  if (fault && top?.kind === 'timeout') {
+    const who = top.who.length > 3 ? 'they' : '{who}';
+    return about(top.who, `The leader, R${leader.id}, is ${fault}, but ${who} cannot know that.`);
+  }
   if (fault) return `The leader, R${leader.id}, is ${fault}.`;
   // Those who give up on a liar do not know that it lies. They know only how long they have waited.
   const turn = earlier.findLast(
