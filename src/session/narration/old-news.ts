@@ -3,7 +3,7 @@
  * it and in whichever slot. The rounds of a slot are told again under each new leader.
  */
 import { isDigest } from '../../core/kernel/form.ts';
-import type { Digest } from '../../core/kernel/ids.ts';
+import type { Digest, TimeUs } from '../../core/kernel/ids.ts';
 import type { Fact, FactKind, Followed } from '../frames/narration.ts';
 import type { RequestId } from '../frames/requests.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -67,6 +67,8 @@ class Viewer {
   /** The client of the latest request. */
   private payer = '';
   private leader = '';
+  /** How long the first timer ran that has timed out. */
+  private firstWait: TimeUs | undefined;
   private hasLeaderFailed = false;
   /** How many more certified blocks will show that the row of the commit rule has a gap. */
   private gapBlocks = 0;
@@ -122,7 +124,11 @@ class Viewer {
     if (kind === 'proposal' && run.assembly.manifest.cluster.work)
       return isKey || addNew(rounds, `mined ${who}`);
     if (kind === 'takeover') return addNew(troubles, `${pattern} ${who} ${isKey && payments}`);
-    if (kind === 'timeout') return addNew(troubles, `${pattern} ${this.leader}`);
+    if (kind === 'timeout')
+      return (
+        (this.hasDoubled(fact) && addNew(troubles, 'doubled')) ||
+        addNew(troubles, `${pattern} ${this.leader}`)
+      );
     if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
     const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
     const told = isRound ? rounds : troubles;
@@ -162,6 +168,14 @@ class Viewer {
       return message?.type !== 'REQUEST' && (!this.awaitsDecision || board?.kind === 'graph');
     const isChain = board?.commitRow !== undefined && !cluster.work;
     return isChain && !isKey && (kind === 'proposal' || kind === 'step') && payments.length === 0;
+  }
+
+  private hasDoubled({ event }: Fact): boolean {
+    const { index } = this.run.recording.log;
+    // The cause of a timeout is the event that started its timer.
+    const waited = index.timeOf(event) - index.timeOf(index.causeOf(event));
+    this.firstWait ??= waited;
+    return waited >= 2 * this.firstWait;
   }
 
   private showsGap({ because = {} }: Fact): boolean {

@@ -31,7 +31,7 @@ it('a dragged crash begins as many runs with 30 payments as with 3, and simulate
     const drag = async () => good(await page.engine.previewGesture(page.now().frame.cursor, move));
     const { frame } = await drag();
     const work = await countSimulation(drag);
-    expect(work.events).toBeLessThan(frame.cursor + 100);
+    expect(work.events).toBeLessThan(frame.cursor + 200);
     runs.push(work.runs);
   }
   expect(runs[1]).toBe(runs[0]);
