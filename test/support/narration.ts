@@ -186,7 +186,7 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
     const hasBlocks = ['tree', 'graph'].includes(run.assembly.manifest.board?.kind);
     const { start } = frame.narration;
     const isPassed = hasBlocks && hasActs && (isTurn || index < start);
-    return isPassed || text.startsWith('The run is stuck');
+    return isPassed || /^The run (is|seems) stuck/.test(text);
   };
   let led = { slot: run.firstView.slot ?? 0, view: run.firstView.number, leaders: run.firstView.leaders };
   let decided = 0;

@@ -66,7 +66,7 @@ import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sente
 import { formerLeaderWords, lostStateWords } from './sentences/recovery.ts';
 import { chooseRequest, replyWords } from './sentences/replies.ts';
 import { findSlotStart, newEpochWords, passedSlotsWords } from './sentences/slots.ts';
-import { stuckWords } from './sentences/stuck.ts';
+import { circlingWords, stuckWords } from './sentences/stuck.ts';
 import {
   cutOffCandidateWords,
   earlyTimeoutWords,
@@ -78,7 +78,7 @@ import {
 } from './sentences/timeouts.ts';
 import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
 import { approachTo } from './stops.ts';
-import { findBlockage } from './stuck.ts';
+import { findBlockage, isGoingInCircles } from './stuck.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
@@ -208,8 +208,10 @@ function isPartOfPastAct({ event, who }: Fact, run: PageRun, frame: Frame): bool
 }
 
 function tellStuck({ run, frame }: Telling): Narration | undefined {
-  const blockage = frame.viewer === undefined && findBlockage(run, frame.cursor);
-  return blockage ? { facts: [], sentences: stuckWords(blockage) } : undefined;
+  if (frame.viewer !== undefined) return undefined;
+  const blockage = findBlockage(run, frame.cursor);
+  if (blockage) return { facts: [], sentences: stuckWords(blockage) };
+  return isGoingInCircles(run, frame) ? { facts: [], sentences: circlingWords(frame) } : undefined;
 }
 
 /** The explanation of the headline's rule, if the caption has it and the rule has made a headline before. */

@@ -39,6 +39,20 @@ export function findBlockage(run: PageRun, cursor: number): Blockage | undefined
   return isWaiting && !isPlanned && !isDelayed && !frame.broken ? readBlockage(run, frame) : undefined;
 }
 
+/**
+ * True if a quorum is left, but a client has long waited while the replicas only repeat themselves. Growing
+ * timeouts may still end that, so Deliver does not rest.
+ */
+export function isGoingInCircles(run: PageRun, frame: Frame): boolean {
+  const { manifest, plan } = run.assembly;
+  if (run.session.interventions.length === 0 || manifest.cluster.work || frame.broken) return false;
+  const { index, marks } = run.recording.log;
+  const answer = marks.findLast(({ kind, cursor }) => kind === 'accepted' && cursor <= frame.cursor);
+  const since = Math.max(answer ? index.timeOf(answer.cursor - 1) : 0, plan.commands.at(-1)?.at ?? 0);
+  const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
+  return isWaiting && frame.at - since >= limits.consequenceTime && isRepetition(run, frame.cursor);
+}
+
 /** True if the same replicas have already done all this since the last act or decision. */
 function isRepetition(run: PageRun, cursor: number): boolean {
   const deliveries = deliveriesBefore(run, cursor);

@@ -65,3 +65,15 @@ it('gives no reason that rests on a message which is dropped', async () => {
   expect(lie.sentences.join()).toMatch(/drop/);
   expect(narrations.filter(({ sentences }) => /lie has failed/.test(sentences[0]))).toEqual([]);
 });
+
+it('says that a run with a quorum goes round in circles, and lets the user go on', async () => {
+  const page = await sandbox('jolteon-first');
+  await page.play(1);
+  await page.act([{ do: 'drop-all', type: 'PROPOSE' }]);
+  await page.play();
+  const { frame, stopped } = page.now();
+  expect([stopped.kind, frame.narration.facts]).toEqual(['endless', []]);
+  expect(page.caption().words).toMatch(/stuck.*dropped/);
+  await page.play(1);
+  expect(page.now().frame.cursor).toBeGreaterThan(frame.cursor);
+});
