@@ -77,3 +77,11 @@ it('says that a run with a quorum goes round in circles, and lets the user go on
   await page.play(1);
   expect(page.now().frame.cursor).toBeGreaterThan(frame.cursor);
 });
+
+it('holds out no fork to liars that the protocol tolerates', async () => {
+  const page = await sandbox('pbft-log');
+  await page.press(page.engine.restart({ replicas: 7 }));
+  for (const replica of [5, 6]) await page.use('lie', replica);
+  await page.play();
+  expect(page.caption().said).toMatchObject({ kind: 'rests', rest: { kind: 'no-request' } });
+});

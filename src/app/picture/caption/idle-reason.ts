@@ -27,7 +27,8 @@ export function whyAtRest(frame: Frame, { timing }: RunInfo): IdleReason | null 
   if (isSound && cuts.length === 0 && line?.where !== 'session') return null;
   if (task !== undefined) return taskRest(frame, task.sender);
   if (clients.some(({ request }) => request?.state === 'waiting')) return null;
-  if (replicas.some(({ behaviour, status }) => behaviour === 'collude' && status === 'up'))
+  const mayFork = faulty.agreement.broken.length > 0;
+  if (mayFork && replicas.some(({ behaviour, status }) => behaviour === 'collude' && status === 'up'))
     return { kind: areHonestApart(frame) ? 'needs-payments' : 'needs-split' };
   if (frame.closing?.next === 'no-quorum') return { kind: 'no-quorum' };
   const sound = replicas.filter((replica) => !isOut(replica));

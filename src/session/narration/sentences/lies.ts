@@ -46,7 +46,11 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
     const sender = frame.task?.sender ?? null;
     const hasHonestSender = sender !== null && !frame.faulty.liars.includes(sender);
     const outlook = hasHonestSender ? '' : ' It would take more liars to split the honest replicas.';
-    const why = loser ? shortfallWords(top, lie, loser, telling) : `${versions}${outlook}`;
+    // In a graph, most blocks enter the log without a quorum of their own.
+    const why =
+      loser && frame.board?.kind !== 'graph'
+        ? shortfallWords(top, lie, loser, telling)
+        : `${versions}${outlook}`;
     // A key event brings its own cause.
     return { facts: [top], sentences: [`${failed} ${decision}`, ...(top.isKey ? [] : [why])] };
   }
