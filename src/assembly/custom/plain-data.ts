@@ -15,6 +15,8 @@ export function freeze(value: unknown, membersOf: Members = Object.values): obje
   if (!Array.isArray(value) && (Object.getPrototypeOf(value) ?? Object.prototype) !== Object.prototype)
     return value;
   if (Object.isFrozen(value)) return others.get(value);
+  // `Math` and `JSON` look like plain data, but they belong to the host.
+  if (Symbol.toStringTag in value && isGlobal(value)) return value;
   let other: object | undefined;
   const members = membersOf(value);
   Object.freeze(value);
@@ -26,6 +28,16 @@ export function freeze(value: unknown, membersOf: Members = Object.values): obje
   }
   if (other !== undefined) others.set(value, other);
   return other;
+}
+
+export function isGlobal(object: object): boolean {
+  const name = readOwn(object, typeof object === 'function' ? 'name' : Symbol.toStringTag);
+  return typeof name === 'string' && Reflect.get(globalThis, name) === object;
+}
+
+/** Runs no getter. */
+export function readOwn(object: object, key: PropertyKey): unknown {
+  return Object.getOwnPropertyDescriptor(object, key)?.value;
 }
 
 export function isEqual(a: unknown, b: unknown): boolean {

@@ -4,7 +4,7 @@
  */
 import { invariant } from '../../core/kernel/assert.ts';
 import { limits } from './limits.ts';
-import { isEqual } from './plain-data.ts';
+import { isEqual, isGlobal, readOwn } from './plain-data.ts';
 
 interface Variable {
   readonly line: number;
@@ -195,16 +195,6 @@ function isBuiltIn(object: object): boolean {
   const owner = readOwn(object, 'constructor');
   if (typeof owner === 'function' && owner.prototype === object) return isGlobal(owner);
   return object === globalThis || object === iteratorPrototype || isGlobal(object);
-}
-
-function isGlobal(object: object): boolean {
-  const name = readOwn(object, typeof object === 'function' ? 'name' : Symbol.toStringTag);
-  return typeof name === 'string' && Reflect.get(globalThis, name) === object;
-}
-
-/** Runs no getter. */
-function readOwn(object: object, key: PropertyKey): unknown {
-  return Object.getOwnPropertyDescriptor(object, key)?.value;
 }
 
 function isObject(value: unknown): value is object {

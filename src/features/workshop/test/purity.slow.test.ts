@@ -13,6 +13,8 @@ const stage = readStage(1);
 
 it('passes honest code that has constants, closures and classes', async () => {
   expect(await judge(stage.text, withHonestCode(stage.solution))).toMatchObject({ status: 'passed' });
+  // It has `Math` in a constant, and that belongs to the host.
+  expect(Object.isFrozen(Math)).toBe(false);
 });
 
 it.each(sharing)('refuses code with %s that runs %s', async (declaration, statement) => {
