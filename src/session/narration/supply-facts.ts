@@ -54,12 +54,9 @@ export class SupplyFacts {
     return this.run.assembly.manifest.glyph(state.protocol, this.run.contextOf(replica)).executedSlot;
   }
 
-  /** A prepared run keeps the stops that its author saw, and miners have captions of their own. */
+  /** A prepared run keeps the stops that its author saw. */
   private followsAct({ at }: TraceEvent): boolean {
-    const { session, assembly } = this.run;
-    return (
-      !assembly.manifest.cluster.work && session.interventions.some(({ atMs }) => toMicroseconds(atMs) <= at)
-    );
+    return this.run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) <= at);
   }
 }
 

@@ -33,3 +33,12 @@ it('stops in the same way after a partition', async () => {
   await log.act({ do: 'heal' });
   expect((await deliverAll(log)).filter(isSupply)).toHaveLength(1);
 });
+
+it('shows the blocks that a miner is sent, and gives their work as the proof', async () => {
+  const log = await openLog('nakamoto-log', [{ do: 'crash', replica: 3 }]);
+  await deliverAll(log);
+  await log.act({ do: 'recover', replica: 3 });
+  const supplies = (await deliverAll(log)).filter(isSupply);
+  expect(supplies.map(({ facts }) => facts[0].others)).toEqual([[3]]);
+  expect(supplies[0].frame.narration.sentences[1]).toContain('proof of work');
+});

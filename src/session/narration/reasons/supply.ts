@@ -1,6 +1,7 @@
 /** What a replica that is behind is sent, and why it can believe that. */
 import type { Reason, VoteCount } from '../../../core/kernel/shown/reason.ts';
 import type { Envelope } from '../../../core/kernel/trace.ts';
+import { hasChangedRules } from '../../../core/run/changed-thresholds.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { PageRun } from '../../run/page-run.ts';
@@ -33,9 +34,13 @@ export function suppliesWords(fact: Fact, run: PageRun): string {
 /** Empty if the receiver checks no votes although others may lie. */
 export function supplyCause(fact: Fact, run: PageRun): string {
   const [sender, receiver] = [`R${fact.who}`, `R${fact.others}`];
+  const { cluster, title } = run.assembly.manifest;
+  if (cluster.work)
+    return hasChangedRules(run.assembly)
+      ? ''
+      : `${receiver} need not trust ${sender}: it checks the proof of work of each block.`;
   if (findProof(fact, run))
     return `${receiver} need not trust ${sender}: it gets the votes of a quorum, and checks them itself.`;
-  const { cluster, title } = run.assembly.manifest;
   return cluster.model === 'crash'
     ? `${receiver} takes ${sender}’s word for it, because ${title} assumes that no replica lies.`
     : '';
