@@ -14,6 +14,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
+import { enableCompileCache } from 'node:module';
 import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ensureDependencies } from './ensure.mjs';
@@ -35,6 +36,7 @@ export async function runTypeScript(entry, args) {
   const bundle = findCachedBundle(entry) ?? (await buildBundle(entry));
   process.argv = [process.argv[0] ?? 'node', bundle, ...args];
   process.setSourceMapsEnabled(true);
+  enableCompileCache(join(CACHE, 'compiled'));
   await import(pathToFileURL(bundle).href);
 }
 
@@ -160,7 +162,7 @@ function writeAtomic(name, text) {
 function pruneCache() {
   for (const name of readdirSync(CACHE)) {
     const path = join(CACHE, name);
-    if (Date.now() - statSync(path).mtimeMs > OLD_BUNDLE_MS) rmSync(path, { force: true });
+    if (Date.now() - statSync(path).mtimeMs > OLD_BUNDLE_MS) rmSync(path, { force: true, recursive: true });
   }
 }
 

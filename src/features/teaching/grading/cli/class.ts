@@ -5,8 +5,7 @@ import type { Cli } from '../../../../cli/cli.ts';
 import { ENCODINGS } from '../../../../core/scenario/formats/encodings.ts';
 import { readNumber } from '../../../../core/scenario/formats/numbers.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../../../core/scenario/problem.ts';
-import { type ClassList, readClassList } from '../model/class/class-list.ts';
-import { typedWords } from '../model/class/guess-encoding.ts';
+import type { ClassList } from '../model/class/class-list.ts';
 import { exactKey } from '../model/class/spelling.ts';
 import { type Decision, readDecisions, resolveDecisions } from '../model/decisions.ts';
 import { NEW_COLUMN } from '../model/gradebook/column.ts';
@@ -167,6 +166,9 @@ export async function readList(
   if (!bytes.ok) return refuseInFile(bytes);
   const file = isWorkbook(bytes.value) ? await readWorkbook(bytes.value) : bytes;
   if (!file.ok) return refuseInFile(file);
+  // The detector of encodings is a fifth of the program, and every command would load it.
+  const { readClassList } = await import('../model/class/class-list.ts');
+  const { typedWords } = await import('../model/class/guess-encoding.ts');
   const encoding = given.value('--encoding')?.toLowerCase();
   const typed = typedWords(found);
   const detected = readClassList(file.value, { encoding }, typed);
