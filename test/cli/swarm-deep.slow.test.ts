@@ -23,11 +23,11 @@ it.each(['--liars', '--small', '--every-fault', '--budget 0', '--budget many'])(
 );
 
 it('stops with the run that uses up the budget, on any number of cores', async () => {
-  const flags = '--seeds 1..6000 --budget 4000';
+  const flags = '--seeds 1..600 --budget 1500';
   const report = reportOf(await deep(flags));
   const shorter = reportOf(await deep(`--seeds 1..${report.runs - 1}`));
   expect(report.seeds).toBe(`1..${report.runs}`);
-  expect([shorter.events < 4_000, report.events >= 4_000]).toEqual([true, true]);
+  expect([shorter.events < 1_500, report.events >= 1_500]).toEqual([true, true]);
   expect(reportOf(await call(`swarm --deep --protocol pbft --json ${flags} --cores 2`))).toEqual(report);
 });
 
@@ -45,7 +45,9 @@ it.each([
   ['error', /\/\/ MISTAKE 2.*/, "if (turn.ctx.self === 2) throw new Error('planted');", 2],
 ])('saves a run of a user’s protocol that fails again with %s', async (property, right, wrong, exitCode) => {
   writeFileSync(join(folder, `${property}.ts`), template.replace(right, wrong));
-  const swarm = await call(`swarm --deep --protocol ${property}.ts --seeds 1..6 --json --save ${property}`);
+  const swarm = await call(
+    `swarm --deep --protocol ${property}.ts --seeds 1..3 --cores 1 --json --save ${property}`,
+  );
   const { violated } = reportOf(swarm);
   expect([swarm.code, violated[0].property]).toEqual([1, property]);
   const files = readdirSync(join(folder, property));

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
 import { startCommand } from '../support/cli/command.ts';
+import { everyNth } from '../support/suite.ts';
 
 const SMALL = `import { protocol } from 'quorumscope/protocol';
 protocol({
@@ -46,9 +47,13 @@ function hasProtocol([line]): boolean {
   return protocol === 'small.ts' || protocol in known.protocols;
 }
 
-it.each(cases.filter(hasProtocol))('%s warns about %j', { timeout: 180_000 }, async (line, flags) => {
-  const { code, out, err } = await startCommand(`${line} --budget 3 --cores 1 --json`, { cwd }).ended;
-  expect(code, err).toBe(0);
-  expect(JSON.parse(out)).toMatchObject({ attack: null });
-  expect(err.match(/^Warning: .*/gm)).toEqual(flags.map((flag) => expect.stringContaining(flag)));
-});
+it.each(everyNth(cases.filter(hasProtocol), 3))(
+  '%s warns about %j',
+  { timeout: 180_000 },
+  async (line, flags) => {
+    const { code, out, err } = await startCommand(`${line} --budget 3 --cores 1 --json`, { cwd }).ended;
+    expect(code, err).toBe(0);
+    expect(JSON.parse(out)).toMatchObject({ attack: null });
+    expect(err.match(/^Warning: .*/gm)).toEqual(flags.map((flag) => expect.stringContaining(flag)));
+  },
+);

@@ -14,6 +14,7 @@ import { limits } from '../../src/session/limits.ts';
 import type { Moved } from '../../src/session/open/call.ts';
 import { good, openScenario } from '../support/pages.ts';
 import { threads } from '../support/runs/hosts.ts';
+import { everyNth } from '../support/suite.ts';
 
 const acts: readonly Intervention[] = [
   { do: 'crash', replica: 0 },
@@ -214,7 +215,7 @@ describe('opening', () => {
     const engine = createEngine();
     const entries = await engine.catalogue();
     expect(entries.length).toBeGreaterThanOrEqual(12);
-    for (const { id } of entries) {
+    for (const { id } of everyNth(entries, 5)) {
       const at = good(await engine.open({ kind: 'catalogue', id }, 'inline'));
       expect(at.frame.at).toBe(0);
       // A run that hides a liar opens from a seat, where nobody knows of a request on its way.

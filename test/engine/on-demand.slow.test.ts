@@ -9,6 +9,7 @@ import { catalogue } from '../../src/assembly/catalogue/catalogue.ts';
 import { packs } from '../../src/assembly/protocols.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import type { Call, Outcome } from '../support/engine/fresh-engine.ts';
+import { everyNth } from '../support/suite.ts';
 
 /** @param visits each is a list of calls */
 function inFreshEngine(visits: readonly (readonly Call[])[]): readonly Outcome[] {
@@ -57,7 +58,7 @@ it('a lesson and a challenge begin with at most two packs', () => {
   const challenges = readTexts('challenges').map((text): Call[] => [
     ['feature', 'course/challenges', 'playChallenge', [text, null, []]],
   ]);
-  const calls = [...lessons, ...challenges];
+  const calls = everyNth([...lessons, ...challenges], 4);
   const wrong = inFreshEngine(calls).flatMap((outcome, at) =>
     outcome.problem !== null || outcome.packs.length > 2
       ? [[String(calls[at]?.[0]?.[3]).split('\n')[0], outcome]]

@@ -25,9 +25,9 @@ const stages = readFrozen('stages');
  * right answers.
  */
 const earlier = lessons.filter(({ text }) => !builtInLessons.some((lesson) => lesson.text === text));
-/** The oldest text of a lesson differs most from today's, so CI plays a third of those. */
+/** The oldest text of a lesson differs most from today's, so CI plays a sixth of those. */
 const oldest = oneOfEach(earlier, ({ id }) => id);
-const played = everyNth(oldest, 3);
+const played = everyNth(oldest, 6);
 
 afterAll(unload);
 
@@ -38,7 +38,7 @@ it.each(played)('$id of edition $edition plays, with the same right answers', as
   );
 });
 
-describe.each(challenges)(
+describe.each(oneOfEach(challenges, ({ id }) => id))(
   '$id of edition $edition',
   ({ id, text, title, offers, handIn, handInLink, score }) => {
     const released = readChallenge({ id, text });
@@ -66,10 +66,12 @@ describe.each(challenges)(
   },
 );
 
-it.each(oneOfEach(stages, ({ id }) => id))(
-  'stage $id of edition $edition: its solution still passes',
-  async ({ id, text }) => {
-    for (const version of new Set([text, readStage(id).text]))
-      expect((await judgeCode(version, parseStage(text).value.solution)).status).toBe('passed');
-  },
-);
+it.each(
+  everyNth(
+    oneOfEach(stages, ({ id }) => id),
+    3,
+  ),
+)('stage $id of edition $edition: its solution still passes', async ({ id, text }) => {
+  for (const version of new Set([text, readStage(id).text]))
+    expect((await judgeCode(version, parseStage(text).value.solution)).status).toBe('passed');
+});

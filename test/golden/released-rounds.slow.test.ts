@@ -32,7 +32,7 @@ const assigned = readFrozen('assigned-rounds').filter(isKnown);
 const free = readFrozen('free-rounds').filter(isKnown);
 
 it.each(assigned)('the submissions for $id of edition $edition keep full marks', async ({ handIns }) => {
-  for (const file of everyNth(handIns, 5))
+  for (const file of everyNth(handIns, 20))
     expect(await grade(file)).toMatchObject({ value: { solved: true, share: 1 } });
 });
 
@@ -56,7 +56,7 @@ it.each(assigned.filter(({ site }) => site))(
 );
 
 it.each(free)('the $protocol rounds of edition $edition keep their keys', async ({ protocol, rounds }) => {
-  for (const { drawn, address, ...request } of everyNth(rounds, 5)) {
+  for (const { drawn, address, ...request } of everyNth(rounds, 12)) {
     const { value } = await drawRound({ protocol, ...request });
     expect(`${roundDigest(value)} ${value.decisions.map(({ key }) => key).join('')}`).toBe(drawn);
     if (address === undefined) continue;

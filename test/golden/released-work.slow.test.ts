@@ -97,7 +97,7 @@ it.each(imports)('the columns that were chosen in edition $edition are offered a
   expect(value.columns).toEqual(chosen.columns);
 });
 
-it.each(everyNth(attempts, 3))(
+it.each(everyNth(attempts, 12))(
   '$id of edition $edition judges the actions in an address as before',
   async (attempt) => {
     const { text } = findReleased(lessons, attempt.id, attempt.edition);

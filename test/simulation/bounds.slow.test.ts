@@ -2,10 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { play, unsendable } from '../support/bounds/bound.ts';
 import { boundTests } from '../support/bounds/registry.ts';
+import { isSoak } from '../support/suite.ts';
 
 describe.each(Object.entries(boundTests))('%s', (id, tests) => {
   const cases = tests.flatMap((test) =>
-    [test.limit, test.limit + 1, test.flood ?? []].flat().map((count) => [test.title, count, test] as const),
+    // A high bound takes long to reach, so CI only goes beyond it.
+    [isSoak || test.limit < 500 ? test.limit : [], test.limit + 1, test.flood ?? []]
+      .flat()
+      .map((count) => [test.title, count, test] as const),
   );
 
   it.each(cases)('%s: %i', async (_title, count, test) => {

@@ -11,7 +11,7 @@ import { checkRun } from '../support/narration/check.ts';
 import { run } from '../support/runs/pinned.ts';
 import { findRunOf, listDrawnBugs, storedRuns, unpreparedBugs } from '../support/runs/planted.ts';
 import { runSearch } from '../support/search/searches.ts';
-import { isSoak } from '../support/suite.ts';
+import { isSoak, oneOfEach } from '../support/suite.ts';
 
 /** Any other verdict is only a step of the argument for these. */
 const HARMS = [
@@ -32,6 +32,8 @@ async function listViolated(scenario): Promise<readonly string[]> {
   return verdicts.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
 }
 
+const narratedRuns = oneOfEach(storedRuns, ({ protocol }) => protocol).map(({ scenario }) => scenario);
+
 describe.each(storedRuns)('the stored run of $bug in $protocol', { timeout: 600_000 }, ({ scenario }) => {
   const { violated } = scenario.until;
 
@@ -41,7 +43,7 @@ describe.each(storedRuns)('the stored run of $bug in $protocol', { timeout: 600_
     expect(await listViolated({ ...scenario, protocol: { ...scenario.protocol, bugs: [] } })).toEqual([]);
   });
 
-  it('has true captions and reasons', async () => {
+  it.runIf(narratedRuns.includes(scenario))('has true captions and reasons', async () => {
     const audit = new Audit();
     await checkRun(await narrated(scenario, 40), audit);
     expect(audit.listFalsehoods()).toEqual([]);

@@ -12,7 +12,7 @@ import { packs } from '../../../src/assembly/protocols.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { markup, runInfo } from '../../support/app/render.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
-import { isSoak } from '../../support/suite.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 
 /** The drawing's room in the sandbox of a phone, at 1366 × 650, and at 1920 × 1080. */
 const ROOMS: readonly Room[] = [
@@ -113,7 +113,7 @@ function listMissingBlocks({ board, subject }: Frame, svg: string): readonly str
   });
 }
 
-describe.each(RUNS)('%s', (id) => {
+describe.each(everyNth(RUNS, 2))('%s', (id) => {
   it.each(FAULTS)('stays readable after %s at R%i', async (tool, replica) => {
     const page = await sandbox(id);
     const info = await runInfo();

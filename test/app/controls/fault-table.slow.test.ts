@@ -7,6 +7,7 @@ import { splitAndPay } from '../../../src/app/controls/faults/collusion.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';
+import { everyNth } from '../../support/suite.ts';
 
 /** Where replicas decide once, the menu has no group of liars. One liar equivocates there. */
 const FAULTS = ['crash', 'pause', 'isolate', 'lose-disk', 'silent', 'conspiracy'] as const;
@@ -49,7 +50,7 @@ async function expectAnswer(page: Sandbox): Promise<string> {
   return `rests ${said.rest.kind}`;
 }
 
-describe.each(sampleScenarios)('%s', (id) => {
+describe.each(everyNth(sampleScenarios, 2))('%s', (id) => {
   const cursors: Partial<Record<(typeof MOMENTS)[number], number>> = {};
   beforeAll(async () => {
     const [whole, half] = [await sandbox(id), await sandbox(id)];

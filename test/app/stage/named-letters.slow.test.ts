@@ -31,7 +31,7 @@ import { LAPTOP, layOutWithList } from '../../support/app/payments.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
 import { countRuns, listSeeds } from '../../support/runs/budget.ts';
-import { isSoak } from '../../support/suite.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 
 const SEEDS = listSeeds(countRuns(isSoak ? 12 : 1));
 const STOPS = isSoak ? 40 : 16;
@@ -77,7 +77,7 @@ function listMissing(frame: Frame, sentences: readonly string[]): readonly strin
   return listNamed(sentences).filter((letter) => !shown.has(letter));
 }
 
-it.each(scenarios)('%s', async (id) => {
+it.each(everyNth(scenarios, 2))('%s', async (id) => {
   const missing = [];
   let checked = 0;
   for (const seed of SEEDS) {

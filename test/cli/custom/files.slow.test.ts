@@ -12,6 +12,7 @@ import { checkFirstRun } from '../../../src/explore/custom/first-run.ts';
 import * as kit from '../../../src/protocols/kit/index.ts';
 import { type Files, loadFiles, template, unload, withChart } from '../../support/cli/custom-protocols.ts';
 import { findRunOf } from '../../support/runs/planted.ts';
+import { samplePacks } from '../../support/runs/sample.ts';
 
 afterAll(unload);
 
@@ -70,36 +71,43 @@ describe.each(packs.map((pack) => [pack.definition.id, pack] as const))('a copy 
     expect(Object.keys(files).filter((path) => path.startsWith('..'))).toEqual([]);
   });
 
-  it('runs like the built-in protocol, and violates a verdict without one of its rules', async () => {
-    // The code asks for each planted bug where it applies the rule. One such question is answered by an edit.
-    const asking = (bug = '') => new RegExp(`(?<![\\w.])isPlanted\\([\\w.]+, '${bug}'\\)`, 'g');
-    const planted = pack.plantedBugs.find(
-      ({ protocol, until }) =>
-        until?.violated && Object.values(files).join().match(asking(protocol.bugs?.[0])),
-    );
-    const { bugs, ...protocol } = planted.protocol;
-    const original = { ...planted, protocol, until: { ms: planted.until.ms ?? 5_000 }, expect: {} };
-    const violatedIn = async (id: string, more: object) => {
-      const { verdicts } = await simulate({
-        ...planted,
-        protocol: { ...protocol, id, ...more },
-        until: original.until,
-      });
-      return verdicts.filter(({ verdict }) => verdict === 'violated').map(({ event }) => event);
-    };
+  it.runIf(samplePacks.includes(pack))(
+    'runs like the built-in protocol, and violates a verdict without one of its rules',
+    async () => {
+      // The code asks for each planted bug where it applies the rule. One such question is answered by an edit.
+      const asking = (bug = '') => new RegExp(`(?<![\\w.])isPlanted\\([\\w.]+, '${bug}'\\)`, 'g');
+      const planted = pack.plantedBugs.find(
+        ({ protocol, until }) =>
+          until?.violated && Object.values(files).join().match(asking(protocol.bugs?.[0])),
+      );
+      const { bugs, ...protocol } = planted.protocol;
+      const original = { ...planted, protocol, until: { ms: planted.until.ms ?? 5_000 }, expect: {} };
+      const violatedIn = async (id: string, more: object) => {
+        const { verdicts } = await simulate({
+          ...planted,
+          protocol: { ...protocol, id, ...more },
+          until: original.until,
+        });
+        return verdicts.filter(({ verdict }) => verdict === 'violated').map(({ event }) => event);
+      };
 
-    await loadFiles(files);
-    await expect(checkFirstRun(findScenario('mine-first', known))).resolves.toBeUndefined();
-    const [first] = pack.scenarios;
-    expect(await eventsOf(JSON.parse(files[`scenarios/${first.id}.json`]))).toEqual(await eventsOf(first));
-    expect(await violatedIn('mine', {})).toEqual([]);
+      await loadFiles(files);
+      await expect(checkFirstRun(findScenario('mine-first', known))).resolves.toBeUndefined();
+      const [first] = pack.scenarios;
+      expect(await eventsOf(JSON.parse(files[`scenarios/${first.id}.json`]))).toEqual(await eventsOf(first));
+      expect(await violatedIn('mine', {})).toEqual([]);
 
-    const edited = Object.entries(files).map(([path, text]) => [path, text.replace(asking(bugs[0]), 'true')]);
-    await loadFiles(Object.fromEntries(edited));
-    const violated = await violatedIn('mine', {});
-    expect(violated).not.toEqual([]);
-    expect(violated).toEqual(await violatedIn(protocol.id, { bugs }));
-  }, 120_000);
+      const edited = Object.entries(files).map(([path, text]) => [
+        path,
+        text.replace(asking(bugs[0]), 'true'),
+      ]);
+      await loadFiles(Object.fromEntries(edited));
+      const violated = await violatedIn('mine', {});
+      expect(violated).not.toEqual([]);
+      expect(violated).toEqual(await violatedIn(protocol.id, { bugs }));
+    },
+    120_000,
+  );
 });
 
 it.each(packs.map(({ definition }) => definition))('a copy of $id names the kit’s rules', (definition) => {

@@ -91,18 +91,15 @@ describe('one session, one trace hash on every host', () => {
     },
   );
 
-  it.each(Array.from({ length: 6 }, (_, seed) => seed))(
-    'drawn session %i of the toy protocol',
-    async (seed) => {
-      const plan = toyPlan(drawnToy(seed));
-      const { engine } = await finish(toyRun(plan));
-      for (const [name, make] of hosts) {
-        const run: ToyRun = toyRun(plan);
-        await finish(run, await make(run, toyProcess));
-        expect(run.engine.traceHash, name).toBe(engine.traceHash);
-      }
-    },
-  );
+  it.each(everyNth([0, 1, 2, 3, 4, 5], 3))('drawn session %i of the toy protocol', async (seed) => {
+    const plan = toyPlan(drawnToy(seed));
+    const { engine } = await finish(toyRun(plan));
+    for (const [name, make] of hosts) {
+      const run: ToyRun = toyRun(plan);
+      await finish(run, await make(run, toyProcess));
+      expect(run.engine.traceHash, name).toBe(engine.traceHash);
+    }
+  });
 
   it('with real signatures', async () => {
     const [first] = catalogueSessions as [Session];

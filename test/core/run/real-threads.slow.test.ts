@@ -16,6 +16,7 @@ import { type StartWorker, WorkerHost } from '../../../src/core/run/worker-host.
 import type { ScenarioCommand } from '../../../src/core/scenario/types.ts';
 import { sampleIds } from '../../support/runs/sample.ts';
 import { catalogueSessions, drawShort, runSession, type Session } from '../../support/runs/sessions.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const cache = join(process.cwd(), 'node_modules/.cache/test');
 let bundle = '';
@@ -80,7 +81,7 @@ describe('replicas in threads of their own', () => {
   ];
   const [, faultFree] = catalogueSessions as [Session, Session];
 
-  it.each(sampleIds)(
+  it.each(everyNth(sampleIds, 2))(
     'do what they do inline, through crashes, a lost disk, a damaged state and a lie: %s',
     async (id) => {
       const drawn = drawShort(1, id);

@@ -130,7 +130,7 @@ test(
       const cards = await cardsOf(page, 'Protocols');
       const sample = cards.filter((hash) => sampleIds.includes(hash.slice('#/'.length)));
       expect(sample).toHaveLength(sampleIds.length);
-      for (const hash of sample) {
+      for (const hash of everyNth(sample, 2)) {
         await visit(page, hash);
         await look(page, hash);
         await page.evaluate(() => quorumscope.player.store.getState().actions.move({ kind: 'answer' }));

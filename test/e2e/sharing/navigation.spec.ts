@@ -80,8 +80,10 @@ const SCREENS: Readonly<Record<string, Change>> = {
 test.use({ viewport: { width: 1366, height: 650 } });
 
 test('each kind of screen keeps its place through a reload, and a trip away and Back', async ({ page }) => {
-  const labs = everyNth((await labHashes(page)).filter(isChosen), 4);
-  for (const hash of [...Object.keys(SCREENS).filter(isChosen), ...labs])
+  const labs = everyNth((await labHashes(page)).filter(isChosen), 8);
+  // From the end, so that the sandbox is among them.
+  const screens = everyNth(Object.keys(SCREENS).filter(isChosen).toReversed(), 2);
+  for (const hash of [...screens, ...labs])
     await test.step(hash, async () => {
       await visit(page, hash);
       const change = SCREENS[hash] ?? chooseAnother;
@@ -136,7 +138,7 @@ test('an unknown setting is named above its screen', async ({ page }) => {
     releasedLesson('why-four'),
   ];
   const hashes = [...Object.keys(SCREENS), ...more, ...(await labHashes(page))];
-  for (const hash of everyNth(hashes.filter(isChosen), 4))
+  for (const hash of everyNth(hashes.filter(isChosen), 8))
     await test.step(hash.slice(0, 40), async () => {
       await visit(page, `${hash}${hash.includes('?') ? '&' : '?'}colour=red`);
       await expect(page.locator('.screen')).toContainText('"colour"');
@@ -169,7 +171,10 @@ for (const name of ['QuotaExceededError', 'SecurityError'])
     await expect(page.getByRole('alert')).toContainText('save it');
     await leaveAndGoBack(page);
     await expect(page.getByRole('article')).toHaveCount(3);
-    for (const hash of ['#/learn', '#/proof/pbft', '#/situation/pbft', '#/lesson/one-decision']) {
+    for (const hash of everyNth(
+      ['#/lesson/one-decision', '#/proof/pbft', '#/learn', '#/situation/pbft'],
+      2,
+    )) {
       await visit(page, hash);
       await SCREENS[hash](page);
       const address = page.url();

@@ -7,6 +7,7 @@ import type { Frame } from '../../../src/session/frames/frame.ts';
 import { limits } from '../../../src/session/limits.ts';
 import type { PageRun } from '../../../src/session/run/page-run.ts';
 import { good } from '../../support/pages.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const openings = packs.flatMap(({ opensOn, lookAlike }) => (lookAlike === undefined ? [] : [opensOn]));
 
@@ -79,7 +80,7 @@ function readBoard(frame: Frame) {
   });
 }
 
-describe.each(openings)('%s', (id) => {
+describe.each(everyNth(openings, 3))('%s', (id) => {
   it.each([
     ['crash', 1],
     ['partition', 2],

@@ -8,6 +8,7 @@ import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { listSentences } from '../../support/app/sentences.ts';
 import { good } from '../../support/pages.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const commandsOf = (page: Sandbox) => page.now().info.session.session.commands;
 const apply = (page: Sandbox, ...commands) =>
@@ -42,7 +43,7 @@ async function without(page: Sandbox, place: number, at: number) {
   return { frame: way.frames.at(-1), leftOut: way.without.leftOut, differences };
 }
 
-describe.each(sampleScenarios)('%s', (id) => {
+describe.each(everyNth(sampleScenarios, 2))('%s', (id) => {
   it.for([...FAULT_TOOLS, 'drop one', 'delay one'])('%s', async (name, { skip }) => {
     const [tool, one] = name.split(' ');
     const page = await sandbox(id);

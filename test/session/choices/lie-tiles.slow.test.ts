@@ -15,7 +15,7 @@ import { takeLiar } from '../../support/app/liar.ts';
 import { findTable, readScenario, readWinners, tryLies } from '../../support/app/lie-table.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { Audit } from '../../support/narration/audit.ts';
-import { isSoak } from '../../support/suite.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 import { listBehind, listOpen } from '../../support/summaries/claims.ts';
 import { readTruth, type Truth } from '../../support/summaries/truth.ts';
 
@@ -41,7 +41,12 @@ const cursorOf = (page: Sandbox) => page.now().frame.cursor;
 const isIdle = (page: Sandbox) =>
   page.now().frame.clients.every(({ request }) => request?.state !== 'waiting');
 
-it.each(cases.map((one, index) => [...one, index]))(
+it.each(
+  everyNth(
+    cases.map((one, index) => [...one, index]),
+    2,
+  ),
+)(
   'each tile tells the run that it opens: %s, with Lie %s a payment',
   async (id, moment, index) => {
     const audit = new Audit();

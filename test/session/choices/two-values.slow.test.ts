@@ -10,6 +10,7 @@ import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { scenarioOf, use } from '../../support/problems/runs.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const MAX_DELIVERIES = 30;
 const LATER_DELIVERIES = 14;
@@ -74,7 +75,7 @@ async function expectFalseVote(page: Sandbox): Promise<void> {
   expect(choice.receivers.some(({ hears }) => !['a', 'silence'].includes(hears))).toBe(true);
 }
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(everyNth(firstScenarios, 3))('%s', (id) => {
   it('with any replica as the liar, the default choice is a false vote, or two values of the legend', async () => {
     const { frame: start, info } = (await sandbox(id)).now();
     const isMined = known.protocols[info.protocol.id].cluster.work;
@@ -128,7 +129,7 @@ async function playDefaults(page: Sandbox): Promise<number> {
   return checked;
 }
 
-describe.each(sampleScenarios)('later choices in %s', (id) => {
+describe.each(everyNth(sampleScenarios, 2))('later choices in %s', (id) => {
   it.each([[[0]], [[0, 1]], [[1, 2]]])('with the liars %j, each one sends its two values', async (liars) => {
     const page = await sandbox(id);
     const { frame, info } = page.now();

@@ -6,7 +6,6 @@ import { getManifest } from '../../../src/assembly/loaded.ts';
 import { shortDigest } from '../../../src/core/text/names.ts';
 import { limits } from '../../../src/session/limits.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
-import { sampleScenarios } from '../../support/runs/sample.ts';
 import { everyNth } from '../../support/suite.ts';
 
 const MAX_CLICKS = 4;
@@ -46,7 +45,7 @@ const TIMES = [
 ];
 
 describe.each(firstScenarios)('%s', (id) => {
-  const times = sampleScenarios.includes(id) ? TIMES : everyNth(TIMES, 3);
+  const times = id === firstScenarios[0] ? TIMES : everyNth(TIMES, 3);
 
   it.for(times)(
     'a leader and a follower that are corrupted %s reach an ending',

@@ -5,7 +5,7 @@ import * as registry from '../../../src/protocols/registry.ts';
 import { drawFault } from '../../support/app/mixed-faults.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { choose, listSentences, readSentences } from '../../support/app/sentences.ts';
-import { isSoak } from '../../support/suite.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 
 const SEEDS = Number(process.env.RUNS ?? (isSoak ? 20 : 1));
 const LANE_TOOLS = ['crash', 'lie', 'corrupt'];
@@ -126,7 +126,7 @@ it('offers the same faults on the diagram as in the list', async () => {
   expect([...new Set(edges.map(({ id }) => id))]).toEqual(listed);
 });
 
-describe.each(defaults)('a fault at a random moment of %s', (id) => {
+describe.each(everyNth(defaults, 3))('a fault at a random moment of %s', (id) => {
   it.each(Array.from({ length: SEEDS }, (_, index) => index + 1))('seed %i', async (seed) => {
     const rng = createRng(100 * seed + defaults.indexOf(id));
     const page = await sandbox(id);

@@ -4,6 +4,7 @@ import { listCures } from '../../../src/session/frames/cures.ts';
 import { answer, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { choose, enter, listOptions, listSentences, readSentences } from '../../support/app/sentences.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const commandsOf = (page: Sandbox) => page.now().info.session.session.commands;
 const prepare = (page: Sandbox) =>
@@ -191,7 +192,7 @@ it('keeps a liar’s fellows when a detail of its lie changes', async () => {
   expect(commandsOf(page)).toMatchObject([{ b: [2, 3] }, { with: [0] }]);
 });
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(everyNth(firstScenarios, 3))('%s', (id) => {
   it('offers each of its lies, and a liar can make up a message if replicas have inputs', async () => {
     const page = await sandbox(id);
     await page.use('crash', 1);

@@ -72,7 +72,7 @@ describe('an engine that forgets', () => {
     async (protocol, seed) => {
       const roll = rng(100 * seed + protocolIds.indexOf(protocol));
       const pair = await pairOf(pageSession(await drawSession(seed, protocol)));
-      for (let turn = 0; turn < (isSoak ? 16 : 10); turn++) await askSomething(pair, roll(0, length), roll);
+      for (let turn = 0; turn < (isSoak ? 16 : 5); turn++) await askSomething(pair, roll(0, length), roll);
     },
     300_000,
   );

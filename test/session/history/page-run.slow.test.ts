@@ -19,6 +19,7 @@ import { branchTo, pageSession, runTo } from '../../support/pages.ts';
 import { protocolIds, sessionCases, taskIds } from '../../support/runs/budget.ts';
 import { sampleIds } from '../../support/runs/sample.ts';
 import { catalogueSessions, drawSession, type Session } from '../../support/runs/sessions.ts';
+import { everyNth } from '../../support/suite.ts';
 
 function sessionOf(id: string): Session {
   const found = catalogueSessions.find(({ scenario }) => scenario.id === id);
@@ -68,7 +69,7 @@ describe('a moment that is shown', () => {
     },
   );
 
-  it.each(['primary-crash', 'lost-disk', ...sampleIds])(
+  it.each(['primary-crash', 'lost-disk', ...everyNth(sampleIds, 2)])(
     'of session %s is what the engine was then',
     async (which) => {
       const session = pageSession(await sessionFor(which, 2));

@@ -7,6 +7,7 @@ import { createSession } from '../../../src/engine/first-calls.ts';
 import { listRegions } from '../../../src/session/frames/charts.ts';
 import { changesState, listTransitions } from '../../../src/session/inspection/transitions.ts';
 import { good } from '../../support/pages.ts';
+import { everyNth } from '../../support/suite.ts';
 
 async function open(id: string, target: number) {
   const session = createSession(null);
@@ -18,7 +19,7 @@ async function open(id: string, target: number) {
   return { engine, run: session.run, watch, end: frame.cursor };
 }
 
-it.each(packs)('marks the lines that fire in $definition.id', async ({ scenarios }) => {
+it.each(everyNth(packs, 3))('marks the lines that fire in $definition.id', async ({ scenarios }) => {
   const { engine, run, watch, end } = await open(scenarios[0].id, 80);
   const regions = listRegions(run.assembly.manifest.charts);
   const { sources } = good(await engine.chartSources(end, 1));

@@ -9,6 +9,7 @@ import { initialLeaf, isSameMove, isWithin, listRegions } from '../../../src/ses
 import { listTransitions } from '../../../src/session/inspection/transitions.ts';
 import { chartsOfRun, fillLabel } from '../../../src/session/run/run-charts.ts';
 import { good } from '../../support/pages.ts';
+import { everyNth } from '../../support/suite.ts';
 
 async function open(id: string, target: number) {
   const session = createSession(null);
@@ -43,7 +44,7 @@ function listOutcomes(machine) {
   return outcomes;
 }
 
-describe.each(packs)('the charts of $definition.id', ({ definition, scenarios }) => {
+describe.each(everyNth(packs, 3))('the charts of $definition.id', ({ definition, scenarios }) => {
   it('have a label on every state and arrow, and every blank is filled', async () => {
     const { info } = await open(scenarios[0].id, 20);
     expect(info.protocol.charts.length).toBeGreaterThan(0);

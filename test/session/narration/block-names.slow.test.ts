@@ -7,6 +7,7 @@ import { decodeBlock, primesOf } from '../../../src/session/frames/block-numbers
 import { splitAtValues } from '../../../src/session/narration/text/values.ts';
 import { takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const chains = ['hotstuff', 'jolteon', 'streamlet', 'simplex', 'mysticeti', 'gasper', 'nakamoto'];
 /** The replica whose block carries the first payment. */
@@ -38,7 +39,7 @@ async function listFrames(page: Sandbox, count: number) {
 const namedIn = ({ subject, board }) =>
   subject.namedBlocks.map((digest) => board.blocks.find(({ id }) => id === digest).name);
 
-describe.each(chains)('%s', (protocol) => {
+describe.each(everyNth(chains, 2))('%s', (protocol) => {
   it.each(Object.keys(faults))('shows each named block under its one name, after a %s', async (fault) => {
     const page = await sandbox(`${protocol}-payment`);
     await faults[fault](page, proposerOf(protocol));

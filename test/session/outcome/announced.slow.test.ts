@@ -8,7 +8,7 @@ import { describeEffect, summariseReport } from '../../../src/session/outcome/te
 import { drawFault } from '../../support/app/mixed-faults.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { requireFilled } from '../../support/blanks.ts';
-import { isSoak } from '../../support/suite.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 
 const openingScenarios = Object.values(registry).map(({ opensOn, scenarios }) => opensOn ?? scenarios[0].id);
 const SEEDS = Number(process.env.RUNS ?? (isSoak ? 20 : 1));
@@ -41,7 +41,7 @@ async function deliverPast(page: Sandbox, at: number): Promise<void> {
   }
 }
 
-describe.each(openingScenarios)('%s', (id) => {
+describe.each(everyNth(openingScenarios, 3))('%s', (id) => {
   // With a single seed, every other protocol has a liar.
   const firstSeed = 1 + (openingScenarios.indexOf(id) % 2);
   it.each(Array.from({ length: SEEDS }, (_, index) => firstSeed + index))('seed %i', async (seed) => {

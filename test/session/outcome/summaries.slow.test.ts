@@ -10,7 +10,7 @@ import { checkSummaries } from '../../support/summaries/check.ts';
 import { drawRun } from '../../support/summaries/draw.ts';
 
 const { RUNS, SEED, COUNTS } = process.env;
-const count = Number(RUNS ?? (isSoak ? 1000 : 2 * packs.length));
+const count = Number(RUNS ?? (isSoak ? 1000 : packs.length));
 /** Tiles with other letters, a state transfer, a corruption behind a wrong reply, and a twin that leads. */
 const REGRESSIONS = [48, 90, 150, 555, 811, 930];
 const usual = new Set([...Array(count).keys(), ...REGRESSIONS]);
@@ -29,5 +29,5 @@ it(
     expect(audit.listFalsehoods()).toEqual([]);
     expect(audit.countOf('runs')).toBe(seeds.length);
   },
-  60_000 + 5000 * seeds.length,
+  60_000 * seeds.length,
 );

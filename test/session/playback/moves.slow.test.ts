@@ -208,8 +208,11 @@ describe('goals', () => {
       expect(at.frame.inFlight.length).toBeGreaterThan(0);
       const far = await go(engine, at, round, round, round);
       for (const kind of ['step', 'round', 'commit', 'view-change', 'verdict', 'quiet', 'start'] as const) {
-        let now = far;
-        for (let press = 0; press < 80; press++) now = await go(engine, now, { kind, back: true });
+        let [now, from] = [far, Infinity];
+        while (now.frame.cursor < from) {
+          from = now.frame.cursor;
+          now = await go(engine, now, { kind, back: true });
+        }
         expect([id, kind, now.frame.cursor]).toEqual([id, kind, at.frame.cursor]);
       }
       expect((await go(engine, far, { kind: 'start' })).frame.cursor).toBe(at.frame.cursor);

@@ -292,12 +292,13 @@ it('decodes a payment and its receipt only once, however many frames name them',
 
 // Raft needs the fewest events for a payment.
 it.each(isSoak ? ['raft', 'pbft', 'hotstuff'] : ['raft'])(
-  'lists the requests of %s with no more work after 1,000 than after ten',
+  'lists the requests of %s with no more work after many than after ten',
   async (id) => {
+    const many = isSoak ? 1_000 : 200;
     const run = await play(
       {
         protocol: { id, replicas: id === 'raft' ? 3 : 4 },
-        workload: { clients: 4, count: 1_020, everyMs: 0 },
+        workload: { clients: 4, count: many + 20, everyMs: 0 },
       },
       1,
     );
@@ -307,7 +308,7 @@ it.each(isSoak ? ['raft', 'pbft', 'hotstuff'] : ['raft'])(
       return callsOf(() => [listRequests(source), listHeld(source)]);
     };
     const early = await countWork(10);
-    const late = await countWork(1_000);
+    const late = await countWork(many);
     // Searching a longer list by halves takes a few more steps.
     expect(late).toBeLessThan(1.1 * early);
   },

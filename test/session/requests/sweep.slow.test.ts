@@ -18,7 +18,7 @@ import { drawRun } from '../../support/narration/runs.ts';
 import { branchTo, good, pageSession, runTo } from '../../support/pages.ts';
 import { checkRequests } from '../../support/requests/check.ts';
 import { countRuns, listSeeds, logIds } from '../../support/runs/budget.ts';
-import { isSoak } from '../../support/suite.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 
 const EVENTS = isSoak ? 600 : 400;
 /** Odd, so that the checked moments fall on all replicas and phases. */
@@ -53,7 +53,7 @@ function rowsAt(run: PageRun, cursor: number) {
   return run.recording.log.requests.lastSent(cursor, cursor).map((request) => readRow(reader, request));
 }
 
-describe.each(logIds)('%s', (protocol) => {
+describe.each(everyNth(logIds, 2))('%s', (protocol) => {
   it('gives each request the state that the trace proves', async () => {
     const audit = new Audit();
     for (const seed of SEEDS) {

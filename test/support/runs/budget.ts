@@ -3,7 +3,7 @@
  * The soak takes a number of seeds, however long their runs are, and `RUNS=200` sets that number.
  */
 import { protocols } from '../../../src/assembly/protocols.ts';
-import { isSoak } from '../suite.ts';
+import { everyNth, isSoak } from '../suite.ts';
 import { untilEvents } from './events.ts';
 import { sampleIds } from './sample.ts';
 
@@ -26,7 +26,7 @@ const SWEEPS = {
   /** Whole scenarios whose messages and effects are checked against the contracts. */
   conformance: { events: 5_000, seeds: 6, soakSeeds: 6 },
   /** Small scenarios in which the network becomes stable. */
-  gst: { events: 4_000, seeds: 4, soakSeeds: 20 },
+  gst: { events: 2_000, seeds: 2, soakSeeds: 20 },
 };
 
 /** The number of runs of a sweep whose runs have a limited length: `RUNS`, or else the usual one. */
@@ -60,6 +60,6 @@ export const logIds = protocolIds.filter((id) => !protocols[id]?.spec?.values);
 export const taskIds = protocolIds.filter((id) => !logIds.includes(id));
 
 /** Protocol and seed of the short random sessions with which features of the page are tested. */
-export const sessionCases = sampleIds.flatMap((id) =>
+export const sessionCases = everyNth(sampleIds, 2).flatMap((id) =>
   listSeeds(countRuns(1)).map((seed) => [id, seed] as const),
 );

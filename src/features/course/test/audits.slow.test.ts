@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { good } from '../../../../test/support/app/course.ts';
 import { challenge, solutionOf } from '../../../../test/support/challenges.ts';
+import { isSoak } from '../../../../test/support/suite.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { readChallenge } from '../challenges/model/challenge.ts';
 import { beginGame } from '../challenges/service/begin.ts';
@@ -40,20 +41,24 @@ describe.each(banks)('$id', (bank) => {
     }
   });
 
-  it('shows no tally, no bubble and no narrator, in a robbery or in a failed try', async () => {
-    const begun = await beginGame(bank);
-    for (const section of [bank.solution, ...bank.misconceptions, undefined]) {
-      const { turns, outcome } = await runRehearsal(begun, section);
-      for (let count = 0; count <= turns.length; count++) {
-        const { shot, answer } = await present(bank, turns.slice(0, count));
-        for (const { focus, point } of answer ? [shot, answer.shot] : [shot]) {
-          expect(focus.unused).toEqual(expect.arrayContaining(['votes', 'refusals']));
-          expect([focus.stepHasPoint, point]).toEqual([true, undefined]);
+  it.runIf(isSoak || bank === banks[0])(
+    'shows no tally, no bubble and no narrator, in a robbery or in a failed try',
+    async () => {
+      const begun = await beginGame(bank);
+      for (const section of [bank.solution, ...bank.misconceptions, undefined]) {
+        const { turns, outcome } = await runRehearsal(begun, section);
+        for (let count = 0; count <= turns.length; count++) {
+          const { shot, answer } = await present(bank, turns.slice(0, count));
+          for (const { focus, point } of answer ? [shot, answer.shot] : [shot]) {
+            expect(focus.unused).toEqual(expect.arrayContaining(['votes', 'refusals']));
+            expect([focus.stepHasPoint, point]).toEqual([true, undefined]);
+          }
+          if (count === turns.length && outcome === 'failed') expect(answer.line).not.toBeNull();
         }
-        if (count === turns.length && outcome === 'failed') expect(answer.line).not.toBeNull();
       }
-    }
-  }, 120_000);
+    },
+    120_000,
+  );
 
   it('withstands the same robbery once its rule is restored, and shows why', async () => {
     const { turns } = await solutionOf(bank);

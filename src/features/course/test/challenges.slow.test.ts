@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { challenges, gradeFile, handInOf, nameWithLiarOf } from '../../../../test/support/challenges.ts';
 import { lessons } from '../../../../test/support/course.ts';
 import { listMistakes } from '../../../../test/support/runs/own-mistakes.ts';
+import { everyNth } from '../../../../test/support/suite.ts';
 import { known } from '../../../assembly/known.ts';
 import { createGuidedSearcher } from '../../../explore/attack/guided.ts';
 import { readQuestion } from '../../../explore/attack/question.ts';
@@ -30,6 +31,7 @@ it('every challenge has an id and a title of its own', () => {
 });
 
 describe.each(challenges)('$id', (challenge) => {
+  const inSample = it.runIf(TRIES > 0 || everyNth(challenges, 4).includes(challenge));
   let begun: GameState;
   let solved: GameState;
   let name = 'Ada';
@@ -67,18 +69,26 @@ describe.each(challenges)('$id', (challenge) => {
       expect((await runRehearsal(begun, section)).outcome, section?.text).not.toBe('solved');
   });
 
-  it('is not solved by an entry of the first menus alone', async () => {
-    const offers = (await listOffers(begun)).filter(({ refused }) => refused === null);
-    // The first entry of an act is usually the leader's.
-    const firsts = offers.filter((offer) => offer === offers.find(({ label }) => label === offer.label));
-    for (const { turn } of TRIES > 0 ? offers : firsts)
-      expect((await runRehearsal(await afterTurn(begun, turn))).outcome, turn).not.toBe('solved');
-  }, 600_000);
+  inSample(
+    'is not solved by an entry of the first menus alone',
+    async () => {
+      const offers = (await listOffers(begun)).filter(({ refused }) => refused === null);
+      // The first entry of an act is usually the leader's.
+      const firsts = offers.filter((offer) => offer === offers.find(({ label }) => label === offer.label));
+      for (const { turn } of TRIES > 0 ? offers : firsts)
+        expect((await runRehearsal(await afterTurn(begun, turn))).outcome, turn).not.toBe('solved');
+    },
+    600_000,
+  );
 
   // The first tries leave out one move of the solution each.
-  it('is not solved below par by a search among its own acts', async () => {
-    expect((await beatPar(begun, TRIES || challenge.par.moves))?.turns).toBeUndefined();
-  }, 600_000);
+  inSample(
+    'is not solved below par by a search among its own acts',
+    async () => {
+      expect((await beatPar(begun, TRIES || challenge.par.moves))?.turns).toBeUndefined();
+    },
+    600_000,
+  );
 
   // The search for attacks has other moves than the menus, so only its number of liars can be compared.
   if (isAboutFork(challenge))
@@ -100,7 +110,7 @@ describe.each(challenges)('$id', (challenge) => {
       for (let run = 0; run < (TRIES || 3); run++) expect(await search.run()).toBeNull();
     }, 600_000);
 
-  it('is not solved by an edited hand-in', async () => {
+  inSample('is not solved by an edited hand-in', async () => {
     const { turns } = solved;
     const gradeEdited = (changes: object) => gradeFile(handInOf(solved, { name, ...changes }));
     const edits = [

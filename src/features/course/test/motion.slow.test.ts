@@ -6,6 +6,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { good, movingPage, placeOf, runAnswer, type Shown } from '../../../../test/support/app/course.ts';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { sampleLessons } from '../../../../test/support/course.ts';
+import { everyNth } from '../../../../test/support/suite.ts';
 import { beatsOf, mainBeat } from '../lessons/model/cues.ts';
 import type { Shot } from '../lessons/model/played.ts';
 import { lessonCalls } from '../lessons/ui/calls.ts';
@@ -17,7 +18,7 @@ const TICK_MS = 400;
 /** No step takes longer than this. */
 const MAX_MS = 24_000;
 
-it.each(sampleLessons)('$id', async (lesson) => {
+it.each(process.env.LESSONS ? sampleLessons : everyNth(sampleLessons, 2))('$id', async (lesson) => {
   const page = movingPage(TICK_MS);
   let moved = 0;
   async function expectPlayed(act: Promise<OpenStep | { problem: string }>, expected: Shot) {

@@ -18,7 +18,7 @@ import { arrangeLessons } from '../path/model/curriculum.ts';
 import { BLANK } from '../script/service/blanks.ts';
 import { claimHolds, playLines, stretchOf } from '../script/service/script-state.ts';
 
-const MOVES = isSoak ? MAX_MOVES : 3;
+const MOVES = isSoak ? MAX_MOVES : 2;
 const PAYEES = { Tom: 2, Susan: 3 };
 const REPLICAS = /((?:R\d+, )*(?:R\d+ and )?R\d+)/.source;
 

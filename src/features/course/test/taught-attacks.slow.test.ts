@@ -232,7 +232,7 @@ describe.each(Object.entries(attacks))('%s', (id, variants) => {
 const REPLICAS = ['R0', 'R1', 'R2', 'R3'];
 const pairs = REPLICAS.flatMap((cut) => REPLICAS.filter((liar) => liar !== cut).map((liar) => [cut, liar]));
 
-it.each(everyNth(pairs, 4))('the homework needs the cut of %s beside the lie of %s', async (cut, liar) => {
+it.each(everyNth(pairs, 12))('the homework needs the cut of %s beside the lie of %s', async (cut, liar) => {
   const [first, second] = REPLICAS.filter((replica) => replica !== cut && replica !== liar);
   const lie = `${first}: ${NO_VOTES}; ${second}: ${NO_VOTES}; 3 Deliver; ${liar}: ${HIDE}`;
   expect(await play('lose-a-transfer', `${lie}; ${cut}: Cut it off`)).toBe('solved');

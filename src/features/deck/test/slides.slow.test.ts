@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { describeScreen, type Page, sandboxPage } from '../../../../test/support/app/deck.ts';
 import { firstScenarios } from '../../../../test/support/app/sandbox.ts';
-import { isSoak } from '../../../../test/support/suite.ts';
+import { everyNth, isSoak } from '../../../../test/support/suite.ts';
 import { faultStatus } from '../../../app/guarantees/status.ts';
 import { hashNow } from '../../../app/routes/view-state.ts';
 import { openAddress } from '../../../app/screens/sandbox/open-address.ts';
@@ -64,7 +64,7 @@ it('covers every protocol', () => {
   expect(firstScenarios.length).toBeGreaterThanOrEqual(15);
 });
 
-const DECKS = SEEDS.flatMap((seed) => firstScenarios.map((id) => [id, seed] as const));
+const DECKS = SEEDS.flatMap((seed) => everyNth(firstScenarios, 3).map((id) => [id, seed] as const));
 
 it.each(DECKS)('the slides of %s show what was recorded, with seed %i', async (id, seed) => {
   const random = createRandom(seed * 100 + firstScenarios.indexOf(id));

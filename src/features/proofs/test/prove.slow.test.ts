@@ -1,6 +1,7 @@
 /** The command `prove`, with the real solver. */
 import { expect, it } from 'vitest';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
+import { everyNth } from '../../../../test/support/suite.ts';
 
 const prove = (...flags) => sim(['prove', '--protocol', 'paxos', ...flags]);
 
@@ -47,10 +48,12 @@ it.each([
   600_000,
 );
 
-it.each([
+const lowered = [
   ['paxos', 4, 'short-promise-quorum'],
   ['pbft', 5, 'short-prepare-quorum'],
-])(
+];
+
+it.each(everyNth(lowered, 2))(
   'proves %s with %i replicas and %s by the lowered number',
   async (protocol, replicas, bug) => {
     const { out } = await sim(

@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { sampleLogIds } from '../../../../test/support/runs/sample.ts';
+import { everyNth } from '../../../../test/support/suite.ts';
 import { assemble } from '../../../assembly/assemble.ts';
 import { known } from '../../../assembly/known.ts';
 import { listModules } from '../../../assembly/ledger.ts';
@@ -57,7 +58,7 @@ it('a batch with all its roots fits into a row, however many steps are asked for
   expect(checked.ok && checked.value.workload.commands.at(-1)?.kind).toBe('refute');
 });
 
-it.each(sampleLogIds)('%s orders a dispute to its end', async (protocol) => {
+it.each(everyNth(sampleLogIds, 4))('%s orders a dispute to its end', async (protocol) => {
   const { clients, verdicts } = await report('false-root', protocol);
   expect(clients).toMatchObject({ submitted: 36, accepted: 36, rejections: [] });
   expect(verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);

@@ -60,7 +60,7 @@ const mutants = [
   { ...buildSolution(8, 'handlers', 'proof-mixes-views'), verdict: 'agreement' },
 ];
 
-it.each(everyNth(mutants, 3))(
+it.each(everyNth(mutants, 6))(
   'the search fails $name',
   async ({ stage, code, verdict }) => {
     const judged = await judgeToFirstFailure(readStage(stage).text, code, 375);

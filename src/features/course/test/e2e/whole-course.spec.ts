@@ -37,7 +37,9 @@ test.use({ reuseContext: false, serviceWorkers: 'allow', reducedMotion: 'reduce'
 for (const [turn, size] of SIZES.entries())
   test(`the course at ${size}, offline and by keyboard`, async ({ page }) => {
     test.setTimeout(ALL ? 0 : 3_600_000);
-    const taken = IS_SAMPLE ? sampleLessons.filter((_, at) => at % SIZES.length === turn) : chosenLessons;
+    const taken = IS_SAMPLE
+      ? sampleLessons.filter((_, at) => at % (2 * SIZES.length) === turn)
+      : chosenLessons;
     const [width, height] = size.split('x').map(Number);
     await page.setViewportSize({ width, height });
     await watchCanvases(page);

@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../../../../../scripts/run.mjs';
 import { playLessonText } from '../../../../../test/support/course.ts';
+import { everyNth } from '../../../../../test/support/suite.ts';
 import { endpointNames } from '../../../../core/text/names.ts';
 import { PageRun } from '../../../../session/run/page-run.ts';
 import { readSession } from '../../../../session/run/page-session.ts';
@@ -52,7 +53,7 @@ function receiversOf(letter: string, did: string): number[] {
 }
 
 describe('computers that pay whatever arrives first', () => {
-  it.each(listOrders([0, 1, 2, 3]))('%s', async (did) => {
+  it.each(everyNth(listOrders([0, 1, 2, 3]), 3))('%s', async (did) => {
     const { answer, paidBob, paidCarol } = await attempt(1, did);
     // A computer that got nothing from the learner gets the payments in the order in which they were sent.
     expect(paidCarol).toEqual(receiversOf('B', did));

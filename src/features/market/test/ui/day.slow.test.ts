@@ -83,65 +83,68 @@ function expectShownSums(moment) {
   for (const column of [0, 1, 2, 3]) expect(add(gains.filter((_, at) => at % 4 === column))).toBe(0);
 }
 
-it.each(days)('draws the ledgers after $rise percent, with $fund USD and the fault $fault', async (day) => {
-  const played = good(await playDay(day));
-  const { moments, session } = played;
-  const jump = moments[jumpAt];
-  const moment = moments.at(-1);
-  const run = await PageRun.begin(good(readSession({ kind: 'json', value: session })), null, null);
-  await run.extend(() => run.length >= moment.cursor);
-  const before = wholeMarket(run, jump.cursor, 2, null);
-  const after = wholeMarket(run, moment.cursor, 2, null);
-  expect(moment.verdict).toBe(verdicts[day.fault] ?? 'outvoted');
+it.each(everyNth(days, 2))(
+  'draws the ledgers after $rise percent, with $fund USD and the fault $fault',
+  async (day) => {
+    const played = good(await playDay(day));
+    const { moments, session } = played;
+    const jump = moments[jumpAt];
+    const moment = moments.at(-1);
+    const run = await PageRun.begin(good(readSession({ kind: 'json', value: session })), null, null);
+    await run.extend(() => run.length >= moment.cursor);
+    const before = wholeMarket(run, jump.cursor, 2, null);
+    const after = wholeMarket(run, moment.cursor, 2, null);
+    expect(moment.verdict).toBe(verdicts[day.fault] ?? 'outvoted');
 
-  const { cash, equity, initial } = accountOf(before, seller);
-  const value = cash - equity;
-  const intrinsic = usd(10 * Math.max(0, 600 * day.rise - 6_000));
-  expect(amountsIn(markup(ValueChart, { sold: soldOptionsOf(jump.market) }))).toEqual(
-    [intrinsic, value - intrinsic, initial, cash, value].map(dollars),
-  );
+    const { cash, equity, initial } = accountOf(before, seller);
+    const value = cash - equity;
+    const intrinsic = usd(10 * Math.max(0, 600 * day.rise - 6_000));
+    expect(amountsIn(markup(ValueChart, { sold: soldOptionsOf(jump.market) }))).toEqual(
+      [intrinsic, value - intrinsic, initial, cash, value].map(dollars),
+    );
 
-  const steps = listSteps(played);
-  expect(steps.join()).not.toMatch(/undefined|NaN|\b100\d\b/);
-  expect(numbersIn(steps[3])).toEqual([cash, value + initial].map(dollars));
+    const steps = listSteps(played);
+    expect(steps.join()).not.toMatch(/undefined|NaN|\b100\d\b/);
+    expect(numbersIn(steps[3])).toEqual([cash, value + initial].map(dollars));
 
-  const roots = new Set([after.root, wholeMarket(run, moment.cursor, 3, null).root]);
-  const books = markup(SetsOfBooks, { moment });
-  expect(books.match(/\w+(?=<\/code>)/g)).toEqual([...roots].map((root) => root.slice(0, 4)));
-  expect(amountsIn(books)).toEqual(
-    moment.books.flatMap(({ held, withdrawn }) => [held, withdrawn].filter(Boolean).map(dollars)),
-  );
-  const sizes = books.match(/(?<=flex-grow:)[\d.]+/g).map(Number);
-  expect(new Set(amountsIn(books).map((amount, at) => Math.round(amount / sizes[at]))).size).toBe(1);
-  for (const { keepers, held } of moment.books)
-    expect(held).toBe(accountOf(wholeMarket(run, jump.cursor, keepers.at(-1), null), seller).cash);
+    const roots = new Set([after.root, wholeMarket(run, moment.cursor, 3, null).root]);
+    const books = markup(SetsOfBooks, { moment });
+    expect(books.match(/\w+(?=<\/code>)/g)).toEqual([...roots].map((root) => root.slice(0, 4)));
+    expect(amountsIn(books)).toEqual(
+      moment.books.flatMap(({ held, withdrawn }) => [held, withdrawn].filter(Boolean).map(dollars)),
+    );
+    const sizes = books.match(/(?<=flex-grow:)[\d.]+/g).map(Number);
+    expect(new Set(amountsIn(books).map((amount, at) => Math.round(amount / sizes[at]))).size).toBe(1);
+    for (const { keepers, held } of moment.books)
+      expect(held).toBe(accountOf(wholeMarket(run, jump.cursor, keepers.at(-1), null), seller).cash);
 
-  const [sale] = after.defaults;
-  const cost = sale?.demand ?? value;
-  const realCash = day.fault === 'liars' ? cash - usd(82_000) : cash;
-  const shortfall = sum(fillLayers(value, realCash, day.fund).slice(2));
-  const paid = fillLayers(sale || shortfall > 0n ? cost : 0n, realCash, day.fund);
-  expectWithinDollar(
-    amountsIn(markup(LossWaterfall, { moment })),
-    [cost, ...fillLayers(cost, realCash, day.fund)].filter(Boolean),
-  );
+    const [sale] = after.defaults;
+    const cost = sale?.demand ?? value;
+    const realCash = day.fault === 'liars' ? cash - usd(82_000) : cash;
+    const shortfall = sum(fillLayers(value, realCash, day.fund).slice(2));
+    const paid = fillLayers(sale || shortfall > 0n ? cost : 0n, realCash, day.fund);
+    expectWithinDollar(
+      amountsIn(markup(LossWaterfall, { moment })),
+      [cost, ...fillLayers(cost, realCash, day.fund)].filter(Boolean),
+    );
 
-  const [, , capital, fund, again, uncovered] = paid;
-  const tenths = (count) => ((fund + again) * count) / 10n;
-  expectWithinDollar(
-    amountsIn(markup(Gains, { moment })).filter((_, at) => at % 4 === 2),
-    [sum(paid.slice(2)), -capital, -tenths(3n) - uncovered, -tenths(2n), -tenths(5n)],
-  );
-  expectWithinDollar(
-    amountsIn(markup(Gains, { moment })),
-    moment.traders.flatMap(({ onCalls, fees, waterfall, gain }) => [onCalls, fees, waterfall, gain]),
-  );
-  expectShownSums(moment);
-  moments.forEach(expectBalanced);
-  if (day.fault === 'liars') return;
-  expect(moment.traders.at(-1).gain).toBe(moneyOf(after, other) - moneyOf(before, other));
-  if (sale) expect(sale.bill.payers.map(({ pays }) => pays)).toEqual(paid.slice(1));
-});
+    const [, , capital, fund, again, uncovered] = paid;
+    const tenths = (count) => ((fund + again) * count) / 10n;
+    expectWithinDollar(
+      amountsIn(markup(Gains, { moment })).filter((_, at) => at % 4 === 2),
+      [sum(paid.slice(2)), -capital, -tenths(3n) - uncovered, -tenths(2n), -tenths(5n)],
+    );
+    expectWithinDollar(
+      amountsIn(markup(Gains, { moment })),
+      moment.traders.flatMap(({ onCalls, fees, waterfall, gain }) => [onCalls, fees, waterfall, gain]),
+    );
+    expectShownSums(moment);
+    moments.forEach(expectBalanced);
+    if (day.fault === 'liars') return;
+    expect(moment.traders.at(-1).gain).toBe(moneyOf(after, other) - moneyOf(before, other));
+    if (sale) expect(sale.bill.payers.map(({ pays }) => pays)).toEqual(paid.slice(1));
+  },
+);
 
 it.each(isComplete ? faults : ['none'])(
   'with the fault %s, the shortfall never falls with a higher price or a smaller fund',

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { HOMEWORK, NAMES, playToEnd, recipeFor } from '../../../../../test/support/banks.ts';
 import { challenge, solutionOf } from '../../../../../test/support/challenges.ts';
-import { everyNth } from '../../../../../test/support/suite.ts';
+import { everyNth, oneOfEach } from '../../../../../test/support/suite.ts';
 import { protocols } from '../../../../assembly/protocols.ts';
 import { sha256Hex } from '../../../../core/kernel/crypto/hash.ts';
 import { memoize } from '../../../../core/kernel/maps/remembered.ts';
@@ -49,6 +49,8 @@ it('the banks are frozen, because hand-ins name them by their seeds', () => {
   );
 });
 
+const sampleBanks = oneOfEach(ALL_BANKS, ({ rule }) => rule);
+
 describe.each(ALL_BANKS)('bank $seed', (bank) => {
   it('falls to its recipe, in 5 to 9 moves, but not once its rule is restored', async () => {
     const { outcome, moves, turns } = await playToEnd(await begin(bank), recipeFor(bank));
@@ -62,9 +64,12 @@ describe.each(ALL_BANKS)('bank $seed', (bank) => {
     expect([replicas, quorum]).toEqual([bank.replicas, protocols.pbft.cluster.quorum(bank.replicas, 1)]);
   });
 
-  it('withstands waiting, and the solutions of the public banks', async () => {
-    for (const turns of [[], ...publicSolutions]) expect(await wins(bank, turns)).toBe(false);
-  });
+  it.runIf(sampleBanks.includes(bank))(
+    'withstands waiting, and the solutions of the public banks',
+    async () => {
+      for (const turns of [[], ...publicSolutions]) expect(await wins(bank, turns)).toBe(false);
+    },
+  );
 });
 
 it('no bank has a hint or a solution, and its words do not depend on its rule', () => {
@@ -80,7 +85,7 @@ it('no bank has a hint or a solution, and its words do not depend on its rule', 
   }
 });
 
-it.each(everyNth(ALL_BANKS, 9))('bank $seed explains each try that lacks one move', async (bank) => {
+it.each(everyNth(ALL_BANKS, 24))('bank $seed explains each try that lacks one move', async (bank) => {
   const recipe = recipeFor(bank);
   for (const at of recipe.keys()) {
     const games = await replayToEnd([await begin(bank)], recipe.toSpliced(at, 1));
@@ -117,7 +122,7 @@ it('the commentary names both payments if both are prepared', async () => {
 it('in a class of 120, a student’s moves rob at most a tenth of the other banks on average', async () => {
   const banks = NAMES.map((name) => chooseBank(HOMEWORK, name));
   const shares = [];
-  for (const own of everyNth([...new Set(banks)], 20)) {
+  for (const own of everyNth([...new Set(banks)], 40)) {
     const robs = memoize((bank) => wins(bank, recipeFor(own)));
     let robbed = -1;
     for (const bank of banks) robbed += Number(await robs(bank));

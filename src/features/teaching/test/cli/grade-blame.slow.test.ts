@@ -7,7 +7,7 @@ import { afterAll, expect, it } from 'vitest';
 import { fromRoot } from '../../../../../scripts/run.mjs';
 import { startCommand } from '../../../../../test/support/cli/command.ts';
 import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
-import { oneOfEach } from '../../../../../test/support/suite.ts';
+import { everyNth, oneOfEach } from '../../../../../test/support/suite.ts';
 import { readStage } from '../../../../../test/support/workshop.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'grade-blame-'));
@@ -37,7 +37,7 @@ const mistakes = [
   ['start.ts --stage bad.stage.txt', '--stage'],
 ];
 
-it.each(oneOfEach(mistakes, ([, flag]) => flag))(
+it.each(everyNth(mistakes, 3))(
   'grades nobody for %s',
   async (line, flag) => {
     const { code, out, err } = await run(line);
@@ -55,14 +55,16 @@ it('warns about a file that the flags do not fit, and grades the others', async 
   expect(err).toMatch(/^Warning: .*, at --must/m);
 }, 120_000);
 
-it.each([
+const scores = [
   ['small.ts --must agreement --solves decision --budget 5 --runs 0', 1],
   ['small.ts --must agreement --tolerates crashes:3f+1 --replicas 3 --budget 5 --runs 0', 1],
   ['exits.ts --must agreement', 0],
   ['small.ts --must agreement --tolerates liars', 0],
   ['small.ts --must progress --solves log --assumes none', 0],
   ['log.ts --must certificates --solves log', 0],
-])(
+];
+
+it.each(oneOfEach(scores, ([, score]) => score))(
   'grades %s with the score %i',
   async (line, score) => {
     const { code, out } = await run(line);

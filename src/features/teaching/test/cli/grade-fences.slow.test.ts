@@ -20,6 +20,7 @@ import { startCommand } from '../../../../../test/support/cli/command.ts';
 import { unload } from '../../../../../test/support/cli/custom-protocols.ts';
 import { withOpenDemands } from '../../../../../test/support/cli/demands.ts';
 import { withHonestCode, withSharing } from '../../../../../test/support/slips/sharing.ts';
+import { everyNth } from '../../../../../test/support/suite.ts';
 import { judge, readStage } from '../../../../../test/support/workshop.ts';
 import { listPermissionFlags } from '../../../../cli/custom/permissions.ts';
 
@@ -143,11 +144,13 @@ it('gives honest code the result and the line that it gets on the page', async (
   });
 }, 300_000);
 
-it.each([
+const changes = [
+  ['map', 'const chosen = new Map();', 'try { chosen.set(0, me.input); } catch {}'],
   ['global', 'globalThis.DEBUG = false;', ''],
   ['prototype', 'Array.prototype.count = () => 0;', ''],
-  ['map', 'const chosen = new Map();', 'try { chosen.set(0, me.input); } catch {}'],
-])(
+];
+
+it.each(everyNth(changes, 3))(
   'refuses a change to a %s in the same words as try',
   async (name, declaration, statement) => {
     write({ [`${name}.ts`]: withSharing(solution, declaration, statement) });

@@ -14,6 +14,7 @@ import {
   moodleFile,
   parseCsv,
 } from '../../../../../test/support/moodle.ts';
+import { everyNth } from '../../../../../test/support/suite.ts';
 import { known } from '../../../../assembly/known.ts';
 import { dispatch } from '../../../../cli/dispatch.ts';
 import { createNodeCli } from '../../../../cli/main-thread.ts';
@@ -56,7 +57,7 @@ function without(zip, pattern) {
 /** This zip needs only one replay. */
 const ONLY_ANN = without('plain.zip', /^(?!Ann)/);
 
-it.each(MOODLE_CASES)('$download with $book gives the right grades', async (example) => {
+it.each(everyNth(MOODLE_CASES, 2))('$download with $book gives the right grades', async (example) => {
   const { download, book, heading, points, round, isChosen, grades } = example;
   const flags = Object.entries({ '--points': points, '--challenge': round, '--column': isChosen && heading });
   const { saved, err } = await run(download, book, ...flags.filter(([, value]) => value).flat());

@@ -11,6 +11,7 @@ import { journeyOnNewPage, test } from '../../../../../test/e2e/support/journey.
 import { savedBy } from '../../../../../test/e2e/support/page.ts';
 import { depose } from '../../../../../test/support/class.ts';
 import { zipOf } from '../../../../../test/support/files.ts';
+import { everyNth } from '../../../../../test/support/suite.ts';
 
 const LESSON = '# Who decides?\n## Watch\nscenario: first-light\nsay: A client pays.\n';
 const STAGES = fromRoot('src/features/workshop/stages');
@@ -61,7 +62,7 @@ test(
       await page.goto('./#/assign');
       const choice = page.getByRole('combobox', { name: 'What to assign' });
       await expect(choice).not.toHaveValue('');
-      for (const option of await choice.locator('optgroup option:first-child').all()) {
+      for (const option of everyNth(await choice.locator('optgroup option:first-child').all(), 4)) {
         const id = await option.getAttribute('value');
         await choice.selectOption(id);
         await expect(choice).toHaveValue(id);
@@ -74,7 +75,7 @@ test(
         'b.challenge.txt': depose.text,
         'c.stage.txt': FIRST_STAGE.replace(/^# .*/m, '# My stage'),
       };
-      for (const [name, text] of Object.entries(files)) {
+      for (const [name, text] of everyNth(Object.entries(files), 2)) {
         const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
         await page.getByLabel('Open a file of your own').setInputFiles(file);
         await expect(page.locator('select > option')).toContainText(/^# (.*)/m.exec(text)[1]);
