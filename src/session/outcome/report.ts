@@ -37,6 +37,10 @@ function explainCopy(
   return envelope ? styleOf(manifest, manifest.summary(envelope.message))?.whyHarmless : undefined;
 }
 
+function isEndedBy({ source: earlier }: RunFault, { source: later }: RunFault): boolean {
+  return typeof earlier !== 'string' && typeof later !== 'string' && earlier.cures.includes(later.causes[0]);
+}
+
 export async function reportOutcome(session: OpenSession): Promise<OutcomeReport> {
   const script = await loadScript(session);
   const played = await playOpenRun(session);
@@ -61,7 +65,13 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     const withLonger = longer && readOutcome(await playWithout(longer));
     const isTooShort = withLonger !== null && doesLengthMatter(outcome, without, withLonger);
     const whyHarmless = explainCopy(played.run, fault);
-    effects.push({ id: fault.id, without, isTooShort, ...(whyHarmless && { whyHarmless }) });
+    effects.push({
+      id: fault.id,
+      without,
+      isTooShort,
+      ...(faults.some((earlier) => isEndedBy(earlier, fault)) && { replacesEarlier: true }),
+      ...(whyHarmless && { whyHarmless }),
+    });
   }
 
   // Two faults may each be enough for a consequence. Then neither is harmless, though neither is needed.

@@ -265,6 +265,11 @@ const CLAUSES: readonly (readonly [topic: string, pattern: string, judge: Judge]
   ['invariant', 'a step of its proof has failed', ({ own }) => own.invariants.length > 0],
   [
     'convicted',
+    `only ${WHO} (?:is|are) convicted of lying`,
+    ({ own }, who) => own.harms.length > 0 || namesExactly(who, own.convicted),
+  ],
+  [
+    'convicted',
     `${WHO} (?:is|are) convicted of lying`,
     ({ own }, who) =>
       own.harms.length > 0

@@ -73,7 +73,7 @@ export function describeAspect(aspect: Aspect, own: Outcome, other: Outcome | nu
     case 'leader':
       return describeLeader(own);
     case 'convicted':
-      return describeConviction(own);
+      return describeConviction(own, other);
     case 'repaired':
       return describeRepair(own);
     case 'order':
@@ -309,8 +309,9 @@ function describeElection(own: Outcome, other: Outcome | null): string {
   return `R${ours.replica} ${leads} ${viewWord} ${ours.view} instead of ${viewWord} ${theirs.view}`;
 }
 
-function describeConviction({ convicted, replicas, at }: Outcome): string {
-  if (convicted.length > 0) return about(convicted, 'is convicted of lying', 'are convicted of lying');
+function describeConviction({ convicted, replicas, at }: Outcome, other: Outcome | null): string {
+  const only = without(other?.convicted ?? [], convicted).length > 0 ? 'only ' : '';
+  if (convicted.length > 0) return `${only}${about(convicted, 'is', 'are')} convicted of lying`;
   // A liar that still runs may give itself away later.
   const hasLiar = replicas.some(({ isHonest, status }) => !isHonest && status === 'up');
   return hasLiar ? `nobody is convicted within ${formatTime(at)}` : 'nobody is convicted';

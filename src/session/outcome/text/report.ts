@@ -76,7 +76,7 @@ export function listAssumptions(outcomes: readonly Outcome[]): readonly string[]
 
 /** "Without it, R1 has a sound state" */
 export function describeEffect(
-  { without, isTooShort, overlap, whyHarmless }: EffectOfFault,
+  { without, isTooShort, overlap, whyHarmless, replacesEarlier }: EffectOfFault,
   report: OutcomeReport,
 ): string {
   const { outcome } = report;
@@ -90,6 +90,7 @@ export function describeEffect(
   }
   if (main === 'repaired' && listInState(without, main).length < listInState(outcome, main).length)
     return 'Its damage does not last';
-  if (main === 'unknown-end' && !hasKnownEnd(without)) return 'Without it, the end is unknown';
-  return `Without it, ${describeAspect(main, without, outcome)}`;
+  const isUnknown = main === 'unknown-end' && !hasKnownEnd(without);
+  const effect = isUnknown ? 'the end is unknown' : describeAspect(main, without, outcome);
+  return `Without it, ${replacesEarlier ? 'the earlier partition lasts, and ' : ''}${effect}`;
 }
