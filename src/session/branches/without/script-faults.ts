@@ -15,6 +15,8 @@ export interface ScriptFault {
   /** The commands that cause it, in their order. */
   readonly causes: [SingleCommand, ...SingleCommand[]];
   readonly dependents: SingleCommand[];
+  /** The dependents of a lie that have come with a later liar, and tell this one to join it. */
+  readonly joinings: SingleCommand[];
   /** The commands that end it. One that also ends other faults is not among the dependents. */
   readonly cures: SingleCommand[];
 }
@@ -68,7 +70,7 @@ class FaultFinder {
     const last =
       command.do === 'partition' && this.faults.findLast(({ causes }) => causes[0].do === command.do);
     if (last && last.cures.length === 0) last.cures.push(command);
-    this.current = { causes: [command], dependents: [], cures: [] };
+    this.current = { causes: [command], dependents: [], joinings: [], cures: [] };
     this.faults.push(this.current);
     this.noteCondition(this.current, command);
   }
@@ -113,7 +115,9 @@ class FaultFinder {
       return;
     }
     lie.dependents.push(command);
-    if (command.joins && this.current !== lie) this.current?.dependents.push(command);
+    if (!command.joins || this.current === null || this.current === lie) return;
+    this.current.dependents.push(command);
+    lie.joinings.push(command);
   }
 
   /** One repair takes back all damage to a replica, so that damage counts as one fault. */

@@ -31,7 +31,7 @@ type Behave = SingleCommand & { readonly do: 'behave' };
 
 interface Lie {
   readonly first: Behave;
-  /** Its commands, without answers and single messages. */
+  /** Its commands, without answers, single messages and what a later liar has brought. */
   readonly commands: readonly SingleCommand[];
   /** The lies that the liar tells in the end. */
   readonly told: readonly Behave[];
@@ -44,10 +44,12 @@ const PLAYED = 'you choose what it says';
 const MAX_SAYINGS = 8;
 
 export function readLie(context: FaultContext): Sentence | null {
-  const { causes, dependents, cures } = context.fault;
+  const { causes, dependents, joinings, cures } = context.fault;
   const [first] = causes;
   if (first.do !== 'behave' || causes.length > 1) return null;
-  const commands = [first, ...dependents].filter((part) => part.do !== 'choose' && !affects(part, 'message'));
+  const commands = [first, ...dependents].filter(
+    (part) => part.do !== 'choose' && !affects(part, 'message') && !joinings.includes(part),
+  );
   const own = commands.filter((command) => 'replica' in command && command.replica === first.replica);
   const lies = own.filter((command): command is Behave => command.do === 'behave' && command.as !== 'honest');
   const told = lies.slice(
