@@ -49,3 +49,15 @@ it('names Alice when her request is lost', async () => {
   expect(caption).toContain('Alice');
   expect(caption).not.toContain('c0');
 });
+
+it.each([
+  ['c0’s payment waits', 'Alice’s payment to Tom waits'],
+  ['client c0’s request waits', 'Alice’s request to pay Tom waits'],
+  ['client c0’s payment B waits', 'Alice’s payment B waits'],
+  // The chip of a letter follows this text.
+  ['client c0’s payment ', 'Alice’s payment '],
+  ['c1’s payment 2 waits', 'Alice’s payment 2 (c1) waits'],
+])('puts no bracket between a payer and what is hers: %s', (text, expected) => {
+  const names = namesOf([paying(1, 2), paying(1, 3, { submitted: 2 })]);
+  expect(applyNames(text, names)).toBe(expected);
+});

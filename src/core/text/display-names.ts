@@ -49,6 +49,12 @@ const NUMBERED = new RegExp(
   String.raw`\b(?:${CLIENT}|R(\d+)|[Aa]ccount\s(\d+)|(?:(${SLOT})|${VIEW})(?:${NUMBERS}))\b`,
   'g',
 );
+/**
+ * What tells two clients of one person apart moves behind the noun: "Alice’s payment to Tom". A letter tells
+ * them apart by itself. It may be marked, or follow this text as a chip.
+ */
+const CLUMSY_OWNER =
+  / (?:\(paying ([^)]+)\)|(\(c\d+\)))’s ((?:payment|request|REQUEST|read)(?: \d+)?)\b( (?=$|\ue000|[A-Z]\b))?/g;
 const NUMBERED_NOUN = new RegExp(String.raw`\b(?:(${SLOT})|(${VIEW}))$`);
 const NOUN_AT_END = new RegExp(String.raw`\b(?:[Aa]ccount|${SLOT}|${VIEW})$`);
 
@@ -67,7 +73,7 @@ export function splitWords(text: string): string[] {
 /** "R2 pays account 1" becomes "S3 pays Alice". Apply it only once, because R0 may be called "R1". */
 export function applyNames(text: string, names: FrameNames | undefined): string {
   if (names === undefined) return text;
-  return text.replace(NUMBERED, (found, client, replica, account, slotWord, at: number) => {
+  const named = text.replace(NUMBERED, (found, client, replica, account, slotWord, at: number) => {
     if (client !== undefined) {
       const name = names.clients?.[client] ?? found;
       const isOurs = name === ONLY_CLIENT || CLIENTS_BY_PLACE.includes(name);
@@ -76,6 +82,10 @@ export function applyNames(text: string, names: FrameNames | undefined): string 
     if (replica !== undefined) return names.replicas?.[replica] ?? found;
     if (account !== undefined) return names.accounts?.[account] ?? found;
     return found.replace(/\d+/g, (number) => (slotWord ? slotNumber : viewNumber)(Number(number), names));
+  });
+  return named.replace(CLUMSY_OWNER, (_, payee, id, noun, beforeLetter) => {
+    if (beforeLetter) return `’s ${noun} `;
+    return `’s ${noun} ${id ?? `to ${noun.startsWith('payment') ? '' : 'pay '}${payee}`}`;
   });
 }
 
