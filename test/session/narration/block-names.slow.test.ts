@@ -5,6 +5,7 @@ import { fill } from '../../../src/core/text/fill.ts';
 import { letterOfNumber } from '../../../src/core/text/letters.ts';
 import { decodeBlock, primesOf } from '../../../src/session/frames/block-numbers.ts';
 import { splitAtValues } from '../../../src/session/narration/text/values.ts';
+import { asCourseScene } from '../../support/app/course-scene.ts';
 import { takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { everyNth } from '../../support/suite.ts';
@@ -151,7 +152,7 @@ it('a local view has no prime for a block whose rival it has not seen', async ()
 });
 
 it('a payment that returns in a new block is told with both blocks, and later with its refusal', async () => {
-  const page = await sandbox('jolteon-payment');
+  const page = await sandbox(asCourseScene('jolteon-payment'));
   await page.use('lie', 0);
   const frames = await listFrames(page, 7);
   const proposal = frames.find((frame) => namedIn(frame).includes('block 2'));

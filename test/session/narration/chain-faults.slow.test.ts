@@ -5,6 +5,7 @@ import { collectNotes } from '../../../src/app/board/slots/notes.ts';
 import { blockNotes } from '../../../src/app/board/tree/notes.ts';
 import { describePlace } from '../../../src/app/stage/liar-choice/question.ts';
 import { findBlockNames } from '../../../src/core/text/block-names.ts';
+import { asCourseScene } from '../../support/app/course-scene.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 
 const LAPTOP = { width: 744, height: 280, font: 14 };
@@ -100,6 +101,9 @@ it('Streamlet expects no block in its first epoch, and sees no broken row in tha
 });
 
 it('a payment does not return from a block that is still notarised', async () => {
-  const frame = (await play('streamlet', 2, cutOffR3, 3)).at(-1);
-  expect(namesBySentence(frame).at(-1)).toEqual(['block 2']);
+  const page = await sandbox(asCourseScene('streamlet-payment'));
+  await page.play(2);
+  await cutOffR3(page);
+  await page.play(3);
+  expect(namesBySentence(page.now().frame).at(-1)).toEqual(['block 2']);
 });

@@ -1,6 +1,7 @@
 /** With several payments, a caption names all that the board shows, and says nothing twice. */
 import { expect, it } from 'vitest';
 import { shownVotes } from '../../../src/app/stage/glyphs/votes.ts';
+import { asCourseScene } from '../../support/app/course-scene.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { concurrent, cutOff } from '../../support/narration/log-runs.ts';
 
@@ -55,7 +56,7 @@ it('does not explain a quorum for several slots by the first one', async () => {
 });
 
 it('tells only the later of two snapshots, and every client that is answered', async () => {
-  const page = await sandbox('raft-log');
+  const page = await sandbox(asCourseScene('raft-log'));
   await page.play();
   await act(page, ...concurrent(5));
   await page.play(1);

@@ -48,8 +48,9 @@ export function captionWords(said: CaptionContent, frame: Frame, info: RunInfo):
 export function markedWords(said: CaptionContent, frame: Frame, info: RunInfo): CaptionWords {
   // These captions sum up the run themselves.
   const isSummary = said.kind === 'own' || said.kind === 'conclusion' || frame.rivals?.isNews;
-  const passed = isSummary ? '' : (frame.narration?.passed ?? '');
-  const sentences = [...captionSentences(said, frame, info), passed];
+  const told = captionSentences(said, frame, info);
+  const tellsResult = info.hasFaults.own && told.some((sentence) => sentence === frame.closing?.result);
+  const sentences = [...told, isSummary || tellsResult ? '' : (frame.narration?.passed ?? '')];
   const [headline = '', ...rest] = sentences.filter((sentence) => sentence !== '');
   return { headline, rest: rest.join(' ') };
 }

@@ -32,6 +32,8 @@ export interface Telling {
   readonly ranked: readonly Fact[];
   /** The recent facts in their order, those of the current delivery included. */
   readonly earlier: readonly Fact[];
+  /** True if the user has added a fault in the sandbox. Such a run has more news than a caption can hold. */
+  readonly isImprovised: boolean;
 }
 
 /** What has come of a fault: a headline and its cause, with the facts that they tell. */
@@ -68,6 +70,11 @@ export function factWords(fact: Fact, telling: Telling): string {
   if (shared) return shared;
   const sentence = own ?? generalWords(fact, telling);
   return fillFact(sentence.replace('{value}', `{value}${inSlot(fact, telling)}`), fact, telling);
+}
+
+/** The same after a colon. */
+export function factClause(fact: Fact, telling: Telling): string {
+  return factWords(fact, telling).replace(/^[A-Z](?!\d)/, (first) => first.toLowerCase());
 }
 
 /**

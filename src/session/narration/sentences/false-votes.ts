@@ -9,7 +9,7 @@ import { membersAtCursor } from '../../run/members-at.ts';
 import { type FalseVote, listFalseVotes } from '../false-votes.ts';
 import { styleOf } from '../replica-facts.ts';
 import { about, groupName, isAbsent } from '../text/replicas.ts';
-import { type FaultCaption, factWords, type Telling, valueNames } from './facts.ts';
+import { type FaultCaption, factClause, factWords, type Telling, valueNames } from './facts.ts';
 
 /** The decision that a false vote was meant to prevent, or else the quorum that it has just prevented. */
 export function tellFalseVote(top: Fact, telling: Telling): FaultCaption | undefined {
@@ -67,7 +67,7 @@ function isAbout({ values = [], because = {} }: Fact, { truth }: FalseVote): boo
 }
 
 function tellDecision(top: Fact, vote: FalseVote, telling: Telling): FaultCaption {
-  const decision = factWords(top, telling).replace(/^[A-Z](?!\d)/, (first) => first.toLowerCase());
+  const decision = factClause(top, telling);
   const shortage = shortageWords(vote, telling);
   const hasTimedOut = telling.earlier.some(({ kind, event }) => kind === 'timeout' && event > vote.event);
   const sentences =

@@ -89,9 +89,10 @@ export function tellSurvivedFault(top: Fact, telling: Telling): FaultCaption | u
   );
   if (before?.kind !== 'command' || frame.faulty.work !== undefined) return undefined;
   const deprived = findDeprived(top, telling);
-  const absence = findAbsence(top, frame) ?? deprived;
+  const absence = findAbsence(top, telling) ?? deprived;
   if (absence === undefined) return undefined;
-  const headline = factWords(top, telling).replace(/\.$/, about(absence.who, `, although ${absence.words}.`));
+  const words = telling.isImprovised ? absence.words.replace(' still', '') : absence.words;
+  const headline = factWords(top, telling).replace(/\.$/, about(absence.who, `, although ${words}.`));
   const why =
     deprived !== undefined && deprived !== absence
       ? about(deprived.who, `${deprived.words}.`)
@@ -150,9 +151,16 @@ export function slowVoterWords(top: Fact, telling: Telling): string {
   return about(slow, 'A quorum forms without {who}, whose messages are delayed.');
 }
 
-function findAbsence(top: Fact, frame: Frame): Absence | undefined {
+/** In an improvised run, a fault that an earlier decision has survived would be a mere reminder. */
+function findAbsence(top: Fact, { run, frame, earlier, isImprovised }: Telling): Absence | undefined {
+  const last = earlier.findLast(({ kind, event }) => kind === 'decision' && event < top.event);
+  const then = isImprovised && last ? run.frame(last.event) : undefined;
+  const known = then?.replicas.map((replica) => absenceOf(replica, then)) ?? [];
   const others = frame.replicas.filter(({ id }) => !top.who.includes(id));
-  const words = others.map((replica) => absenceOf(replica, frame)).find(Boolean);
+  const words = others
+    .filter((replica) => absenceOf(replica, frame) !== known[replica.id])
+    .map((replica) => absenceOf(replica, frame))
+    .find(Boolean);
   if (words === undefined) return undefined;
   if (words === CUT_OFF && top.who.some((id) => frame.replicas[Number(id)]?.away))
     return findOtherSide(top, frame);

@@ -12,6 +12,7 @@ import { about, groupName } from '../text/replicas.ts';
 import { markValue } from '../text/values.ts';
 import {
   type FaultCaption,
+  factClause,
   factWords,
   letterOf,
   lieSlotWords,
@@ -40,7 +41,6 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
   const winner = listVersions(lie).find(({ value }) => backs(top, value));
   const loser = winner && findLoser(lie, winner, telling);
   if (top.kind === 'decision' && top.weight === 'essential' && (winner || frame.task)) {
-    const decision = factWords(top, telling).replace(/^[A-Z](?!\d)/, (first) => first.toLowerCase());
     const versions = rivalFateWords(lie, winner, telling) || versionsWords(lie, telling);
     // With signatures, no number of liars can split the replicas while the sender is honest.
     const sender = frame.task?.sender ?? null;
@@ -52,13 +52,23 @@ export function tellFailedLie(top: Fact, telling: Telling): FaultCaption | undef
         ? shortfallWords(top, lie, loser, telling)
         : `${versions}${outlook}`;
     // A key event brings its own cause.
-    return { facts: [top], sentences: [`${failed} ${decision}`, ...(top.isKey ? [] : [why])] };
+    return {
+      facts: [top],
+      sentences: [`${failed} ${factClause(top, telling)}`, ...(top.isKey ? [] : [why])],
+    };
   }
   if (!winner || !loser || top.kind !== 'quorum' || top.isKey) return undefined;
-  const why = spentVotesWords(top, lie, winner, loser, telling);
+  const voters = listVoters(lie, winner, telling);
+  const why = spentVotesWords(voters, winner, loser, telling);
+  if (why === '') return undefined;
   const slot = lieSlotWords(lie, telling, 'in');
   const headline = `${failed} only ${valueNames([winner.value], telling)} has a quorum${slot}.`;
-  return why.length === 0 ? undefined : { facts: [top], sentences: [headline, ...why] };
+  if (top.who.every((id) => voters.includes(Number(id)))) return { facts: [top], sentences: [headline, why] };
+  // Those who hold the quorum must be named too.
+  const sentences = telling.isImprovised
+    ? [`${failed} ${factClause(top, telling)}`, why]
+    : [headline, why, factWords(top, telling)];
+  return { facts: [top], sentences };
 }
 
 /** True if this liar has lied before, a decision has followed, and no command has changed anything since. */
@@ -149,31 +159,30 @@ function findLoser(lie: Fact, winner: Version, { run, frame, earlier }: Telling)
   return votes < votesTo('prepare', members) ? loser : undefined;
 }
 
-/** Empty unless this is the winner's first quorum, and its honest voters leave too few for the loser. */
-function spentVotesWords(
-  top: Fact,
-  lie: Fact,
-  winner: Version,
-  loser: Version,
-  telling: Telling,
-): readonly string[] {
-  const { run, frame, earlier, start } = telling;
+/** The receivers of the winner that have voted for it. Empty unless this is its first quorum. */
+function listVoters(lie: Fact, winner: Version, { earlier, start }: Telling): readonly number[] {
   const since = earlier.filter(({ event }) => event > lie.event);
   const backing = since.filter((fact) => backs(fact, winner.value));
   const isRepeated = backing.some(({ kind, event }) => kind === 'quorum' && event < start);
   if (isRepeated || since.some(({ kind }) => kind === 'timeout')) return [];
   const votes = backing.filter(({ kind }) => kind === 'step');
-  const voters = winner.receivers.filter((id) => votes.some(({ who }) => who.includes(id)));
-  const members = membersAtCursor(run, frame.cursor).now;
+  return winner.receivers.filter((id) => votes.some(({ who }) => who.includes(id)));
+}
+
+/** Empty unless the winner's voters leave too few for the loser. */
+function spentVotesWords(
+  voters: readonly number[],
+  winner: Version,
+  loser: Version,
+  telling: Telling,
+): string {
+  const members = membersAtCursor(telling.run, telling.frame.cursor).now;
   const needed = votesTo('prepare', members);
-  if (members.total - weightOf(members, voters) >= needed) return [];
   const won = valueNames([winner.value], telling);
   const lost = valueNames([loser.value], telling);
-  if (won === lost) return [];
+  if (members.total - weightOf(members, voters) >= needed || won === lost) return '';
   const given = about(voters, `{who} {has given its own|have given theirs} to ${won}`);
-  const why = `A quorum for ${lost} would take ${needed} votes, but ${given}.`;
-  const areNamed = top.who.every((id) => voters.includes(Number(id)));
-  return areNamed ? [why] : [why, factWords(top, telling)];
+  return `A quorum for ${lost} would take ${needed} votes, but ${given}.`;
 }
 
 function shortfallWords(decision: Fact, lie: Fact, { value, receivers }: Version, telling: Telling): string {

@@ -22,6 +22,13 @@ export function formerLeaderWords(telling: Telling): string {
   return `${returns} It does not know yet that R${successor.id} leads ${viewName(successor.glyph)}.`;
 }
 
+/** Empty unless the delivery begins with a replay from disk, which yields no facts of its own. */
+export function restartWords({ run, start }: Telling): string {
+  const event = run.recording.glance(start);
+  const isReplay = event?.kind === 'replica' && event.input.kind === 'recover';
+  return isReplay ? `R${event.replica} starts again from what its disk holds.` : '';
+}
+
 function wasLeaderAtCrash(id: ReplicaId, { run, earlier }: Telling): boolean {
   const isCrash = ({ kind, event: index }: Fact): boolean => {
     const event = kind === 'command' ? run.recording.glance(index) : undefined;

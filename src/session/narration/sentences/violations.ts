@@ -87,6 +87,8 @@ function lieWords(broken: Broken, telling: Telling): string {
   const misled = misledWords(broken, telling);
   const pretence = telling.earlier.findLast((fact) => fact.code === PRETENCE_RULE && fact.event <= event);
   if (pretence === undefined || kind !== 'always') return misled;
+  // An earlier caption has told the pretence.
+  if (misled && telling.isImprovised && pretence.event < telling.start) return misled;
   return `${factWords(pretence, telling)} ${misled || factCause(pretence, telling)}`;
 }
 
