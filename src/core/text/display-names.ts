@@ -53,8 +53,11 @@ const NUMBERED = new RegExp(
  * What tells two clients of one person apart moves behind the noun: "Alice’s payment to Tom". A letter tells
  * them apart by itself. It may be marked, or follow this text as a chip.
  */
-const CLUMSY_OWNER =
-  / (?:\(paying ([^)]+)\)|(\(c\d+\)))’s ((?:payment|request|REQUEST|read)(?: \d+)?)\b( (?=$|\ue000|[A-Z]\b))?/g;
+const CLUMSY_OWNER = new RegExp(
+  String.raw` (?:\(paying ([^)]+)\)|(\(c\d+\)))’s ((?:payment|request|REQUEST|read)(?: \d+)?)\b` +
+    String.raw`( (?=$|\ue000|[A-Z]\b))?`,
+  'g',
+);
 const NUMBERED_NOUN = new RegExp(String.raw`\b(?:(${SLOT})|(${VIEW}))$`);
 const NOUN_AT_END = new RegExp(String.raw`\b(?:[Aa]ccount|${SLOT}|${VIEW})$`);
 

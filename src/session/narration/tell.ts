@@ -30,7 +30,7 @@ import {
 import { listConcurrent } from './sentences/concurrent.ts';
 import { tellSplitVote } from './sentences/elections.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
-import { tellFalseVote } from './sentences/false-votes.ts';
+import { falseVoteCause, tellFalseVote } from './sentences/false-votes.ts';
 import {
   loneLockWords,
   missedMessageFact,
@@ -96,11 +96,19 @@ export function tell(top: Fact, telling: Telling, surroundings: Surroundings): N
   const arrivals = tellMixedArrivals(top, telling);
   if (arrivals !== undefined && missedMessageFact(telling) === undefined) return arrivals;
   const sentences = [...undoneWords(telling), ...violationWords(facts, telling)];
+  // What a fault does to the votes is worth a longer caption.
+  const aboutVotes = [falseVoteCause(top, telling), minorityWords(top, telling)];
+  const hasRoomFor = (sentence: string): boolean => {
+    const longer = [...sentences, sentence];
+    const countsWords = isImprovised && !aboutVotes.includes(sentence);
+    if (countsWords && countShownWords(longer, surroundings) > ROOM.improvisedWords) return false;
+    return longer.length <= ROOM.sentences && longer.join(' ').length <= ROOM.characters;
+  };
   const add = (said: Candidate, isEssential = false): void => {
     if (!said || facts.some((fact) => fact === said)) return;
     const isFact = typeof said !== 'string';
     const sentence = isFact ? factWords(said, telling) : said;
-    if (!isEssential && !fits([...sentences, sentence], surroundings, telling)) return;
+    if (!isEssential && !hasRoomFor(sentence)) return;
     // Concurrent slots share a sentence, which the outcome of a fault may have extended.
     const isShared =
       isFact &&
@@ -163,7 +171,7 @@ export function tell(top: Fact, telling: Telling, surroundings: Surroundings): N
   const details = isImprovised ? news.filter((fact) => isDetail(fact, top, telling)) : [];
   for (const fact of news) if (!details.includes(fact)) add(fact, true);
   for (const [index, why] of whyFailed.flatMap((text) => text.split(/(?<=\.) /)).entries()) {
-    if (!fits([...sentences, why], surroundings, telling)) break;
+    if (!hasRoomFor(why)) break;
     sentences.splice(1 + index, 0, why);
     headline++;
   }
@@ -205,15 +213,8 @@ export function tell(top: Fact, telling: Telling, surroundings: Surroundings): N
   return { facts, sentences };
 }
 
-function fits(
-  sentences: readonly string[],
-  { summary, knownRule }: Surroundings,
-  { isImprovised }: Telling,
-): boolean {
-  const text = sentences.join(' ');
-  const words = `${text.replace(knownRule, '')} ${summary}`.trim().split(/ +/).length;
-  if (isImprovised && words > ROOM.improvisedWords) return false;
-  return sentences.length <= ROOM.sentences && text.length <= ROOM.characters;
+function countShownWords(sentences: readonly string[], { summary, knownRule }: Surroundings): number {
+  return `${sentences.join(' ').replace(knownRule, '')} ${summary}`.trim().split(/ +/).length;
 }
 
 /**
