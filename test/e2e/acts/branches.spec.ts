@@ -122,6 +122,13 @@ test(
       await expect(button(page, 'How does it end?')).toBeVisible();
       await page.evaluate(() => quorumscope.store.getState().actions.move({ kind: 'quiet' }));
       await expect(answer).toContainText(/820 ms.*100/);
+      // The later lines scroll beneath the fault, and must not clip what would happen without it.
+      await faults.locator('.story-list-body').evaluate((list) => {
+        list.style.maxHeight = '100px';
+        list.scrollTop = list.scrollHeight;
+        list.dispatchEvent(new Event('scroll'));
+      });
+      await expect(faults.locator('.fault-effect')).toBeInViewport({ ratio: 0.9 });
     },
     'a low window keeps the newest of three faults in view beside the answer': async (page) => {
       await page.setViewportSize({ width: 1366, height: 650 });

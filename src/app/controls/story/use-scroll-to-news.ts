@@ -1,5 +1,5 @@
 /** Scrolls the story to its new lines, and keeps the newest fault and the line of the playhead in view. */
-import { type RefObject, type UIEvent, useEffect, useRef } from 'react';
+import { type RefObject, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { usePage } from '../../store/hooks/use-store.ts';
 import { getOutcomeStore } from '../../store/playback/outcome-store.ts';
@@ -21,25 +21,37 @@ export function useScrollToNews(lineCount: number, current?: string): RefObject<
 }
 
 /** Tells the pinned fault how far the next line has scrolled beneath it. */
-export function shrinkPinnedFault({ currentTarget: list }: UIEvent<HTMLElement>): void {
+export function shrinkPinnedFault({ currentTarget: list }: { readonly currentTarget: HTMLElement }): void {
   const fault = list.querySelector<HTMLElement>('[data-pinned]');
   const next = fault?.nextElementSibling?.getBoundingClientRect();
-  const scrolled = fault && next ? fault.getBoundingClientRect().bottom - next.top : 0;
+  const scrolled =
+    fault && next && !staysWhole(fault, list) ? fault.getBoundingClientRect().bottom - next.top : 0;
   fault?.style.setProperty('--scrolled', `${Math.max(0, scrolled)}px`);
+}
+
+/** The line "Without it" ends the fault's row, so the row shrinks only if it leaves no room for another. */
+function staysWhole(fault: Element, list: HTMLElement): boolean {
+  const leavesRoom = fault.clientHeight + measureFirstLine(fault) <= list.clientHeight;
+  return leavesRoom && fault.querySelector('.fault-effect') !== null;
+}
+
+/** The fault's icon is as high as its first line. */
+function measureFirstLine(fault: Element | null): number {
+  return fault?.querySelector('svg')?.clientHeight ?? 0;
 }
 
 /** The newest fault is pinned to an edge of the list, where it must cover neither that line nor the focus. */
 function showCurrentLine(list: HTMLElement): void {
   const fault = list.querySelector('[data-pinned]');
   const height = fault?.clientHeight ?? 0;
-  // The fault's icon is as high as its first line, which is all that stays at the top.
-  const firstLine = fault?.querySelector('svg')?.clientHeight ?? 0;
-  list.style.scrollPaddingBlock = `${firstLine}px ${height}px`;
+  const heightAtTop = fault && staysWhole(fault, list) ? height : measureFirstLine(fault);
+  list.style.scrollPaddingBlock = `${heightAtTop}px ${height}px`;
+  shrinkPinnedFault({ currentTarget: list });
   const line = list.querySelector('[aria-current="step"]')?.getBoundingClientRect();
   if (line === undefined) return;
   const isAfterFault = list.querySelector('[data-pinned] ~ li > [aria-current="step"]') !== null;
   const { top, bottom } = list.getBoundingClientRect();
-  const roomAbove = line.top - top - (isAfterFault ? firstLine : 0);
+  const roomAbove = line.top - top - (isAfterFault ? heightAtTop : 0);
   const hiddenBelow = line.bottom - bottom + (isAfterFault ? 0 : height);
   list.scrollTop += Math.min(roomAbove, Math.max(0, hiddenBelow));
 }
