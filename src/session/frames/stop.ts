@@ -22,7 +22,7 @@ export type StopReason =
   | { readonly kind: 'choice' }
   /** The move has arrived, but a fault has kept the replicas busy for so long that Play pauses. */
   | { readonly kind: 'endless'; readonly lasted: TimeUs }
-  /** The user's faults leave no quorum, and the replicas only repeat themselves. */
+  /** The user's faults keep a client waiting, and the replicas only repeat themselves. */
   | { readonly kind: 'stuck' }
   /** A replica cannot know what stopped the run. */
   | { readonly kind: 'unknown' }

@@ -3,6 +3,7 @@
 import { EDITION } from '../../core/scenario/edition.ts';
 import { isUnnamedEdition } from '../../core/scenario/migrations/unnamed-edition.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
+import { isBusy } from '../../core/sim/clients.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -125,6 +126,9 @@ async function begunAt(
   const opening = await openingCursor(run);
   if (cursor === undefined) return [run, opening];
   const arrival = await moveFrom(run, 0, { kind: 'event', target: cursor });
+  // Only the next event tells the narrator that a delivery has ended without news, so that the run is stuck.
+  const mayBeStuck = next.interventions.length > 0 && run.assembly.engine.state.clients.some(isBusy);
+  if (mayBeStuck && arrival.stopped === null) await run.extend(() => run.length > cursor);
   if (arrival.stopped === null || run.ended !== null) return [run, arrival.cursor];
   const again = await session.begin(next);
   const quiet = await moveFrom(again, 0, { kind: 'quiet' });

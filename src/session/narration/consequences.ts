@@ -8,6 +8,7 @@ import { PageRun } from '../run/page-run.ts';
 import { factsBefore, factsBetween } from './deliveries.ts';
 import { sameKey } from './rank.ts';
 import { approachTo } from './stops.ts';
+import { findQuietStart } from './stuck.ts';
 import { needsElection } from './text/replicas.ts';
 
 const CONSEQUENCES: readonly FactKind[] = ['timeout', 'takeover', 'decision', 'restored', 'repair'];
@@ -40,13 +41,10 @@ export async function hasConsequences(run: PageRun, cursor: number): Promise<boo
  * last answer, unless they are still getting somewhere with a request.
  */
 export function findEndless(run: PageRun, from: number, to: number): StopReason | null {
-  const { manifest, plan } = run.assembly;
-  const { index, marks } = run.recording.log;
+  const { index } = run.recording.log;
   // Miners may need minutes for a block.
-  if (manifest.cluster.work) return null;
-  const answer = marks.findLast(({ kind, cursor }) => kind === 'accepted' && cursor <= to);
-  const answeredAt = answer === undefined ? 0 : index.timeOf(answer.cursor - 1);
-  const since = Math.max(answeredAt, plan.commands.at(-1)?.at ?? 0, plan.network.gst?.at ?? 0);
+  if (run.assembly.manifest.cluster.work) return null;
+  const since = findQuietStart(run, to);
   const periodsAt = (cursor: number): number =>
     Math.max(0, Math.floor((index.timeOf(cursor - 1) - since) / limits.consequenceTime));
   if (periodsAt(to) === periodsAt(from)) return null;

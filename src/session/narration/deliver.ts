@@ -8,31 +8,33 @@ import { startCursor } from '../run/run-start.ts';
 import { findEndless, hasConsequences } from './consequences.ts';
 import { deliveryEnd } from './deliveries.ts';
 import { approachTo } from './stops.ts';
-import { findBlockage } from './stuck.ts';
+import { isStuck } from './stuck.ts';
 
+/** @param insists true to go on to the next stop even if the run is stuck */
 export async function deliver(
   run: PageRun,
   from: number,
   back: boolean,
   followed?: Followed,
+  insists = false,
 ): Promise<Arrival> {
   if (back) {
     const cursor = Math.max(approachTo(run, from, followed).lastStop, Math.min(from, startCursor(run)));
     return { cursor, stopped: null };
   }
-  if (findBlockage(run, from)) return { cursor: from, stopped: { kind: 'stuck' } };
+  const restsAt = (cursor: number): boolean => !insists && isStuck(run, cursor);
+  if (restsAt(from)) return { cursor: from, stopped: { kind: 'stuck' } };
   let arrival = await deliverOnce(run, from);
   while (arrival.cursor > from && arrival.stopped === null) {
-    if (findBlockage(run, arrival.cursor)) return { ...arrival, stopped: { kind: 'stuck' } };
-    if (approachTo(run, arrival.cursor, followed).isStop) break;
+    if (restsAt(arrival.cursor) || approachTo(run, arrival.cursor, followed).isStop) break;
     const next = await deliverOnce(run, arrival.cursor);
     // An improvised run does not end on old news. Its caption says how it has ended instead.
     if (next.cursor === arrival.cursor)
       return run.session.interventions.length > 0 ? { ...arrival, stopped: next.stopped } : arrival;
     arrival = next;
   }
-  const isStuck = arrival.stopped?.kind === 'endless' && findBlockage(run, arrival.cursor);
-  return isStuck ? { ...arrival, stopped: { kind: 'stuck' } } : arrival;
+  const mayRest = arrival.stopped === null || arrival.stopped.kind === 'endless';
+  return mayRest && isStuck(run, arrival.cursor) ? { ...arrival, stopped: { kind: 'stuck' } } : arrival;
 }
 
 async function deliverOnce(run: PageRun, from: number): Promise<Arrival> {

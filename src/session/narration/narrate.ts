@@ -37,6 +37,7 @@ import { tell } from './tell.ts';
 import { isAbsent } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
+export { isGoingInCircles } from './stuck.ts';
 
 /**
  * @param frame the frame on display, with its board
@@ -166,7 +167,8 @@ function tellStuck({ run, frame }: Telling): Narration | undefined {
   if (frame.viewer !== undefined) return undefined;
   const blockage = findBlockage(run, frame.cursor);
   if (blockage) return { facts: [], sentences: stuckWords(blockage) };
-  return isGoingInCircles(run, frame) ? { facts: [], sentences: circlingWords(frame) } : undefined;
+  const isCircling = frame.choices === undefined && isGoingInCircles(run, frame.cursor);
+  return isCircling ? { facts: [], sentences: circlingWords(frame) } : undefined;
 }
 
 /** The explanation of the headline's rule, or nothing unless that rule has made a headline before. */

@@ -1,6 +1,6 @@
-/** Finds the moment at which the user's faults leave no quorum, and the replicas only repeat themselves. */
+/** Finds the moment at which a client waits in vain, because the replicas only repeat themselves. */
 import { votesTo } from '../../core/kernel/cluster.ts';
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import { weightOf } from '../../core/kernel/members.ts';
 import { fateOfMessages } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
@@ -11,14 +11,25 @@ import type { PageRun } from '../run/page-run.ts';
 import { deliveriesBefore, deliveryEnd } from './deliveries.ts';
 import { needsElection } from './text/replicas.ts';
 
+/** One fault of one replica, or the partition. */
+export interface Cause {
+  readonly kind: 'crashed' | 'paused' | 'dropped' | 'split';
+  readonly id?: ReplicaId;
+}
+
 /** What keeps a quorum from forming. */
 export interface Blockage {
   readonly needed: number;
-  readonly down: readonly ReplicaId[];
-  readonly paused: readonly ReplicaId[];
-  /** The running replicas whose messages are all dropped. */
-  readonly unheard: readonly ReplicaId[];
-  readonly isSplit: boolean;
+  readonly causes: readonly Cause[];
+  /** The causes whose end would bring a quorum back. */
+  readonly cure: readonly Cause[];
+  /** True if it is enough to end any one of them. Otherwise all must end. */
+  readonly isOneEnough: boolean;
+}
+
+/** True if Deliver rests at this cursor. */
+export function isStuck(run: PageRun, cursor: number): boolean {
+  return findBlockage(run, cursor) !== undefined || isGoingInCircles(run, cursor);
 }
 
 /** Undefined unless a client waits in vain, and the delivery that ends at the cursor has changed nothing. */
@@ -39,18 +50,22 @@ export function findBlockage(run: PageRun, cursor: number): Blockage | undefined
   return isWaiting && !isPlanned && !isDelayed && !frame.broken ? readBlockage(run, frame) : undefined;
 }
 
-/**
- * True if a quorum is left, but a client has long waited while the replicas only repeat themselves. Growing
- * timeouts may still end that, so Deliver does not rest.
- */
-export function isGoingInCircles(run: PageRun, frame: Frame): boolean {
-  const { manifest, plan } = run.assembly;
-  if (run.session.interventions.length === 0 || manifest.cluster.work || frame.broken) return false;
-  const { index, marks } = run.recording.log;
-  const answer = marks.findLast(({ kind, cursor }) => kind === 'accepted' && cursor <= frame.cursor);
-  const since = Math.max(answer ? index.timeOf(answer.cursor - 1) : 0, plan.commands.at(-1)?.at ?? 0);
-  const isWaiting = frame.clients.some(({ request }) => request?.state === 'waiting');
-  return isWaiting && frame.at - since >= limits.consequenceTime && isRepetition(run, frame.cursor);
+/** True if a client has long waited while the replicas only repeat themselves. Time may still end that. */
+export function isGoingInCircles(run: PageRun, cursor: number): boolean {
+  const { manifest } = run.assembly;
+  if (run.session.interventions.length === 0 || manifest.cluster.work) return false;
+  const lasted = run.recording.log.index.timeOf(cursor - 1) - findQuietStart(run, cursor);
+  if (lasted < limits.consequenceTime || !isRepetition(run, cursor)) return false;
+  const { clients, broken } = run.frame(cursor);
+  return !broken && clients.some(({ request }) => request?.state === 'waiting');
+}
+
+/** The time of the last answer before the cursor, of the last command, or at which the network settles. */
+export function findQuietStart({ assembly: { plan }, recording }: PageRun, cursor: number): TimeUs {
+  const { index, marks } = recording.log;
+  const answer = marks.findLast((mark) => mark.kind === 'accepted' && mark.cursor <= cursor);
+  const answeredAt = answer === undefined ? 0 : index.timeOf(answer.cursor - 1);
+  return Math.max(answeredAt, plan.commands.at(-1)?.at ?? 0, plan.network.gst?.at ?? 0);
 }
 
 /** True if the same replicas have already done all this since the last act or decision. */
@@ -72,13 +87,28 @@ function isRepetition(run: PageRun, cursor: number): boolean {
 function readBlockage(run: PageRun, frame: Frame): Blockage | undefined {
   const members = membersAtCursor(run, frame.cursor).now;
   const needed = votesTo(needsElection(frame) ? 'elect' : 'decide', members);
-  const withStatus = (wanted: string): readonly ReplicaId[] =>
-    frame.replicas.filter(({ status }) => status === wanted).map(({ id }) => id);
-  const up = withStatus('up');
-  const unheard = up.filter((id) => fateOfMessages(id, frame) === 'dropped');
-  const heard = up.filter((id) => !unheard.includes(id));
-  const isSplit = frame.groups.length > 1 && frame.groups.flat().length === frame.replicas.length;
-  const sides = isSplit ? frame.groups.map((group) => group.filter((id) => heard.includes(id))) : [heard];
-  if (sides.some((side) => weightOf(members, side) >= needed)) return undefined;
-  return { needed, down: withStatus('crashed'), paused: withStatus('paused'), unheard, isSplit };
+  const all = frame.replicas.map(({ id }) => id);
+  const causes: Cause[] = [];
+  for (const { id, status } of frame.replicas) {
+    if (status !== 'up') causes.push({ kind: status, id });
+    if (fateOfMessages(id, frame) === 'dropped') causes.push({ kind: 'dropped', id });
+  }
+  if (frame.groups.length > 1 && frame.groups.flat().length === all.length) causes.push({ kind: 'split' });
+  const hasQuorumWithout = (ended: readonly Cause[]): boolean => {
+    const left = causes.filter((cause) => !ended.includes(cause));
+    const isHeard = (id: ReplicaId): boolean => left.every((cause) => cause.id !== id);
+    const sides = left.some(({ kind }) => kind === 'split') ? frame.groups : [all];
+    return sides.some((side) => weightOf(members, side.filter(isHeard)) >= needed);
+  };
+  if (hasQuorumWithout([])) return undefined;
+  let cure = causes.filter((cause) => hasQuorumWithout([cause]));
+  const isOneEnough = cure.length > 0;
+  if (!isOneEnough) {
+    cure = causes;
+    for (const cause of causes) {
+      const fewer = cure.filter((other) => other !== cause);
+      if (hasQuorumWithout(fewer)) cure = fewer;
+    }
+  }
+  return { needed, causes, cure, isOneEnough };
 }

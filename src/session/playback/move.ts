@@ -15,7 +15,10 @@ export interface PlayheadMove {
   readonly looked?: number;
   /** A `round` also ends at a turning point of the scenario, so that no caption is skipped. */
   readonly toCaption?: boolean;
-  /** A `round` passes over rounds that hold only resends and waiting, as Deliver does in the sandbox. */
+  /**
+   * A `round` passes over rounds that hold only resends and waiting, as Deliver does in the sandbox. So does
+   * a `wait` in a run that goes round in circles.
+   */
   readonly skipsRoutine?: boolean;
   /** For `round`: it does not send a liar's open choice. Play sets this. */
   readonly waitsForChoice?: boolean;

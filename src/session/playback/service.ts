@@ -102,15 +102,19 @@ async function moveToChoice(session: OpenSession, from: number, move: PlayheadMo
 
 /** Ends a move at the first turning point on its way, if the move asks for that. */
 async function moveToCaption(session: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
-  const { run, told, view, narration } = session;
+  const { run, told, view, narration, choices } = session;
   // In a local view, the place where such a move ends would reveal what happens elsewhere.
   if (move.kind === 'wait' && view !== null) return moveFrom(run, from, { ...move, target: view.replica });
   if (move.kind === 'turn' && move.target === undefined && view === null)
     return (await import('../story/skip.ts')).skipToPoint(session, from, move);
-  const skips = move.kind === 'round' && move.skipsRoutine === true && view === null && narration;
-  const arrival = await (skips
-    ? narration.deliver(run, from, move.back === true, session.followed ?? undefined)
-    : moveFrom(run, from, move));
+  const narrator = move.skipsRoutine === true && view === null ? narration : null;
+  // In a run that goes round in circles, a plain wait would end at the very next message.
+  const waitsForNews = move.kind === 'wait' && narrator?.isGoingInCircles(run, from);
+  let arrival: Arrival;
+  if (narrator && (move.kind === 'round' || waitsForNews)) {
+    const insists = waitsForNews || choices?.hasOpenChoice(run, from);
+    arrival = await narrator.deliver(run, from, move.back === true, session.followed ?? undefined, insists);
+  } else arrival = await moveFrom(run, from, move);
   if (move.toCaption !== true || told === null) return arrival;
   const to = arrival.cursor;
   const passed = told.cursors().filter((at) => at > Math.min(from, to) && at < Math.max(from, to));

@@ -1,5 +1,7 @@
 /** Deliver says each thing once: it passes over old news, and rests when the run is stuck. */
 import { expect, it } from 'vitest';
+import { limits } from '../../../src/session/limits.ts';
+import { findBlockage } from '../../../src/session/narration/stuck.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { concurrent } from '../../support/narration/log-runs.ts';
 
@@ -66,16 +68,45 @@ it('gives no reason that rests on a message which is dropped', async () => {
   expect(narrations.filter(({ sentences }) => /lie has failed/.test(sentences[0]))).toEqual([]);
 });
 
-it('says that a run with a quorum goes round in circles, and lets the user go on', async () => {
+it('rests when a run with a quorum goes round in circles, and lets time pass on request', async () => {
   const page = await sandbox('jolteon-first');
   await page.play(1);
   await page.act([{ do: 'drop-all', type: 'PROPOSE' }]);
   await page.play();
   const { frame, stopped } = page.now();
-  expect([stopped.kind, frame.narration.facts]).toEqual(['endless', []]);
+  expect([stopped.kind, frame.narration.facts]).toEqual(['stuck', []]);
   expect(page.caption().words).toMatch(/stuck.*dropped/);
   await page.play(1);
-  expect(page.now().frame.cursor).toBeGreaterThan(frame.cursor);
+  expect(page.now().frame.cursor).toBe(frame.cursor);
+  await page.press(page.engine.move(frame.cursor, { kind: 'wait', skipsRoutine: true }));
+  expect(page.now().frame.at).toBeGreaterThan(frame.at + limits.waitTime);
+  expect(page.now().stopped.kind).toBe('stuck');
+});
+
+it.each([
+  { down: [1, 2], unheard: [], cure: [1, 2], isOneEnough: true },
+  { down: [1, 2], unheard: [1], cure: [2], isOneEnough: true },
+  { down: [1, 2, 3], unheard: [], cure: [2, 3], isOneEnough: false },
+])('asks for no more cures than a quorum needs: $down down, $unheard unheard', async (row) => {
+  const page = await sandbox('pbft-log');
+  for (const replica of row.unheard) await page.use('drop', replica);
+  for (const replica of row.down) await page.use('crash', replica);
+  await page.play();
+  const { cure, isOneEnough } = findBlockage(page.session.run, page.now().frame.cursor);
+  expect([cure.map(({ id }) => id), isOneEnough]).toEqual([row.cure, row.isOneEnough]);
+  for (const { id } of isOneEnough ? cure.slice(0, 1) : cure)
+    await page.act([{ do: 'recover', replica: id }]);
+  await page.play();
+  expect(page.now().frame.clients[0].accepted).toBe(1);
+});
+
+it('shows the caption of a stuck run again after a reload', async () => {
+  const page = await sandbox('pbft-log');
+  for (const replica of [1, 2]) await page.use('crash', replica);
+  await page.play();
+  const { frame, info } = page.now();
+  const reloaded = await sandbox(info.session, frame.cursor);
+  expect(reloaded.now().frame.narration).toEqual(frame.narration);
 });
 
 it('holds out no fork to liars that the protocol tolerates', async () => {

@@ -170,8 +170,9 @@ export class PlaybackController {
   }
 
   private withCaptions(move: PlayheadMove): PlayheadMove {
-    if (move.kind !== 'round') return move;
     const { captioned, skipsRoutine } = this.store.getState();
+    if (move.kind === 'wait' && skipsRoutine) return { ...move, skipsRoutine };
+    if (move.kind !== 'round') return move;
     return { ...move, ...(captioned && { toCaption: true }), ...(skipsRoutine && { skipsRoutine }) };
   }
 

@@ -1,26 +1,33 @@
 /** Tells why a run is stuck, and what would let it go on. */
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { joinWithAnd, sentenceCase } from '../../../core/text/names.ts';
 import type { Frame } from '../../frames/frame.ts';
-import type { Blockage } from '../stuck.ts';
+import type { Blockage, Cause } from '../stuck.ts';
 import { about, faultWords } from '../text/replicas.ts';
 
-export function stuckWords({ needed, down, paused, unheard, isSplit }: Blockage): readonly string[] {
-  const faults = [
-    { who: down, cause: '{who} {is|are} down', cure: 'recover {who}' },
-    { who: paused, cause: '{who} {is|are} paused', cure: 'resume {who}' },
-    { who: unheard, cause: 'the messages of {who} are dropped', cure: 'let those messages through' },
-  ].filter(({ who }) => who.length > 0);
-  const causes = faults.map(({ who, cause }) => about(who, cause));
-  const cures = faults.map(({ who, cure }) => about(who, cure));
-  if (isSplit) {
-    causes.push('the network is split');
-    cures.push('heal the network');
-  }
+const WORDS = {
+  crashed: { cause: '{who} {is|are} down', cure: 'recover {who}' },
+  paused: { cause: '{who} {is|are} paused', cure: 'resume {who}' },
+  dropped: { cause: 'the messages of {who} are dropped', cure: 'let the messages of {who} through' },
+  split: { cause: 'the network is split', cure: 'heal the network' },
+};
+
+export function stuckWords({ needed, causes, cure, isOneEnough }: Blockage): readonly string[] {
+  const cures = listClauses(cure, (kind) =>
+    WORDS[kind].cure.replace('{who}', isOneEnough ? '{|one of }{who}' : '{who}'),
+  );
   return [
     `The run is stuck, because no quorum of ${needed} can form.`,
-    `${sentenceCase(joinWithAnd(causes))}.`,
-    `It goes on if you ${joinWithAnd(cures)}.`,
+    `${sentenceCase(joinWithAnd(listClauses(causes, (kind) => WORDS[kind].cause)))}.`,
+    `It goes on if you ${isOneEnough ? cures.join(', or ') : joinWithAnd(cures)}.`,
   ];
+}
+
+function listClauses(causes: readonly Cause[], template: (kind: Cause['kind']) => string): readonly string[] {
+  return [...groupBy(causes, ({ kind }) => kind)].map(([kind, alike]) => {
+    const who = alike.flatMap(({ id }) => id ?? []);
+    return about(who, template(kind));
+  });
 }
 
 /** Names the faults in force. Which of them is to blame, only a run without it can show. */
@@ -33,6 +40,6 @@ export function circlingWords(frame: Frame): readonly string[] {
     'The run seems stuck: a client is still waiting, and the replicas only repeat themselves.',
     ...faultWords(frame),
     fates && `Some messages are ${fates}.`,
-    'Try ending a fault.',
+    'End a fault, or see whether more time helps.',
   ].filter(Boolean);
 }

@@ -19,7 +19,7 @@ export function stopWords(stop: StopReason): string {
     case 'endless':
       return `this has gone on for at least ${stop.lasted / 1_000_000} simulated seconds, and may never end`;
     case 'stuck':
-      return 'the run is stuck until you undo a fault';
+      return 'the run seems stuck until you end a fault';
     case 'unknown':
       return 'what stops it is not known from this seat';
     case 'done':
