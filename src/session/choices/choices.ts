@@ -44,6 +44,17 @@ export async function stopAtChoice(run: PageRun, departure: Departure, arrival: 
   return arrival;
 }
 
+/** The first choice strictly between two cursors, in either direction. Null if there is none. */
+export async function findChoiceBetween(run: PageRun, from: number, to: number): Promise<number | null> {
+  for (let next = from; next !== to; next += Math.sign(to - from)) {
+    const event = to < from ? next - 1 : next;
+    if (listSpokenIn(run, run.recording.glance(event)).length === 0) continue;
+    const end = await endOfInstant(run, event);
+    if (end < Math.max(from, to) && hasOpenChoice(run, end)) return end;
+  }
+  return null;
+}
+
 /** Commands that come last in the instant are the user's later acts, and are not part of it here. */
 export async function endOfInstant(run: PageRun, event: number): Promise<number> {
   const { index } = run.recording.log;

@@ -4,6 +4,7 @@
  * depend only on the trace, so Back, a jump and a reload all find the same ones. A long run is read in
  * sections that know little of each other, which limits the cost of any one moment.
  */
+import type { Choice } from '../../core/kernel/choice.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { CommandEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
@@ -30,6 +31,8 @@ export interface Delivery {
   readonly facts: readonly Fact[];
   /** True if the user has acted in it. */
   readonly hasAct: boolean;
+  /** The choices of a liar whose messages set out in it. */
+  readonly sentChoices: readonly Choice[];
   /** True if its section ends with it, or the user has paused after it to do more than pay. */
   readonly isBeforeBreak: boolean;
 }
@@ -40,6 +43,8 @@ export function deliveriesBefore(run: PageRun, cursor: number): readonly Deliver
   const starts = ends.filter((end) => end < cursor);
   const past = facts.filter(({ event }) => event < cursor);
   const factsByPlace = groupBy(past, ({ event }) => lastUpTo(starts, (start) => start, event));
+  const { index } = run.recording.log;
+  const choices = run.assembly.plan.commands.filter((command) => command.do === 'choose');
   return starts.map((start, place) => {
     const end = starts[place + 1] ?? cursor;
     const isLast = end >= limit && end === ends.at(-1);
@@ -48,6 +53,7 @@ export function deliveriesBefore(run: PageRun, cursor: number): readonly Deliver
       end,
       facts: factsByPlace.get(place) ?? [],
       hasAct: acts.has(start),
+      sentChoices: choices.filter(({ at }) => at >= index.timeOf(start - 1) && at < index.timeOf(end - 1)),
       isBeforeBreak: isLast || (acts.get(end) ?? 'submit') !== 'submit',
     };
   });

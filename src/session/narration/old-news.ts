@@ -3,7 +3,7 @@
  * it and in whichever slot. The rounds of a slot are told again under each new leader.
  */
 import { isDigest } from '../../core/kernel/form.ts';
-import type { Digest, TimeUs } from '../../core/kernel/ids.ts';
+import { type Digest, isClient, type ReplicaId, type TimeUs } from '../../core/kernel/ids.ts';
 import type { Fact, FactKind, Followed } from '../frames/narration.ts';
 import type { RequestId } from '../frames/requests.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -44,12 +44,12 @@ export function findOldNews(
 }
 
 /**
- * A prepared run has the pace that its author saw, and in a lab the news is in what a slot executes. Whoever
- * plays a liar may choose in any round. A run with a single decision has no slots that could repeat.
+ * A prepared run has the pace that its author saw, and in a lab the news is in what a slot executes. A run
+ * with a single decision has no slots that could repeat.
  */
-function passesOldNews({ session, narrators, assembly: { manifest, plan } }: PageRun): boolean {
-  if (session.interventions.length === 0 || narrators.length > 0 || manifest.spec?.values) return false;
-  return !plan.commands.some((command) => command.do === 'control');
+function passesOldNews({ session, narrators, assembly: { manifest } }: PageRun): boolean {
+  const hasActed = session.interventions.some((act) => act.do !== 'choose');
+  return hasActed && narrators.length === 0 && !manifest.spec?.values;
 }
 
 /** What somebody has been told who presses Deliver again and again. */
@@ -58,12 +58,15 @@ class Viewer {
   private readonly followed: Followed | undefined;
   private readonly hasBlocks: boolean;
   private readonly hasRivals: boolean;
+  private readonly playedLiars: readonly ReplicaId[];
   /** The rounds since the last act or new leader. */
   private readonly rounds = new Set<string>();
   /** Everything else since the last act. */
   private readonly troubles = new Set<string>();
   /** The payments that a lie or a key event was about. */
   private readonly watched = new Set<string>();
+  /** The replicas that have timed out since a slot was last decided. */
+  private readonly timedOut = new Set<string>();
   /** The client of the latest request. */
   private payer = '';
   private leader = '';
@@ -74,7 +77,9 @@ class Viewer {
   private gapBlocks = 0;
   /** After a violation, the caption of minor news is the alarm again. */
   private hasAlarm = false;
-  /** The first decision after a fault shows whether the others go on, even if it is of an empty block. */
+  /** True if a command may have kept a replica out. */
+  private hasOutage = false;
+  /** The first decision after an outage shows whether the others go on, even if it is of an empty block. */
   private awaitsDecision = false;
 
   constructor(run: PageRun, followed: Followed | undefined) {
@@ -83,29 +88,52 @@ class Viewer {
     const { kind } = run.assembly.manifest.board ?? {};
     this.hasBlocks = kind === 'tree' || kind === 'graph';
     this.hasRivals = hasRivalPayments(run);
+    this.playedLiars = run.session.interventions.flatMap((act) => (act.do === 'control' ? act.replica : []));
   }
 
   /** Call it for each delivery in order. True if its caption would hold nothing new. */
-  passes({ facts, hasAct }: Delivery): boolean {
-    if (hasAct) {
+  passes(delivery: Delivery): boolean {
+    const { facts, hasAct, sentChoices } = delivery;
+    if (hasAct || sentChoices.some(({ preselected }) => !preselected)) {
       this.rounds.clear();
       this.troubles.clear();
     }
     const news = facts.filter(({ weight }) => weight !== 'routine');
     const top = Math.min(...news.map((fact) => rankOf(fact)));
-    const told = news.filter((fact) => rankOf(fact) === top || this.isToldBesideMore(fact));
+    // A follower's decision ranks as a quorum does, but the caption then tells the decision.
+    const hasDecision = news.some(({ kind }) => kind === 'decision');
+    const isHeadline = (fact: Fact): boolean =>
+      rankOf(fact) === top && !(hasDecision && fact.kind === 'quorum');
+    const told = news.filter((fact) => isHeadline(fact) || this.isToldBesideMore(fact));
     const fresh = told.filter((fact) => this.isNews(fact));
     for (const fact of facts) this.notice(fact);
     // A long stretch of routine is told once, if a client waits for it to end.
     const isWait = news.length === 0 && !this.hasAlarm && facts.some(({ kind }) => kind === 'retry');
-    return !hasAct && fresh.length === 0 && !(isWait && addNew(this.troubles, 'wait'));
+    // The arrival of a false vote shows what it holds up.
+    const newChoices = sentChoices.filter(({ type, slot }) =>
+      addNew(this.troubles, `choice ${type} ${slot}`),
+    );
+    if (hasAct || fresh.length > 0 || newChoices.length > 0 || this.hasLiarReplied(delivery)) return false;
+    return !(isWait && addNew(this.troubles, 'wait'));
+  }
+
+  /** The user can change the reply of a liar only while it is on its way. */
+  private hasLiarReplied({ start, end }: Delivery): boolean {
+    const { recording } = this.run;
+    for (const liar of this.playedLiars)
+      for (let next = start; next < end; next++) {
+        const event = recording.log.index.isAt(next, liar) ? recording.glance(next) : undefined;
+        if (event?.sent.some(({ to }) => isClient(to))) return true;
+      }
+    return false;
   }
 
   /** True if a caption has room for the fact even when its headline is another. */
   private isToldBesideMore({ kind, isKey, weight, code }: Fact): boolean {
     if (kind === 'answer') return this.hasRivals;
     if (kind === 'refusal' && narrationOf(this.run.assembly.manifest, code)?.why) return true;
-    return isKey === true || weight === 'essential' || (kind === 'equivocation' && weight === undefined);
+    if (weight === undefined && ['equivocation', 'late', 'spared'].includes(kind)) return true;
+    return isKey === true || weight === 'essential';
   }
 
   /** From then on, the fact counts as told. */
@@ -120,16 +148,15 @@ class Viewer {
     if (kind === 'leader') return this.isLeaderNews(fact);
     if (kind === 'decision') return this.isDecisionNews(fact, pattern, payments);
     if (this.isIdle(fact, payments)) return false;
-    // Among miners, it is the race that matters: each secret block, and who else finds one.
-    if (kind === 'proposal' && run.assembly.manifest.cluster.work)
-      return isKey || addNew(rounds, `mined ${who}`);
+    if (kind === 'proposal' && run.assembly.manifest.cluster.work) return this.isMiningNews(fact, pattern);
     if (kind === 'takeover') return addNew(troubles, `${pattern} ${who} ${isKey && payments}`);
     if (kind === 'timeout')
       return (
         (this.hasDoubled(fact) && addNew(troubles, 'doubled')) ||
         addNew(troubles, `${pattern} ${this.leader}`)
       );
-    if (kind === 'equivocation' || kind === 'lie') return addNew(troubles, `${pattern} ${who}`);
+    if (kind === 'equivocation' || kind === 'lie')
+      return addNew(troubles, `${pattern} ${who} ${this.playedLiars.length > 0 && payments}`);
     const isRound = ROUNDS.includes(kind) && !isKey && weight === undefined;
     const told = isRound ? rounds : troubles;
     // A step for a payment is news after the same step for an empty block. A key event is so for each
@@ -137,7 +164,16 @@ class Viewer {
     const subject = isKey && kind !== 'step' ? payments : 'payment';
     const isFirstPayment = payments.length > 0 && addNew(told, `${pattern} ${subject}`);
     const showsGap = kind === 'quorum' && !isKey && this.showsGap(fact);
-    return addNew(told, pattern) || isFirstPayment || showsGap;
+    const testsLie = kind === 'quorum' && this.testsLie(payments);
+    return addNew(told, pattern) || isFirstPayment || showsGap || testsLie;
+  }
+
+  /** Among miners, it is the race that matters: who finds blocks, and whether a secret chain leads. */
+  private isMiningNews({ who, isKey, event, because = {} }: Fact, pattern: string): boolean {
+    if (!isKey) return addNew(this.rounds, `mined ${who}`);
+    const isPublished = this.run.recording.glance(event)?.sent.length !== 0;
+    const leads = Number(because.length) > Number(because.others);
+    return isPublished || addNew(this.troubles, `${pattern} ${leads}`);
   }
 
   /** Of the payments that are decided as usual, only the first and the user's latest are told. */
@@ -152,9 +188,12 @@ class Viewer {
     const isFollower = weight !== 'essential';
     if (isFollower && (this.hasBlocks || !rounds.has('decided'))) return this.awaitsDecision;
     const isWatched =
+      this.playedLiars.length > 0 ||
       this.run.assembly.manifest.cluster.work !== undefined ||
       payments.some((payment) => watched.has(payment) || payment.startsWith(`${payer} `));
-    return addNew(rounds, `${pattern} ${isFollower}`) || this.awaitsDecision || (isWatched && !isFollower);
+    // A follower is news only if it learns the decision by a rule of its own, or has timed out meanwhile.
+    const wasLeft = isFollower && this.timedOut.has(`${who}`);
+    return addNew(rounds, `${pattern} ${wasLeft}`) || this.awaitsDecision || (isWatched && !isFollower);
   }
 
   /** True if the fact is not worth a stop even the first time. */
@@ -178,6 +217,12 @@ class Viewer {
     return waited >= 2 * this.firstWait;
   }
 
+  /** The first quorum for a version of the user's lie shows whether the other version can get one. */
+  private testsLie(payments: readonly string[]): boolean {
+    const lied = payments.filter((payment) => this.watched.has(payment));
+    return this.playedLiars.length > 0 && lied.length > 0 && addNew(this.troubles, `quorum ${lied}`);
+  }
+
   private showsGap({ because = {} }: Fact): boolean {
     const block = because.certified ?? because.digest;
     if (this.gapBlocks === 0 || !isDigest(block) || !addNew(this.rounds, block)) return false;
@@ -193,16 +238,33 @@ class Viewer {
     return slotsPerEpoch !== undefined && view % slotsPerEpoch === 0 && addNew(this.troubles, 'epoch');
   }
 
+  /** True for a command whose outcome is the fate of the liar's values. Among miners, each block matters. */
+  private isLie({ event: index }: Fact): boolean {
+    const event = this.run.recording.glance(index);
+    if (event?.kind !== 'command' || this.run.assembly.manifest.cluster.work) return false;
+    const { command } = event;
+    return command.do === 'control' || (command.do === 'behave' && command.as !== 'silent');
+  }
+
   private notice(fact: Fact): void {
     const { kind, who, weight, isKey, isAbsent = false } = fact;
     if (isKey || kind === 'equivocation' || kind === 'lie')
       for (const payment of listPayments(fact, this.run)) this.watched.add(payment);
     if (kind === 'request') this.payer = `${who}`;
-    if (kind === 'command') this.awaitsDecision = true;
-    if (kind === 'timeout') this.hasLeaderFailed = true;
+    if (kind === 'command') {
+      this.hasOutage ||= !this.isLie(fact);
+      this.awaitsDecision = this.hasOutage;
+    }
+    if (kind === 'timeout') {
+      this.hasLeaderFailed = true;
+      this.timedOut.add(`${who}`);
+    }
     if (kind === 'violation') this.hasAlarm = true;
     if (kind === 'decision') this.awaitsDecision = false;
-    if (kind === 'decision' && weight === 'essential') this.rounds.add('decided');
+    if (kind === 'decision' && weight === 'essential') {
+      this.rounds.add('decided');
+      this.timedOut.clear();
+    }
     if (kind !== 'leader') return;
     this.leader = `${who}`;
     if (this.hasLeaderFailed && addNew(this.troubles, `new leader ${who}`)) {

@@ -93,8 +93,15 @@ async function repeatOnWorkers(session: OpenSession, cursor: number): Promise<vo
 async function moveToChoice(session: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
   const { run, choices, branches } = session;
   const arrival = await moveToCaption(session, from, move);
-  if (choices === null || arrival.cursor <= from) return arrival;
-  const stop = await choices.stopAtChoice(run, { from, seen: branches.current.seen, move }, arrival);
+  if (choices === null) return arrival;
+  const { seen } = branches.current;
+  // Deliver and Back pass over old news, but they stop again where the user has been asked.
+  if (move.kind === 'round' && move.skipsRoutine && session.view === null && from <= seen) {
+    const asked = await choices.findChoiceBetween(run, from, Math.min(arrival.cursor, seen));
+    if (asked !== null) return { cursor: asked, stopped: null };
+  }
+  if (arrival.cursor <= from) return arrival;
+  const stop = await choices.stopAtChoice(run, { from, seen, move }, arrival);
   if (stop.unfinished) return stop;
   const { preselect } = await import('../choices/preselect.ts');
   return { ...stop, cursor: await preselect(session, stop.cursor) };

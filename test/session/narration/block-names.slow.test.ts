@@ -98,15 +98,15 @@ async function playLie(protocol: string, before: number, liar: number, after: nu
 }
 
 it('a vote for an invented block says that nobody proposed it, and a lone empty block says why', async () => {
-  const frames = await playLie('jolteon', 1, 2, 5);
-  expect(frames[4].narration.sentences[1]).toContain('a block that nobody proposed');
-  expect(frames[3].narration.sentences.at(-1)).toContain('no new payment');
+  const frames = await playLie('jolteon', 1, 2, 4);
+  expect(frames[3].narration.sentences[1]).toContain('a block that nobody proposed');
+  expect(frames[2].narration.sentences.at(-1)).toContain('no new payment');
 });
 
 it('HotStuff tells the votes for both rivals, and names the whole row that commits a block', async () => {
-  const frames = await playLie('hotstuff', 2, 1, 7);
-  expect(frames[3].narration.sentences.map(findBlockNames)).toContainEqual(['block 3', 'block 3′']);
-  expect(namedIn(frames[6]).toSorted()).toEqual(['block 2', 'block 3', 'block 4']);
+  const frames = await playLie('hotstuff', 2, 1, 5);
+  expect(frames[2].narration.sentences.map(findBlockNames)).toContainEqual(['block 3', 'block 3′']);
+  expect(namedIn(frames[4]).toSorted()).toEqual(['block 1', 'block 2', 'block 3']);
 });
 
 it.each([
@@ -118,7 +118,13 @@ it.each([
 });
 
 it('the weights at a fork are those of the replica that compares them', async () => {
-  const { blocks } = (await playLie('gasper', 1, 1, 9)).at(-1).board;
+  const page = await sandbox('gasper-payment');
+  await page.play(1);
+  await takeLiar(page, 1);
+  await page.play(6);
+  // Deliver would pass over the arrival of these empty rivals.
+  await page.press(page.engine.move(page.now().frame.cursor, { kind: 'round' }));
+  const { blocks } = page.now().frame.board;
   const [head, left] = ['block 6′', 'block 5'].map((name) => blocks.find((block) => block.name === name));
   expect(head.tipOf).toMatchObject([{ replicas: [3], why: { weights: [0.4, 0] } }]);
   expect([head.weight, left.weight]).toEqual([
@@ -128,7 +134,7 @@ it('the weights at a fork are those of the replica that compares them', async ()
 });
 
 it('Mysticeti says why one of two blocks is in the log, and why the ledger refuses it', async () => {
-  const { sentences } = (await playLie('mysticeti', 1, 2, 6)).at(-1).narration;
+  const { sentences } = (await playLie('mysticeti', 1, 2, 5)).at(-1).narration;
   expect(sentences[1]).toContain('committed leader');
   expect(sentences[2]).toMatch(/\(.+\), so/);
 });

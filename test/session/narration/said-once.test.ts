@@ -1,7 +1,10 @@
 /** Deliver says each thing once: it passes over old news, and rests when the run is stuck. */
 import { expect, it } from 'vitest';
 import { limits } from '../../../src/session/limits.ts';
+import { deliveryEnd } from '../../../src/session/narration/deliveries.ts';
 import { findBlockage } from '../../../src/session/narration/stuck.ts';
+import { answer, playToChoice, takeLiar } from '../../support/app/liar.ts';
+import { DELIVER } from '../../support/app/narrated.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { concurrent } from '../../support/narration/log-runs.ts';
 
@@ -10,6 +13,18 @@ async function listNarrations(page: Sandbox) {
   while ((await page.play(1)) === 1) narrations.push(page.now().frame.narration);
   return narrations;
 }
+
+/** The stops until the run rests, with the fact of each headline. */
+async function listStops(page: Sandbox) {
+  const stops = [];
+  while ((await page.play(1)) === 1) {
+    const { cursor, choices, narration } = page.now().frame;
+    stops.push({ cursor, hasChoice: choices !== undefined, ...narration.facts[0] });
+  }
+  return stops;
+}
+
+const isEcho = ({ kind, weight, isLate }) => kind === 'decision' && weight !== 'essential' && !isLate;
 
 it('rests when no quorum is left, names every cause, and goes on after a cure', async () => {
   const page = await sandbox('pbft-log');
@@ -115,4 +130,84 @@ it('holds out no fork to liars that the protocol tolerates', async () => {
   for (const replica of [5, 6]) await page.use('lie', replica);
   await page.play();
   expect(page.caption().said).toMatchObject({ kind: 'rests', rest: { kind: 'no-request' } });
+});
+
+it('passes over old news while the user plays a liar, but tells the lie and its outcome', async () => {
+  const page = await sandbox('jolteon-log');
+  await takeLiar(page, 1);
+  const stops = await listStops(page);
+  const lie = stops.find(({ kind }) => kind === 'equivocation');
+  expect(lie.hasChoice).toBe(true);
+  expect(stops.some(({ kind, values }) => kind === 'decision' && values.includes(lie.values[0]))).toBe(true);
+  expect(stops.filter(({ kind }) => kind === 'quorum')).toHaveLength(2);
+});
+
+it('tells the first quorum for a version of the user’s lie, although quorums are old news', async () => {
+  const page = await sandbox('jolteon-log');
+  for (let paid = 0; paid < 3; paid++) {
+    await page.act([{ do: 'pay' }]);
+    await page.play(1);
+  }
+  await takeLiar(page, 2);
+  const stops = await listStops(page);
+  const { values } = stops.find(({ kind }) => kind === 'equivocation');
+  expect(stops.some(({ kind, because }) => kind === 'quorum' && values.includes(because.digest))).toBe(true);
+});
+
+it('shows the delivery that carries the user’s own choice, however often that recurs', async () => {
+  const page = await sandbox('hotstuff-log');
+  await page.use('crash', 3);
+  await takeLiar(page, 0);
+  for (let chosen = 0; chosen < 8; chosen++) {
+    const choice = await playToChoice(page);
+    if (chosen > 0) await answer(page, choice, { [choice.receivers[0].replica]: 'silence' });
+    const from = page.now().frame.cursor;
+    await page.play(1);
+    const { run } = page.session;
+    expect(page.now().frame.cursor).toBeLessThanOrEqual(deliveryEnd(run, from, run.length) ?? run.length);
+  }
+});
+
+it('stops at the same choices of a liar on the way back, and on the way forward again', async () => {
+  const page = await sandbox('hotstuff-log');
+  for (const payment of concurrent(3)) {
+    await page.act([payment]);
+    await page.play(1);
+  }
+  await takeLiar(page, 2);
+  const start = page.now().frame.cursor;
+  const stops = await listStops(page);
+  const cursors = stops.map(({ cursor }) => cursor);
+  expect(stops.filter(({ hasChoice }) => hasChoice).length).toBeGreaterThan(1);
+  const back = [];
+  for (let cursor = cursors.at(-1); cursor > start; cursor = page.now().frame.cursor) {
+    back.unshift(cursor);
+    await page.press(page.engine.move(cursor, { ...DELIVER, back: true }));
+  }
+  expect(back).toEqual(cursors);
+  expect((await listStops(page)).map(({ cursor }) => cursor)).toEqual(cursors);
+});
+
+it.each([
+  ['a lie', 'lie'],
+  ['a delay', 'delay'],
+])('passes over the followers of a chain that commit a block after %s', async (_name, tool) => {
+  const page = await sandbox('jolteon-log');
+  await page.play(4);
+  await page.use(tool, 3);
+  expect((await listStops(page)).filter(isEcho)).toEqual([]);
+});
+
+it('tells the decision of a follower that has timed out while it waited for it', async () => {
+  const page = await sandbox('tendermint-log');
+  await page.use('delay', 3);
+  await page.use('lie', 1);
+  expect((await listStops(page)).filter(isEcho).map(({ who }) => who)).toEqual([[3]]);
+});
+
+it('tells the first secret block and the publication, but not each block in between', async () => {
+  const page = await sandbox('nakamoto-log');
+  await page.use('lie', 0);
+  const race = (await listStops(page)).filter(({ kind, isKey }) => kind === 'proposal' && isKey);
+  expect(race.map(({ because }) => because.case)).toEqual(['mined', 'due']);
 });

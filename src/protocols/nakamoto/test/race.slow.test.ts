@@ -11,6 +11,7 @@ import { secretChain } from '../scenarios/nakamoto.ts';
 
 const casesOf = (frames) =>
   frames.flatMap(({ narration }) => narration.facts.map(({ code, because }) => `${code} ${because?.case}`));
+const countSecret = ({ board }) => board.blocks.filter(({ isSecret }) => isSecret).length;
 const undoneIn = ({ board }) => board.blocks.filter(({ isUndone, payment }) => isUndone && payment);
 
 /** Delivers until a payment is undone, at most 15 times. Returns each frame. */
@@ -101,11 +102,13 @@ it('a liar that joins later extends the chain, which stays secret', async () => 
   const page = await sandbox('nakamoto-first');
   await page.play(5);
   await page.use('lie', 3);
-  await page.play(3);
+  // Deliver would pass over the second secret block.
+  while (countSecret(page.now().frame) < 2)
+    await page.press(page.engine.move(page.now().frame.cursor, { kind: 'step' }));
   await page.use('lie', 1);
   const frames = await playRace(page);
   const helped = frames.find((frame) => casesOf([frame]).includes('nakamoto/hides helped'));
-  expect(helped.board.blocks.filter(({ isSecret }) => isSecret)).toHaveLength(3);
+  expect(countSecret(helped)).toBe(3);
   expect(helped.board.brackets[0].text).not.toContain('on its way');
 });
 
