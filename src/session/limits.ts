@@ -61,6 +61,8 @@ export const limits = {
   catchUpTime: 10_000_000,
   /** In a run without an end, Play pauses at this interval, in simulated microseconds. */
   consequenceTime: 10_000_000,
+  /** A stall that fills a whole section without news seems stuck after so many simulated microseconds. */
+  busyStallTime: 2_000_000,
   /** How far "Let time pass" moves the clock if nothing happens, in simulated microseconds. */
   waitTime: 1_000_000,
   /** The request timeouts that the copies of a liar get to cause something, after all is answered. */

@@ -106,6 +106,8 @@ export interface Repair {
   readonly fault: 'dropped' | 'delayed';
   /** The messages that it makes up for. */
   readonly lostIds: readonly string[];
+  /** True if its receiver decides without messages of several types, so that none is to blame alone. */
+  readonly isMixed?: boolean;
   /** The type of the receiver's message that it answers, if any, or "refusal". */
   readonly answers: string | undefined;
   /** A standing rule with this pattern loses it, and its later copies. */

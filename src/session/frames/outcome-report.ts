@@ -19,6 +19,8 @@ export interface EffectOfFault {
   readonly without: Outcome;
   /** True for a delay that would matter, or would change the leader, only if it were longer. */
   readonly isTooShort: boolean;
+  /** True if it begins only after the harm at which the outcome ends. */
+  readonly isAfterHarm?: boolean;
   /** True for a partition that has taken the place of an earlier one, which would last without it. */
   readonly replacesEarlier?: boolean;
   /** For a doubled message: the protocol's reason why a copy changes nothing, if it gives one. */

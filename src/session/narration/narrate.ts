@@ -33,7 +33,7 @@ import { loneTimeoutWords } from './sentences/timeouts.ts';
 import { alarmWords, violationReason } from './sentences/violations.ts';
 import { approachTo } from './stops.ts';
 import { findBlockage, isGoingInCircles } from './stuck.ts';
-import { tell } from './tell.ts';
+import { hasRoomForSummary, tell } from './tell.ts';
 import { isAbsent } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
@@ -62,7 +62,8 @@ export function narrate(run: PageRun, frame: Frame, turningPoints: readonly numb
     formerLeaderWords(telling) || (top && survivingCommitWords(top, telling)) || lostStateWords(telling);
   const request = chooseRequest(told.facts, frame, telling.start);
   const repairs = repairsInFlight(telling.earlier, frame);
-  const passed = passedWords(skipped, told.facts, telling);
+  const summary = passedWords(skipped, told.facts, telling);
+  const passed = (!telling.isImprovised || hasRoomForSummary(told, { summary, knownRule: rule })) && summary;
   return {
     ...told,
     // A local view tells of all that its replica has seen, and not only of the last delivery.

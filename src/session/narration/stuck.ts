@@ -9,6 +9,7 @@ import { limits } from '../limits.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { deliveriesBefore, deliveryEnd } from './deliveries.ts';
+import { approachTo } from './stops.ts';
 import { needsElection } from './text/replicas.ts';
 
 /** One fault of one replica, or the partition. */
@@ -55,9 +56,18 @@ export function isGoingInCircles(run: PageRun, cursor: number): boolean {
   const { manifest } = run.assembly;
   if (run.session.interventions.length === 0 || manifest.cluster.work) return false;
   const lasted = run.recording.log.index.timeOf(cursor - 1) - findQuietStart(run, cursor);
-  if (lasted < limits.consequenceTime || !isRepetition(run, cursor)) return false;
+  const isLong = lasted >= limits.consequenceTime || endsIdleSection(run, cursor, lasted);
+  if (!isLong || !isRepetition(run, cursor)) return false;
   const { clients, broken } = run.frame(cursor);
   return !broken && clients.some(({ request }) => request?.state === 'waiting');
+}
+
+/** Deliver stops after each section, so a busy stall would take many clicks to last long enough. */
+function endsIdleSection(run: PageRun, cursor: number, lasted: TimeUs): boolean {
+  if (lasted < limits.busyStallTime || run.assembly.manifest.cluster.leakRule) return false;
+  if (deliveryEnd(run, cursor - 1, cursor + 1) !== cursor) return false;
+  const deliveries = deliveriesBefore(run, cursor);
+  return !!deliveries.at(-1)?.isBeforeBreak && approachTo(run, cursor).lastStop === deliveries[0]?.start;
 }
 
 /** The time of the last answer before the cursor, of the last command, or at which the network settles. */

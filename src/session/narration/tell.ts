@@ -213,6 +213,12 @@ export function tell(top: Fact, telling: Telling, surroundings: Surroundings): N
   return { facts, sentences };
 }
 
+/** A later decision implies the slots that Deliver has passed over, so a long caption leaves them out. */
+export function hasRoomForSummary({ facts, sentences }: Narration, surroundings: Surroundings): boolean {
+  if (facts[0]?.kind !== 'decision') return true;
+  return countShownWords(sentences, surroundings) <= ROOM.improvisedWords;
+}
+
 function countShownWords(sentences: readonly string[], { summary, knownRule }: Surroundings): number {
   return `${sentences.join(' ').replace(knownRule, '')} ${summary}`.trim().split(/ +/).length;
 }

@@ -1,5 +1,6 @@
 /** Plays the open run with all its faults, with none, and without each of a few. */
 import type { TimeUs } from '../../core/kernel/ids.ts';
+import { toMicroseconds } from '../../core/scenario/types.ts';
 import { isSameProtocol } from '../branches/beside.ts';
 import { shareLetters } from '../branches/shared-letters.ts';
 import { listFaults, type RunFault } from '../branches/without/faults.ts';
@@ -41,6 +42,10 @@ function isEndedBy({ source: earlier }: RunFault, { source: later }: RunFault): 
   return typeof earlier !== 'string' && typeof later !== 'string' && earlier.cures.includes(later.causes[0]);
 }
 
+function isAfterHarm({ source }: RunFault, { ending, at }: Outcome): boolean {
+  return ending === 'violated' && typeof source !== 'string' && toMicroseconds(source.causes[0].atMs) >= at;
+}
+
 export async function reportOutcome(session: OpenSession): Promise<OutcomeReport> {
   const script = await loadScript(session);
   const played = await playOpenRun(session);
@@ -70,6 +75,7 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
       without,
       isTooShort,
       ...(faults.some((earlier) => isEndedBy(earlier, fault)) && { replacesEarlier: true }),
+      ...(isAfterHarm(fault, outcome) && { isAfterHarm: true }),
       ...(whyHarmless && { whyHarmless }),
     });
   }

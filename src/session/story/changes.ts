@@ -123,6 +123,7 @@ export type Change =
       readonly cause: Trouble | Strain | undefined;
     }
   | { readonly kind: 'answer'; readonly request: Request; readonly wait: TimeUs }
+  | { readonly kind: 'stall'; readonly wait: TimeUs }
   | {
       readonly kind: 'late';
       /** The one that has waited longest. */

@@ -117,6 +117,8 @@ function describe(change: Change, source: Source): string {
       return describeAbandoned(change, source);
     case 'answer':
       return `${nameRequest(change.request, source)} is answered after ${formatTime(change.wait)}`;
+    case 'stall':
+      return `a quorum is left, but no payment has been answered for ${formatTime(change.wait)}`;
     case 'late':
       return describeLateness(change, source);
   }
@@ -325,7 +327,7 @@ function describeDiscard({ who, values }: Of<'discarded'>, source: Source): stri
 }
 
 function describeAbandoned({ block, holder, cause }: Of<'abandoned'>, source: Source): string {
-  const left = `${nameValue(block, source)} is left behind`;
+  const left = `${nameValue(block, source)} is passed over by a later proposal`;
   if (cause?.kind === 'strain') return `${left}, while every quorum needs ${nameNeeded(cause)}`;
   if (cause !== undefined) {
     const trouble = describeTrouble(cause.kind, `its proposer R${cause.replica}`, { isOver: true });
@@ -339,7 +341,7 @@ function describeLateness({ request, wait, count, cause }: Of<'late'>, source: S
   const late =
     count === 1
       ? `${nameRequest(request, source)} is answered late, after ${formatTime(wait)}`
-      : `${countWord(count)} payments have now been answered, the slowest after ${formatTime(wait)}`;
+      : `${countWord(count)} late payments are answered, the slowest after ${formatTime(wait)}`;
   if (cause === undefined) return late;
   if (cause.kind === 'loss') return `${late}, because ${describeLoss(cause)}`;
   if (cause.kind === 'delayed') return `${late}, because a message from R${cause.replica} was delayed`;

@@ -70,8 +70,10 @@ export class StoryReader {
   private readonly condition: Condition;
   private readonly watchers: readonly Watcher[];
   private readonly troubles = new Map<string, Line>();
-  /** The kinds of change, and the sentences of key rules, that are told only the first time. */
-  private readonly toldOnce = new Set<string>();
+  /** The kinds of change that are told only the first time. */
+  private readonly toldOnce = new Set<Change['kind']>();
+  /** The sentences of the key rules that have a line. */
+  private readonly toldRules = new Set<string>();
 
   constructor(run: PageRun) {
     const health = readHealth(run, 0, null);
@@ -197,6 +199,8 @@ export class StoryReader {
       this.firstFault ??= cursor;
       condition.lastFault = cursor;
       condition.isDisturbed = true;
+      // A verdict is violated only once, so only its rules can tell a second attack.
+      if (condition.hasForked && command.do === 'behave') this.toldRules.clear();
     }
     if (affects(command, 'message')) return;
     const { hasQuorum: hadQuorum, needed } = condition.health;
@@ -263,8 +267,8 @@ export class StoryReader {
       .filter(({ words, because }) => words.isKey && words.kind !== 'decision' && because.case !== 'abandons')
       .filter(({ replica }) => !isAbsence(this.condition.health.troubles[replica]));
     for (const [says, notes] of groupBy(keys, ({ words }) => words.says)) {
-      if (this.toldOnce.has(says)) continue;
-      this.toldOnce.add(says);
+      if (this.toldRules.has(says)) continue;
+      this.toldRules.add(says);
       // Of the steps that lead up to a violation at once, the last is enough.
       if (hasViolation && says !== keys.at(-1)?.words.says) continue;
       // What a liar does by the rules is told only if no honest replica does it too.

@@ -1,6 +1,7 @@
 /** After a fault in the sandbox, a caption keeps to the outcome and one cause. */
 import { expect, it } from 'vitest';
 import { asCourseScene } from '../../support/app/course-scene.ts';
+import { improvise } from '../../support/app/improvised.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { concurrent } from '../../support/narration/log-runs.ts';
 
@@ -93,4 +94,15 @@ it('does not sum up the last slots beside the result of the whole run', async ()
   expect(narration.passed).toBeDefined();
   expect(page.caption().words).toContain(closing.result);
   expect(page.caption().words).not.toContain(narration.passed);
+});
+
+it('leaves the slots that Deliver has passed over out of a long caption about a later decision', async () => {
+  const lengths = [];
+  await improvise('mysticeti-log', 23, (page, move) => {
+    const { passed, facts, sentences, knownRule = '' } = page.now().frame.narration;
+    const hasFault = page.now().info.hasFaults.own;
+    if (move === 'deliver' && hasFault && passed && facts[0].kind === 'decision')
+      lengths.push(`${sentences.join(' ').replace(knownRule, '')} ${passed}`.split(/ +/).length);
+  });
+  expect(lengths.filter((length) => length > MAX_WORDS)).toEqual([]);
 });

@@ -17,6 +17,7 @@ import { contains, decidesWithout, isCopy, type Loss, tryArrival } from './undo.
 interface Undone {
   readonly loss: Loss;
   readonly way: Repair['way'];
+  readonly isMixed?: boolean;
 }
 
 export class RepairReader {
@@ -73,11 +74,12 @@ export class RepairReader {
       const isResent = isSameType && restored.envelope.from === envelope.from;
       return { loss: restored, way: isResent ? 'resent' : 'relayed' };
     }
-    const replaced = replaceable.find((loss) => decidesWithout(effects, loss));
-    return replaced && { loss: replaced, way: 'replaced' };
+    const [loss, ...more] = replaceable.filter((other) => decidesWithout(effects, other));
+    const isMixed = more.some((other) => other.message.type !== loss?.message.type);
+    return loss && { loss, way: 'replaced', isMixed };
   }
 
-  private describe(envelope: Envelope, event: TraceEvent, { loss, way }: Undone): Fact {
+  private describe(envelope: Envelope, event: TraceEvent, { loss, way, isMixed }: Undone): Fact {
     const { manifest, plan } = this.run.assembly;
     const { type, view, slot } = loss.message;
     const key = `${type} ${view} ${slot}`;
@@ -91,6 +93,7 @@ export class RepairReader {
       id: envelopeId(envelope),
       type: cachedSummary(envelope.message, manifest).type,
       way,
+      ...(isMixed && { isMixed }),
       fault: loss.fault,
       lostIds: [loss, ...undone].map((other) => envelopeId(other.envelope)),
       pattern: this.choosePattern(envelope, loss),

@@ -11,7 +11,8 @@ export function repairWords({ repair, message, who, others = [] }: Fact): string
   if (repair === undefined || message === undefined) return '';
   const type = message.type === 'REQUEST' ? 'request' : message.type;
   const isOne = type === 'request' || new Set(repair.lostIds).size === 1;
-  const lost = `the ${isOne ? type : pluralOf(type)} that you ${repair.fault}`;
+  const noun = isOne ? type : pluralOf(type);
+  const lost = `the ${repair.isMixed ? 'messages' : noun} that you ${repair.fault}`;
   switch (repair.way) {
     case 'resent':
       return `${who.some(isClient) ? '{client|clients} ' : ''}{who} {resends|resend} ${lost}.`;

@@ -97,7 +97,7 @@ function tellDissent({ client, name, tally }: Story): readonly string[] {
   if (!losers.every(({ isWrong }) => isWrong))
     return [
       `${name} gets a different answer from ${groupName(senders)}.`,
-      `${first}, so it is not believed.`,
+      `${first}, so the later answer is not believed.`,
     ];
   const headline = `${name} is not fooled by ${groupName(senders)}.`;
   const { request } = client;

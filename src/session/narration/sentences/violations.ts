@@ -32,6 +32,10 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
   const fooled = broken.property === 'client-sound' ? fooledWords(telling.frame) : [];
   if (fooled.length > 0)
     return (broken.faulty.missing ?? broken.faulty.changed) && faults ? [...fooled, faults] : fooled;
+  if (isForkUndone(broken, telling)) {
+    const at = inMs(telling.run.recording.log.index.timeOf(broken.event));
+    return [`A guarantee was violated at ${at}.`, forkWords(broken, telling)].filter(Boolean);
+  }
   const cause = lieWords(broken, telling) || faults || '';
   const lost = lostPaymentWords(broken, telling);
   const stall = stallWords(broken, telling);
@@ -79,6 +83,14 @@ function isOver({ property, kind, event }: Broken, stall: string, { run, frame }
   if (frame.at <= run.recording.log.index.timeOf(event)) return false;
   if (kind === 'eventually') return stall === '' && !staysBroken(frame);
   return ABOUT_ONE_TERM.some((name) => property.endsWith(name));
+}
+
+/** A miner leaves its side of a fork for a longer chain, and any replica may copy the other side's state. */
+function isForkUndone({ property, event, replicas }: Broken, { run, frame, isImprovised }: Telling): boolean {
+  if (!isImprovised || property !== 'agreement' || frame.task) return false;
+  if (frame.at <= run.recording.log.index.timeOf(event)) return false;
+  const roots = new Set(replicas.map((id) => frame.replicas[id]?.root));
+  return frame.faulty.work !== undefined || roots.size === 1;
 }
 
 /** Empty unless a liar has acted as a leader without an election, or was believed without proof. */

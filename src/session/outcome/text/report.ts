@@ -76,7 +76,7 @@ export function listAssumptions(outcomes: readonly Outcome[]): readonly string[]
 
 /** "Without it, R1 has a sound state" */
 export function describeEffect(
-  { without, isTooShort, overlap, whyHarmless, replacesEarlier }: EffectOfFault,
+  { without, isTooShort, overlap, whyHarmless, replacesEarlier, isAfterHarm }: EffectOfFault,
   report: OutcomeReport,
 ): string {
   const { outcome } = report;
@@ -84,6 +84,7 @@ export function describeEffect(
   const others = plural(report.effects.length - 1, 'the other fault is', 'the other faults are');
   if (overlap === 'enough') return `Enough by itself, but ${others} enough too`;
   if (main === undefined) {
+    if (isAfterHarm) return 'Comes after the first violation';
     if (overlap === 'spare') return `${sentenceCase(others)} enough without it`;
     if (whyHarmless) return `Made no difference. ${whyHarmless}`;
     return isTooShort ? 'Too short to matter' : 'Made no difference';

@@ -5,6 +5,7 @@ import type { Request } from '../../../core/kernel/message.ts';
 import { requestName } from '../../../core/replica/say/seen.ts';
 import type { LostEntry } from '../../history/lost-entries.ts';
 import type { RequestNote } from '../../history/request-log.ts';
+import { limits } from '../../limits.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { findLoss, traceWait } from '../causes.ts';
 import type { Loss, Trouble } from '../changes.ts';
@@ -48,6 +49,8 @@ export class PaymentWatcher implements Watcher {
   private heldUpAt = 0;
   /** No fault is to blame for the wait before the first election. */
   private firstLeaderAt: TimeUs;
+  /** Since then, a quorum could have answered a payment. Infinite once that stall is told. */
+  private stalledSince: TimeUs = 0;
   private readonly discarded = new Set<Digest>();
 
   constructor(condition: Condition) {
@@ -58,10 +61,12 @@ export class PaymentWatcher implements Watcher {
   read(instant: Instant): void {
     const { condition } = this;
     if (condition.leader !== undefined) this.firstLeaderAt = Math.min(this.firstLeaderAt, instant.at);
+    if (this.waiting.size === 0) this.stalledSince = instant.at;
     for (const note of instant.requests) this.readNote(note, instant);
     this.readResends(instant);
     this.readDiscarded(instant);
     this.readAbandoned(instant);
+    this.readStall(instant);
     if (condition.heldUpAt > this.heldUpAt)
       for (const payment of this.waiting.values()) {
         payment.isLate = true;
@@ -69,6 +74,19 @@ export class PaymentWatcher implements Watcher {
         this.heldUpBy = `${condition.lastFault}`;
       }
     this.heldUpAt = condition.heldUpAt;
+  }
+
+  private readStall(instant: Instant): void {
+    const { health, isDisturbed, run } = this.condition;
+    const isAnswered = instant.requests.some(({ kind }) => kind === 'answered');
+    if (isAnswered || !health.hasQuorum || instant.command) this.stalledSince = instant.at;
+    const { manifest } = run.assembly;
+    // Growing timeouts and an inactivity leak get their time first. Miners may need minutes for a block.
+    const mayRecover = hasTimeouts(manifest) || manifest.cluster.leakRule !== undefined;
+    const wait = mayRecover ? limits.consequenceTime : limits.busyStallTime;
+    if (!isDisturbed || manifest.cluster.work || instant.at < this.stalledSince + wait) return;
+    this.stalledSince = Infinity;
+    instant.tell({ kind: 'stall', wait }, instant.to);
   }
 
   private readNote(note: RequestNote, instant: Instant): void {
