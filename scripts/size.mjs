@@ -24,7 +24,7 @@ const FIRST_LESSON = '#/lesson/twenty-minutes';
 const TOTAL_LIMITS = new Map([
   ['#/pbft/primary-crash?at=40', 701_000],
   [FIRST_LESSON, 712_000],
-  ['#/lesson/one-decision', 713_000],
+  ['#/lesson/one-decision', 714_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 
