@@ -7,6 +7,7 @@ import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/find-browser.mjs';
 import { BROWSER_FLAGS } from './scripts/launch-browser.mjs';
 import { WORKERS } from './scripts/run.mjs';
+import { LONG_WALKS } from './scripts/testing/long-sweeps.mjs';
 
 const BASE = '/some/where/';
 // The configuration is read again by every worker process; the first reading settles these for all.
@@ -35,8 +36,9 @@ export default defineConfig({
     {
       name: 'slow',
       testMatch: ['test/e2e/**/*.spec.ts', 'src/**/test/**/*.spec.ts'],
-      testIgnore: [...OFFLINE, ...QUICK],
+      testIgnore: [...OFFLINE, ...QUICK, ...LONG_WALKS],
     },
+    { name: 'soak', testMatch: LONG_WALKS },
   ],
   outputDir: 'node_modules/.cache/e2e',
   workers: WORKERS,

@@ -1,10 +1,11 @@
 /**
- * Tests in Node: the files `*.test.ts`. Those named `*.slow.test.ts` are the project `slow`, and all others
- * the project `quick`. The files `*.spec.ts` belong to Playwright.
+ * Tests in Node: the files `*.test.ts`. Those named `*.slow.test.ts` are the project `slow`, unless they
+ * are long sweeps, and all others the project `quick`. The files `*.spec.ts` belong to Playwright.
  */
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { LOW_CPU_FLAGS, WORKERS } from './scripts/run.mjs';
+import { LONG_SWEEPS } from './scripts/testing/long-sweeps.mjs';
 
 const ROOT = import.meta.dirname.replaceAll('\\', '/').replace(/\W/g, '\\$&');
 
@@ -29,7 +30,8 @@ export default defineConfig({
   test: {
     projects: [
       { extends: true, test: { name: 'quick', include: ['{src,test}/**/*.test.{ts,tsx}'], exclude: [SLOW] } },
-      { extends: true, test: { name: 'slow', include: [SLOW] } },
+      { extends: true, test: { name: 'slow', include: [SLOW], exclude: LONG_SWEEPS } },
+      { extends: true, test: { name: 'soak', include: LONG_SWEEPS } },
     ],
     setupFiles: ['test/support/setup/setup.ts'],
     server: { deps: { external: [ENGINE] } },

@@ -23,7 +23,7 @@ async function listRisks(setting: Setting): Promise<readonly string[]> {
   return conditions.filter(({ holds }) => !holds).map(({ risk }) => risk);
 }
 
-const failing = oneOfEach(failingSettings, ({ goal }) => goal);
+const failing = oneOfEach(failingSettings, ({ protocol, goal }) => `${protocol} ${goal}`);
 
 it.each(failing)('finds a run that replays for %j', async (setting) => {
   const { protocol, replicas, own, goal } = setting;

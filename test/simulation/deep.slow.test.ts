@@ -5,7 +5,7 @@ import { protocolIds } from '../support/runs/budget.ts';
 import { isSoak } from '../support/suite.ts';
 
 const first = 500_001;
-const size = isSoak ? { last: first + 19_999, budget: 1_500_000 } : { last: first + 49, budget: 5_000 };
+const size = isSoak ? { last: first + 19_999, budget: 1_500_000 } : { last: first + 49, budget: 15_000 };
 
 it.each(protocolIds)(
   '%s keeps its promises and recovers',

@@ -7,7 +7,6 @@ import { beginRun } from '../../src/assembly/run.ts';
 import { balances, deposits, type Sized, sizedRun } from '../support/runs/growth.ts';
 import { sampleLogIds } from '../support/runs/sample.ts';
 import { callsOf } from '../support/runs/work.ts';
-import { everyNth } from '../support/suite.ts';
 
 /** The calls of a whole run, without its first `skipped` events. */
 async function workOf({ scenario, rows }: Sized, skipped = 0): Promise<number> {
@@ -39,15 +38,12 @@ function withFaults(protocol: string, count: number): Sized {
   return sizedRun(protocol, { workload: { commands: deposits(count), everyMs: 400 }, commands });
 }
 
-it.each(everyNth(sampleLogIds, 2))(
-  '%s does about ten times the work at ten times the size',
-  async (protocol) => {
-    const one = await workOf(withFaults(protocol, 12));
-    const ten = await workOf(withFaults(protocol, 120));
-    // A larger ledger has longer paths to its root, and the blocks of miners come at random.
-    expect(ten / one).toBeLessThan(15);
-  },
-);
+it.each(sampleLogIds)('%s does about ten times the work at ten times the size', async (protocol) => {
+  const one = await workOf(withFaults(protocol, 12));
+  const ten = await workOf(withFaults(protocol, 120));
+  // A larger ledger has longer paths to its root, and the blocks of miners come at random.
+  expect(ten / one).toBeLessThan(15);
+});
 
 it('a request takes about the same work with 8,000 accounts as with 1,000', async () => {
   const run = (accounts: number) =>

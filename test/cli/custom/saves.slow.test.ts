@@ -14,6 +14,7 @@ import { startTrial } from '../../../src/cli/custom/trial-process.ts';
 import { dispatch } from '../../../src/cli/dispatch.ts';
 import { createNodeCli } from '../../../src/cli/main-thread.ts';
 import { minimise } from '../../../src/explore/minimise/minimise.ts';
+import { everyNth } from '../../support/suite.ts';
 
 /** Its trial is short: it fails without any fault. */
 const good = readFileSync(fromRoot('scripts/template/protocol.ts'), 'utf8').replace(
@@ -62,7 +63,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-it.each([
+const mistakes = [
   ['no file', null, 'a protocol file'],
   ['an empty file', '', 'defineProtocol'],
   ['a syntax error', 'const = 1;', 'syntax'],
@@ -78,7 +79,9 @@ it.each([
     good.replace('  steps: {', 'client: { targets: () => null }, steps: {'),
     'simulator',
   ],
-])(
+];
+
+it.each(everyNth(mistakes, 2))(
   'survives %s',
   async (_name, source, word) => {
     const problem = once(said, 'err');

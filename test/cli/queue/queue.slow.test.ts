@@ -20,6 +20,7 @@ import { startCommand } from '../../support/cli/command.ts';
 import { sim } from '../../support/cli/fake-cli.ts';
 import { freePort, kill, lineOf, password, startServer } from '../../support/cli/queue-server.ts';
 import { parseQuestion } from '../../support/search/question.ts';
+import { isSoak } from '../../support/suite.ts';
 
 const port = await freePort();
 const address = `redis://:${password}@127.0.0.1:${port}`;
@@ -110,7 +111,7 @@ describe('a swarm', { timeout: 180_000 }, () => {
     expect(await reportOf(start(`${swarm} --queue ${address}`))).toEqual(alone);
   });
 
-  it('has the same report with --deep and a budget', async () => {
+  it.runIf(isSoak)('has the same report with --deep and a budget', async () => {
     const deep = 'swarm --protocol small.ts --seeds 1..40 --deep --budget 50 --json';
     const local = await reportOf(start(`${deep} --cores 1`));
     expect(local.runs).toBeLessThan(40);
@@ -118,7 +119,7 @@ describe('a swarm', { timeout: 180_000 }, () => {
     expect(await reportOf(start(`${deep} --queue ${address}`))).toEqual(local);
   });
 
-  it('has the same report if the server restarts and has forgotten everything', async () => {
+  it.runIf(isSoak)('has the same report if the server restarts and has forgotten everything', async () => {
     const worker = await startWorker(' --with small.ts');
     worker.kill('SIGSTOP');
     await redis.flushall();

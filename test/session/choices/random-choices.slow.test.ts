@@ -16,7 +16,6 @@ import { sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
 import { seedsOf } from '../../support/runs/budget.ts';
 import { sampleScenarios } from '../../support/runs/sample.ts';
-import { everyNth } from '../../support/suite.ts';
 
 const DELIVERIES = 24;
 /** Each answer, undo and redo replays the run from its last checkpoint, so these are close together. */
@@ -98,7 +97,7 @@ async function expectSameFromLink(page) {
   expect(await engine.traceHash(frame.cursor)).toBe(await hashOf(page));
 }
 
-describe.each(everyNth(sampleScenarios, 2))('%s', (id) => {
+describe.each(sampleScenarios)('%s', (id) => {
   it('random choices are heard, stored and undone, and break no guarantee of safety', async () => {
     let answers = 0;
     let judged = 0;

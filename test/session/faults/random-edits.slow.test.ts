@@ -7,7 +7,7 @@ import { sentenceText } from '../../../src/session/frames/fault-sentence.ts';
 import { drawFault } from '../../support/app/mixed-faults.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { listOptions, listSentences, remove } from '../../support/app/sentences.ts';
-import { everyNth, isSoak } from '../../support/suite.ts';
+import { isSoak } from '../../support/suite.ts';
 
 const SEEDS = Number(process.env.RUNS ?? (isSoak ? 12 : 1));
 const EDITS = 4;
@@ -49,7 +49,7 @@ async function openLinkOf(page: Sandbox, id: string): Promise<Sandbox> {
   return fresh;
 }
 
-describe.each(everyNth(defaults, 3))('%s', (id) => {
+describe.each(defaults)('%s', (id) => {
   it.each(Array.from({ length: SEEDS }, (_, index) => index + 1))('seed %i', async (seed) => {
     const rng = createRng(100 * seed + defaults.indexOf(id));
     const page = await sandbox(id);

@@ -14,6 +14,7 @@ import { checkFacts, checkRun } from '../../support/narration/check.ts';
 import { drawRun, KINDS_OF_RUN, listWantedCircumstances } from '../../support/narration/runs.ts';
 import { countRuns, hasBudget, listSeeds, protocolIds } from '../../support/runs/budget.ts';
 import { sampleIds } from '../../support/runs/sample.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const seeds = listSeeds(countRuns(KINDS_OF_RUN));
 const PRESSES = 40;
@@ -26,8 +27,8 @@ describe.each(protocolIds)('%s', (id) => {
   }, async () => {
     const { keyEventNames, rare = [], rarePresses = PRESSES, regressions = [] } = fixtures[id].narration;
     const audit = new Audit();
-    // In CI, a protocol outside the sample gets only one random run beside its regressions.
-    const isFull = !hasBudget || sampleIds.includes(id);
+    // In CI, most protocols get only one random run beside their regressions.
+    const isFull = !hasBudget || everyNth(sampleIds, 2).includes(id);
     const drawn = isFull ? seeds : seeds.slice(0, 1);
     for (const seed of new Set([...drawn, ...regressions])) {
       const { scenario, act } = drawRun(id, seed);

@@ -26,7 +26,7 @@ const SWEEPS = {
   /** Whole scenarios whose messages and effects are checked against the contracts. */
   conformance: { events: 5_000, seeds: 6, soakSeeds: 6 },
   /** Small scenarios in which the network becomes stable. */
-  gst: { events: 2_000, seeds: 2, soakSeeds: 20 },
+  gst: { events: 4_000, seeds: 4, soakSeeds: 20 },
 };
 
 /** The number of runs of a sweep whose runs have a limited length: `RUNS`, or else the usual one. */

@@ -10,7 +10,7 @@ import { runRehearsal } from '../challenges/service/play-solution.ts';
 import type { GameState } from '../challenges/service/state.ts';
 
 const TRIES = isSoak ? 20 : 4;
-const sample = [...new Set([challenge('lose-a-transfer'), ...everyNth(challenges, 12)])];
+const sample = [...new Set([challenge('lose-a-transfer'), ...everyNth(challenges, 6)])];
 
 const EMPTY_BLANK = /(^|[.?!] )nobody|[{}]|undefined|NaN/;
 const WRONG_NUMBER = /(^|\. )((R\d+, )*R\d+ and R\d+ (was|is|has)|R\d+ (were|are|each))\b/;

@@ -1,6 +1,7 @@
 /** A task in which the learner decides when a liar publishes its secret chain. */
 import { expect, it } from 'vitest';
 import { lessons } from '../../../../../test/support/course.ts';
+import { everyNth } from '../../../../../test/support/suite.ts';
 import { PageRun } from '../../../../session/run/page-run.ts';
 import { readSession } from '../../../../session/run/page-session.ts';
 import { service } from '../../lessons/service.ts';
@@ -54,23 +55,29 @@ withLesson('plays from each moment to the next, and publishes nothing by itself'
   expect([listPublished(events), isShopPaid(events)]).toEqual([[], true]);
 });
 
-withLesson.each(AUDIENCES)('explains the publication %s at every moment by its own run', async (audience) => {
-  for (let moment = 1; moment < MOMENTS; moment++) {
-    const step = await play([...keep(moment), audience]);
-    expect(resultOf(step), `${moment}`).toBe(moment < CONFIRMED ? ANSWERS.early : ANSWERS.late);
-    const { isRight, shot } = step.answers[resultOf(step)];
-    expect(isShopPaid(await eventsOf(shot)), `${moment}`).toBe(isRight);
-  }
-});
+withLesson.each(everyNth(AUDIENCES, 3))(
+  'explains the publication %s at every moment by its own run',
+  async (audience) => {
+    for (let moment = 1; moment < MOMENTS; moment++) {
+      const step = await play([...keep(moment), audience]);
+      expect(resultOf(step), `${moment}`).toBe(moment < CONFIRMED ? ANSWERS.early : ANSWERS.late);
+      const { isRight, shot } = step.answers[resultOf(step)];
+      expect(isShopPaid(await eventsOf(shot)), `${moment}`).toBe(isRight);
+    }
+  },
+);
 
-withLesson.each(AUDIENCES)('goes on after the publication %s of a chain that is too short', async (first) => {
-  expect(resultOf(await play([first]))).toBe(ANSWERS.none);
-  const receivers = listPublished(await eventsOf((await play([first, 'bbb'])).shot)).map(({ to }) => to);
-  expect([0, 1, 2].map((id) => (receivers.includes(id) ? 'a' : 'b')).join('')).toBe(first);
-  expect(resultOf(await play([first, 'aaa']))).toBe(ANSWERS.early);
-  expect(resultOf(await play([first, ...keep(CONFIRMED - 1), 'aaa']))).toBe(ANSWERS.late);
-  expect(resultOf(await play([first, ...keep(MOMENTS - 1)]))).toBe(ANSWERS.never);
-});
+withLesson.each(everyNth(AUDIENCES, 3))(
+  'goes on after the publication %s of a chain that is too short',
+  async (first) => {
+    expect(resultOf(await play([first]))).toBe(ANSWERS.none);
+    const receivers = listPublished(await eventsOf((await play([first, 'bbb'])).shot)).map(({ to }) => to);
+    expect([0, 1, 2].map((id) => (receivers.includes(id) ? 'a' : 'b')).join('')).toBe(first);
+    expect(resultOf(await play([first, 'aaa']))).toBe(ANSWERS.early);
+    expect(resultOf(await play([first, ...keep(CONFIRMED - 1), 'aaa']))).toBe(ANSWERS.late);
+    expect(resultOf(await play([first, ...keep(MOMENTS - 1)]))).toBe(ANSWERS.never);
+  },
+);
 
 withLesson('drops the decisions that an address has after the end of the race', async () => {
   expect((await play(['bbb', 'aaa', 'bbb'])).race.decisions).toHaveLength(2);

@@ -6,7 +6,6 @@ import * as fc from 'fast-check';
 import papa from 'papaparse/papaparse.min.js';
 import { expect, it } from 'vitest';
 import { MOODLE_CASES, moodleFile, parseCsv } from '../../../../../test/support/moodle.ts';
-import { everyNth } from '../../../../../test/support/suite.ts';
 import { readChallenge } from '../../../course/challenges/model/challenge.ts';
 import { judge } from '../../../course/challenges/service/judge.ts';
 import { readClassList } from '../../grading/model/class/class-list.ts';
@@ -92,50 +91,48 @@ async function gradeOnPage(files, choices) {
   return buildGradebook(buildRows(all, { assignment, list }), list, assignment, choices);
 }
 
-it.each(
-  everyNth(
-    MOODLE_CASES.filter(({ book, round }) => !round && /(sheet|export)\.csv/.test(book)),
-    2,
-  ),
-)('$download with any form of $book', async ({ download, book, heading, points, isChosen, grades }) => {
-  const original = parseCsv(moodleFile(book));
-  const at = original[0].indexOf(heading);
-  const check = async ({ names: [first, second, ending], csv, oldGrade, ...forms }) => {
-    const table = vary(original, forms);
-    table[2][at] = oldGrade;
-    const files = [
-      [first + download.slice(-4), moodleFile(download)],
-      [second + ending, papa.unparse(table, csv)],
-    ];
-    const result = await gradeOnPage(files, {
-      points: points && +points,
-      missing: 'zero',
-      columns: isChosen && new Map([['depose', at]]),
-    });
-    expect(result.problem).toBeUndefined();
+it.each(MOODLE_CASES.filter(({ book, round }) => !round && /(sheet|export)\.csv/.test(book)))(
+  '$download with any form of $book',
+  async ({ download, book, heading, points, isChosen, grades }) => {
+    const original = parseCsv(moodleFile(book));
+    const at = original[0].indexOf(heading);
+    const check = async ({ names: [first, second, ending], csv, oldGrade, ...forms }) => {
+      const table = vary(original, forms);
+      table[2][at] = oldGrade;
+      const files = [
+        [first + download.slice(-4), moodleFile(download)],
+        [second + ending, papa.unparse(table, csv)],
+      ];
+      const result = await gradeOnPage(files, {
+        points: points && +points,
+        missing: 'zero',
+        columns: isChosen && new Map([['depose', at]]),
+      });
+      expect(result.problem).toBeUndefined();
 
-    const expected = [table[0][at], ...grades.split(' ').map((grade) => grade.replace('_', ''))];
-    // A translated status is not understood, and a comment may grant an extension.
-    if (book.includes('sheet') && (forms.language !== ENGLISH || forms.comment !== ''))
-      for (const [row, cells] of original.entries())
-        if (cells.some((cell) => cell.startsWith('No submission'))) expected[row] = '';
-    if (oldGrade !== '') {
-      expected[2] = oldGrade;
-      expect(result.value.warnings.join()).toContain(oldGrade);
-    }
-    const saved = papa
-      .parse(Buffer.from(result.value.files[0].bytes).toString(), csv)
-      .data.filter((cells) => cells.length > 1);
-    const filled = table.map((cells, row) => cells.with(at, expected[row]));
-    if (book.includes('sheet')) {
-      expect(saved.map((cells) => cells.slice(0, table[0].length))).toEqual(filled);
-      return;
-    }
-    // An export comes back with its changed rows, and with the email address, the grade and the time.
-    const columns = saved[0].map((cell) => table[0].indexOf(cell));
-    const changed = filled.filter((cells, row) => row === 0 || cells[at] !== table[row][at]);
-    expect(columns.slice(-3)).toEqual([5, at, table[0].length - 1]);
-    expect(saved).toEqual(changed.map((cells) => columns.map((column) => cells[column])));
-  };
-  await fc.assert(fc.property(variations, check), { seed: 7, numRuns: RUNS });
-});
+      const expected = [table[0][at], ...grades.split(' ').map((grade) => grade.replace('_', ''))];
+      // A translated status is not understood, and a comment may grant an extension.
+      if (book.includes('sheet') && (forms.language !== ENGLISH || forms.comment !== ''))
+        for (const [row, cells] of original.entries())
+          if (cells.some((cell) => cell.startsWith('No submission'))) expected[row] = '';
+      if (oldGrade !== '') {
+        expected[2] = oldGrade;
+        expect(result.value.warnings.join()).toContain(oldGrade);
+      }
+      const saved = papa
+        .parse(Buffer.from(result.value.files[0].bytes).toString(), csv)
+        .data.filter((cells) => cells.length > 1);
+      const filled = table.map((cells, row) => cells.with(at, expected[row]));
+      if (book.includes('sheet')) {
+        expect(saved.map((cells) => cells.slice(0, table[0].length))).toEqual(filled);
+        return;
+      }
+      // An export comes back with its changed rows, and with the email address, the grade and the time.
+      const columns = saved[0].map((cell) => table[0].indexOf(cell));
+      const changed = filled.filter((cells, row) => row === 0 || cells[at] !== table[row][at]);
+      expect(columns.slice(-3)).toEqual([5, at, table[0].length - 1]);
+      expect(saved).toEqual(changed.map((cells) => columns.map((column) => cells[column])));
+    };
+    await fc.assert(fc.property(variations, check), { seed: 7, numRuns: RUNS });
+  },
+);
