@@ -9,6 +9,7 @@ import type { PageRun } from '../run/page-run.ts';
 import { withoutOpenChoices } from './before-choice.ts';
 import { deliveriesBefore, deliveryStart, factsBefore } from './deliveries.ts';
 import { withFollowedFirst } from './following.ts';
+import { hasSandboxFault } from './improvised.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
 import { isOnItsWay, repairsInFlight } from './repairs/words.ts';
@@ -97,6 +98,11 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const isOldCheckpoint = ({ kind, code, who, slot = 0 }: Fact): boolean =>
     kind === 'checkpoint' &&
     current.some((other) => other.code === code && `${other.who}` === `${who}` && (other.slot ?? 0) > slot);
+  // A replica that gets no state asks one replica after another.
+  const isOldFetch = ({ kind, code, weight, who, event }: Fact): boolean =>
+    kind === 'transfer' &&
+    weight === 'routine' &&
+    current.some((other) => other.code === code && `${other.who}` === `${who}` && other.event > event);
   // The caption of a repair says that a repeated request gets the stored reply.
   const isToldByRepair = ({ kind, request }: Fact): boolean =>
     kind === 'copy' && request !== undefined && current.some(({ repair }) => repair?.answers === 'REQUEST');
@@ -116,6 +122,7 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const lasting = current.filter(
     (fact) =>
       !isOldCheckpoint(fact) &&
+      !isOldFetch(fact) &&
       !isClosedGap(fact) &&
       !isPastShortage(fact) &&
       !isOvertakenByDecision(fact) &&
@@ -137,11 +144,6 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
     earlier,
     isImprovised: hasSandboxFault(run),
   };
-}
-
-/** The scenes of lessons and challenges have no story, and keep the captions that their authors saw. */
-function hasSandboxFault({ session: { scenario, interventions } }: PageRun): boolean {
-  return scenario.story.length > 0 && interventions.some((act) => act.do !== 'submit');
 }
 
 /** Deliver stops at a scenario's caption about a crash, so the rest of the delivery need not announce it. */
@@ -167,7 +169,7 @@ function isPartOfPastAct({ event, who }: Fact, run: PageRun, frame: Frame): bool
 function tellStuck({ run, frame }: Telling): Narration | undefined {
   if (frame.viewer !== undefined) return undefined;
   const blockage = findBlockage(run, frame.cursor);
-  if (blockage) return { facts: [], sentences: stuckWords(blockage) };
+  if (blockage) return { facts: [], isStuck: true, sentences: stuckWords(blockage) };
   const isCircling = frame.choices === undefined && isGoingInCircles(run, frame.cursor);
   return isCircling ? { facts: [], sentences: circlingWords(frame) } : undefined;
 }

@@ -9,6 +9,7 @@ import { limits } from '../limits.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { deliveriesBefore, deliveryEnd } from './deliveries.ts';
+import { hasSandboxFault } from './improvised.ts';
 import { approachTo } from './stops.ts';
 import { needsElection } from './text/replicas.ts';
 
@@ -48,7 +49,9 @@ export function findBlockage(run: PageRun, cursor: number): Blockage | undefined
     ({ idle, from, sentAt, dueAt }) =>
       !idle && dueAt - sentAt > plan.network.delay.max && fateOfMessages(Number(from), frame) === null,
   );
-  return isWaiting && !isPlanned && !isDelayed && !frame.broken ? readBlockage(run, frame) : undefined;
+  // The alarm of a stall says the same, and a scene of the course ends on its violation.
+  const isAlarm = frame.broken && (frame.broken.kind === 'eventually' || !hasSandboxFault(run));
+  return isWaiting && !isPlanned && !isDelayed && !isAlarm ? readBlockage(run, frame) : undefined;
 }
 
 /** True if a client has long waited while the replicas only repeat themselves. Time may still end that. */

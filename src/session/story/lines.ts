@@ -341,7 +341,7 @@ function describeLateness({ request, wait, count, cause }: Of<'late'>, source: S
   const late =
     count === 1
       ? `${nameRequest(request, source)} is answered late, after ${formatTime(wait)}`
-      : `${countWord(count)} late payments are answered, the slowest after ${formatTime(wait)}`;
+      : `the last of ${countWord(count)} late payments is answered, and the slowest took ${formatTime(wait)}`;
   if (cause === undefined) return late;
   if (cause.kind === 'loss') return `${late}, because ${describeLoss(cause)}`;
   if (cause.kind === 'delayed') return `${late}, because a message from R${cause.replica} was delayed`;

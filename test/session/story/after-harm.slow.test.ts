@@ -1,6 +1,7 @@
 /** What captions and the story tell of a run that goes on after its harm, or never gets anywhere. */
 import { expect, it } from 'vitest';
 import { limits } from '../../../src/session/limits.ts';
+import { readStory } from '../../../src/session/story/reader.ts';
 import { improvise } from '../../support/app/improvised.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 
@@ -50,4 +51,31 @@ it('blames no single type if a replica decides without several that were dropped
     repairs.push(...now().frame.narration.facts.flatMap(({ repair }) => repair ?? []));
   });
   expect(repairs.filter(({ way }) => way === 'replaced').map(({ isMixed }) => isMixed)).toContain(true);
+});
+
+it('rests when no quorum is left after a fork, and says so', async () => {
+  const page = await improvise('paxos-log', 31, () => {});
+  const { frame, stopped } = page.now();
+  expect([frame.broken.kind, stopped.kind, page.caption().said.kind]).toEqual([
+    'always',
+    'stuck',
+    'narrated',
+  ]);
+});
+
+it('names the replica that was asked last for a state', async () => {
+  const page = await improvise('pbft-log', 31, () => {});
+  const { frame } = await page.engine.move(page.now().frame.cursor, { kind: 'event', target: 743 });
+  expect(frame.narration.facts[0]).toMatchObject({ kind: 'transfer', because: { to: 3 } });
+});
+
+it('does not say that a payment goes on in a twin block of a liar', async () => {
+  const page = await improvise('jolteon-log', 32, () => {});
+  const { run } = page.session;
+  const changes = readStory(run, run.length).lines.map(([{ change }]) => change);
+  const abandoned = changes.filter(({ kind }) => kind === 'abandoned');
+  expect(abandoned).not.toEqual([]);
+  expect(abandoned.filter(({ holder }) => holder && run.recording.log.blocks.find(holder).rank > 0)).toEqual(
+    [],
+  );
 });

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { describeEffect } from '../../../src/session/outcome/text/report.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
+import { readSentences } from '../../support/app/sentences.ts';
 
 it('says that an earlier partition would last without the one that replaces it', async () => {
   const page = await sandbox('first-light');
@@ -38,4 +39,20 @@ it('keeps the row of a liar when a later one makes it collude', async () => {
   const [after, later] = await readRows();
   expect(after).toEqual(before);
   expect(later).toBeDefined();
+});
+
+it('ends a partition when another replaces it, and not when the network heals', async () => {
+  const page = await sandbox('first-light');
+  const times = [];
+  for (const act of [
+    { do: 'partition', groups: [[0, 1, 2], [3]] },
+    { do: 'partition', groups: [[0, 1, 3], [2]] },
+    { do: 'heal' },
+  ]) {
+    await page.play(1);
+    times.push(`${page.now().frame.at / 1000}`);
+    await page.act([act]);
+  }
+  const [first] = await readSentences(page);
+  expect(first.match(/\d+(?= ms)/g)).toEqual(times.slice(0, 2));
 });

@@ -39,9 +39,8 @@ export function captionForFrame(
     const own = caption !== undefined && caption.from > broken.event ? caption.text : conclusion;
     const general = generalAt(frame, info, stopped);
     // The run can go on after a violation. The caption returns to it whenever there is no other news.
-    const isPast =
-      !tellsViolation(frame, broken) &&
-      (['act', 'corruption'].includes(general.kind) || (general.kind === 'narrated' && hasNews(frame)));
+    const isNews = general.kind === 'narrated' && (hasNews(frame) || frame.narration?.isStuck);
+    const isPast = !tellsViolation(frame, broken) && (['act', 'corruption'].includes(general.kind) || isNews);
     return isPast && own === undefined ? general : { kind: 'broken', broken, own: own ?? null };
   }
   if (caption !== undefined && (conclusion === undefined || caption.from === frame.cursor))

@@ -176,7 +176,8 @@ function describeCommands(run: PageRun, { causes, cures }: ScriptFault): string 
   );
   const words = planned ? planWords(run, Math.min(run.length, commandCursor(run, first)), planned) : first.do;
   const more = causes.length > 1 ? `, with ${formatCount(causes.length - 1, 'more command')} like it` : '';
-  const last = cures.at(-1);
+  // A later partition takes the place of this one, however late the network heals.
+  const last = cures.find((cure) => cure.do === 'partition') ?? cures.at(-1);
   const end = last === undefined ? '' : ` That ends at ${inMs(toMicroseconds(last.atMs))}.`;
   return withFullStop(`At ${inMs(at)}, ${words}${more}`) + end;
 }

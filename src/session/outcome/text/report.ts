@@ -86,6 +86,7 @@ export function describeEffect(
   if (main === undefined) {
     if (isAfterHarm) return 'Comes after the first violation';
     if (overlap === 'spare') return `${sentenceCase(others)} enough without it`;
+    if (replacesEarlier) return 'Without it, the earlier partition lasts, with the same result';
     if (whyHarmless) return `Made no difference. ${whyHarmless}`;
     return isTooShort ? 'Too short to matter' : 'Made no difference';
   }

@@ -271,7 +271,9 @@ export class PaymentWatcher implements Watcher {
       // A payment loses nothing with this block if a rival or an earlier block holds it too.
       const isSafe = (id: Digest | undefined): boolean => !!id && (blocks.find(id)?.place ?? 0) <= place;
       if (holders.every(isSafe) || !this.condition.health.hasQuorum) continue;
-      const holder = holders.includes(undefined) ? undefined : holders.find((id) => !isSafe(id));
+      const next = holders.includes(undefined) ? undefined : holders.find((id) => !isSafe(id));
+      // A liar's twin block may have reached nobody.
+      const holder = next && blocks.find(next)?.rank === 0 ? next : undefined;
       this.markLate(requests, `${this.condition.lastFault}`);
       const { hinderedTurns, health } = this.condition;
       const strain =
