@@ -50,8 +50,8 @@ const NUMBERED = new RegExp(
   'g',
 );
 /**
- * What tells two clients of one person apart moves behind the noun: "Alice’s payment to Tom". A letter tells
- * them apart by itself. It may be marked, or follow this text as a chip.
+ * "Alice (paying Tom)’s payment" becomes "Alice’s payment to Tom". The bracket is simply dropped if the
+ * payment's letter follows, whether in the text or as a chip after it.
  */
 const CLUMSY_OWNER = new RegExp(
   String.raw` (?:\(paying ([^)]+)\)|(\(c\d+\)))’s ((?:payment|request|REQUEST|read)(?: \d+)?)\b` +

@@ -125,7 +125,7 @@ export interface Narration {
   readonly facts: readonly Fact[];
   /** The headline and what follows it. The names of values are marked. */
   readonly sentences: readonly string[];
-  /** True if they say that no quorum is left. */
+  /** True if the sentences say that no quorum is left. */
   readonly isStuck?: true;
   /** The sentence among them that explains a rule which an earlier caption was about. */
   readonly knownRule?: string;

@@ -126,7 +126,7 @@ async function begunAt(
   const opening = await openingCursor(run);
   if (cursor === undefined) return [run, opening];
   const arrival = await moveFrom(run, 0, { kind: 'event', target: cursor });
-  // Only the next event tells the narrator that a delivery has ended without news, so that the run is stuck.
+  // To see that the run is stuck, the narrator needs the next event, which ends the current delivery.
   const mayBeStuck = next.interventions.length > 0 && run.assembly.engine.state.clients.some(isBusy);
   if (mayBeStuck && arrival.stopped === null) await run.extend(() => run.length > cursor);
   if (arrival.stopped === null || run.ended !== null) return [run, arrival.cursor];

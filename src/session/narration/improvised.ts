@@ -1,4 +1,4 @@
-/** Tells the runs that a user improvises from those whose words an author has seen. */
+/** Recognises the runs that a user improvises in the sandbox. */
 import type { PageRun } from '../run/page-run.ts';
 
 /** The scenes of lessons and challenges have no story, and keep the captions that their authors saw. */

@@ -49,7 +49,7 @@ export function findBlockage(run: PageRun, cursor: number): Blockage | undefined
     ({ idle, from, sentAt, dueAt }) =>
       !idle && dueAt - sentAt > plan.network.delay.max && fateOfMessages(Number(from), frame) === null,
   );
-  // The alarm of a stall says the same, and a scene of the course ends on its violation.
+  // A violation of liveness already says that the run is stuck. Lessons and challenges end on any violation.
   const isAlarm = frame.broken && (frame.broken.kind === 'eventually' || !hasSandboxFault(run));
   return isWaiting && !isPlanned && !isDelayed && !isAlarm ? readBlockage(run, frame) : undefined;
 }
@@ -65,7 +65,7 @@ export function isGoingInCircles(run: PageRun, cursor: number): boolean {
   return !broken && clients.some(({ request }) => request?.state === 'waiting');
 }
 
-/** Deliver stops after each section, so a busy stall would take many clicks to last long enough. */
+/** True after a whole section without news. Deliver stops at each, so ten seconds may take many clicks. */
 function endsIdleSection(run: PageRun, cursor: number, lasted: TimeUs): boolean {
   if (lasted < limits.busyStallTime || run.assembly.manifest.cluster.leakRule) return false;
   if (deliveryEnd(run, cursor - 1, cursor + 1) !== cursor) return false;
@@ -73,7 +73,7 @@ function endsIdleSection(run: PageRun, cursor: number, lasted: TimeUs): boolean 
   return !!deliveries.at(-1)?.isBeforeBreak && approachTo(run, cursor).lastStop === deliveries[0]?.start;
 }
 
-/** The time of the last answer before the cursor, of the last command, or at which the network settles. */
+/** The latest of three times: the last answer before the cursor, the last command, and GST. */
 export function findQuietStart({ assembly: { plan }, recording }: PageRun, cursor: number): TimeUs {
   const { index, marks } = recording.log;
   const answer = marks.findLast((mark) => mark.kind === 'accepted' && mark.cursor <= cursor);

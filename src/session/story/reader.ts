@@ -199,7 +199,7 @@ export class StoryReader {
       this.firstFault ??= cursor;
       condition.lastFault = cursor;
       condition.isDisturbed = true;
-      // A verdict is violated only once, so only its rules can tell a second attack.
+      // A verdict reports only its first violation, so the key rules must tell a second attack.
       if (condition.hasForked && command.do === 'behave') this.toldRules.clear();
     }
     if (affects(command, 'message')) return;

@@ -15,7 +15,7 @@ export interface ScriptFault {
   /** The commands that cause it, in their order. */
   readonly causes: [SingleCommand, ...SingleCommand[]];
   readonly dependents: SingleCommand[];
-  /** The dependents of a lie that have come with a later liar, and tell this one to join it. */
+  /** The dependents that make this liar collude with a later one. */
   readonly joinings: SingleCommand[];
   /** The commands that end it. One that also ends other faults is not among the dependents. */
   readonly cures: SingleCommand[];

@@ -49,7 +49,7 @@ export class PaymentWatcher implements Watcher {
   private heldUpAt = 0;
   /** No fault is to blame for the wait before the first election. */
   private firstLeaderAt: TimeUs;
-  /** Since then, a quorum could have answered a payment. Infinite once that stall is told. */
+  /** When the current wait for an answer began, despite a quorum. Infinite once the story has told it. */
   private stalledSince: TimeUs = 0;
   private readonly discarded = new Set<Digest>();
 
