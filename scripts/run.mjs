@@ -37,8 +37,7 @@ const TOOLS = {
   rules: [
     ...LOW_CPU_FLAGS,
     'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs',
-    '--config',
-    '.dependency-cruiser.mjs',
+    '--output-type=err-long',
     'src',
   ],
   size: ['scripts/size.mjs'],

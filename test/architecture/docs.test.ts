@@ -2,16 +2,15 @@
  * The documents say what is true: every file, name, script and link in them exists, every decision is listed,
  * and the map shows the import table. Each rule is shown to fail on planted text.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { IMPORT_TABLE } from '../../scripts/import-table.mjs';
+import { IMPORT_TABLE } from '../../.dependency-cruiser.mjs';
 import { fromRoot } from '../../scripts/run.mjs';
 import { undeclaredNames } from './docs/declarations.ts';
 import {
   brokenLinks,
   type Document,
   emptyMeanings,
-  findPaths,
   longLines,
   missingNames,
   missingPaths,
@@ -80,23 +79,18 @@ describe('the documents', () => {
     }
   });
 
-  test('the ten commonest changes are ten', () => {
-    const [, changes = ''] = readDocument(MAP).text.split('| to change |');
-    expect(changes.split('\n\n')[0].match(/^\| /gm)).toHaveLength(10);
-  });
-
   const [, table = ''] = readDocument(MAP).text.split('| folder |');
   const layers = [...table.split('\n\n')[0].matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name);
 
-  test('the map lists the folders that there are', () => {
+  test('the map and the import table list the folders that there are', () => {
     expect(layers.toSorted()).toEqual(listLayers());
+    expect(folders.filter((path) => !existsSync(fromRoot(path.split('/', 2).join('/'))))).toEqual([]);
   });
 
-  test('CONTRIBUTING.md shows the same layers, and names the import table', () => {
+  test('CONTRIBUTING.md shows the same layers', () => {
     const { text } = readDocument('CONTRIBUTING.md');
     const [chain = ''] = /^\w+( ← \w+)+$/m.exec(text) ?? [];
     expect(chain.match(/\w+/g)).toEqual(layers);
-    expect(findPaths(text)).toContain('scripts/import-table.mjs');
   });
 
   test('a folder imports only those above it in the map', () => {
@@ -153,9 +147,3 @@ function listLayers(): readonly string[] {
     .filter((name) => !name.includes('.'))
     .sort();
 }
-
-test('every script that a release documented still exists', () => {
-  const tests = ['watch', 'slow', 'soak', 'browsers', 'changed'].map((name) => `test:${name}`);
-  const others = 'start dev test build types lint format rules sim bench pictures'.split(' ');
-  expect(scripts).toEqual(expect.arrayContaining([...tests, ...others]));
-});

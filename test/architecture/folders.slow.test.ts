@@ -1,8 +1,10 @@
-/** The folders of the page and of the top level form no cycle of imports. */
+/**
+ * The folders of the page and of the top level form no cycle of imports. dependency-cruiser's rule for
+ * folders misses a cycle whose imports lead into different subfolders.
+ */
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { targetOf } from './rules/imports.ts';
-import { productSources, type Source, sourceOf } from './source.ts';
+import { productSources, type Source, sourceOf, targetOf } from './source.ts';
 
 const sources = productSources();
 

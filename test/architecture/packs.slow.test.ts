@@ -8,8 +8,7 @@ import { fromRoot, ROOT } from '../../scripts/run.mjs';
 import { packs } from '../../src/assembly/protocols.ts';
 import { courseFiles } from '../../src/features/course/cli/course-text.ts';
 import { features, labs } from '../../src/registry/features.ts';
-import { targetOf } from './rules/imports.ts';
-import { allSources, literalText, type Source, sourceOf, walk } from './source.ts';
+import { allSources, literalText, type Source, sourceOf, targetOf, walk } from './source.ts';
 
 interface Folder {
   readonly path: string;

@@ -1,11 +1,9 @@
 /** Every house rule, on planted text: what it must catch, and what it must leave alone. */
 
 import { describe, expect, test } from 'vitest';
-import { importsFollowTheTable } from './rules/imports.ts';
 import { ledgerIsExact } from './rules/ledger.ts';
 import { typedNumbersHaveOneReader } from './rules/numbers.ts';
 import { pureFoldersArePure } from './rules/purity.ts';
-import { orphans } from './rules/reach.ts';
 import {
   commentsAreSentences,
   exportsByName,
@@ -23,29 +21,6 @@ type Planted = readonly [rule: Rule, path: string, text: string];
 const uiNamesNone: Rule = (source) => namesNoProtocol(source, ['pbft', 'paxos']);
 
 const CAUGHT: readonly Planted[] = [
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', "import { run } from '../sim/engine.ts';"],
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', "import { sha256 } from '@noble/hashes/sha2.js';"],
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', "import { x } from './other';"],
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', "import { x } from '../../../test/x.ts';"],
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', "export type { X } from '../ledger/x.ts';"],
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', "type X = import('../ledger/x.ts').X;"],
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', 'const x = import(name);'],
-  [importsFollowTheTable, 'src/elsewhere/x.ts', 'export const x = 1;'],
-  [importsFollowTheTable, 'src/core/ledger/x.ts', "import { readFileSync } from 'node:fs';"],
-  [importsFollowTheTable, 'src/cli/x.ts', "import { readFileSync } from 'fs';"],
-  [importsFollowTheTable, 'src/protocols/raft/x.ts', "import type { X } from '../pbft/types.ts';"],
-  [importsFollowTheTable, 'src/protocols/raft/x.ts', "import { createActor } from 'xstate';"],
-  [importsFollowTheTable, 'src/protocols/raft/verdicts.ts', "import { mayVote } from './rules.ts';"],
-  [importsFollowTheTable, 'src/protocols/registry.ts', "import { x } from './raft/rules.ts';"],
-  [importsFollowTheTable, 'src/core/scenario/x.ts', "import { drawDelay } from '../sim/latency.ts';"],
-  [importsFollowTheTable, 'src/app/x.tsx', "import { digestOf } from '../core/sim/engine.ts';"],
-  [importsFollowTheTable, 'src/app/x.tsx', "import { drive } from '../session/run/page-run.ts';"],
-  [importsFollowTheTable, 'src/session/x.ts', "import { pbft } from '../protocols/pbft/index.ts';"],
-  [importsFollowTheTable, 'src/core/run/x.ts', "import { x } from '../../features/a/index.ts';"],
-  [importsFollowTheTable, 'src/features/a/model/x.ts', "import { b } from '../../../app/b.ts';"],
-  [importsFollowTheTable, 'src/protocols/raft/x.ts', "import { x } from '../../core/kernel/ids.ts';"],
-  [importsFollowTheTable, 'src/app/x.tsx', "import { a } from '../session/ids.ts';"],
-  [importsFollowTheTable, 'src/core/kernel/x.ts', "import '../ledger/x.ts';"],
   [linesAreShort, 'src/app/x.ts', `const a = '${'x'.repeat(110)}';`],
   [startsWithHeader, 'src/app/x.ts', 'const a = 1;'],
   [startsWithHeader, 'src/app/x.ts', '/** */ const a = 1;'],
@@ -106,34 +81,9 @@ const CAUGHT: readonly Planted[] = [
   [thresholdsAreAsked, 'src/session/x.ts', 'const x = 2 * faults + one;'],
   [thresholdsAreAsked, 'src/app/x.tsx', 'const up = replicas - info.faults;'],
   [thresholdsAreAsked, 'src/core/scenario/x.ts', 'const f = Math.floor((replicas - 1) / 3);'],
-  [thresholdsAreAsked, 'src/core/sim/x.ts', "import { quorum } from '../kernel/quorum.ts';"],
 ];
 
 const LEFT_ALONE: readonly Planted[] = [
-  [
-    importsFollowTheTable,
-    'src/core/kernel/crypto/sha256.ts',
-    "import { sha256 } from '@noble/hashes/sha2.js';",
-  ],
-  [importsFollowTheTable, 'src/core/kernel/ids.ts', "import { x } from './other.ts';"],
-  [
-    importsFollowTheTable,
-    'src/protocols/raft/x.ts',
-    "import { setup } from '../kit/index.ts'; import './rules.ts';",
-  ],
-  [importsFollowTheTable, 'src/protocols/raft/verdicts.ts', "import type { Vote } from './messages.ts';"],
-  [importsFollowTheTable, 'src/protocols/registry.ts', "import { raft } from './raft/pack.ts';"],
-  [importsFollowTheTable, 'src/core/scenario/x.ts', "import type { Delay } from '../sim/latency.ts';"],
-  [importsFollowTheTable, 'src/core/scenario/x.ts', "import { type Delay } from '../sim/latency.ts';"],
-  [importsFollowTheTable, 'src/app/x.tsx', "import { focusSlot } from '../session/frames/focus.ts';"],
-  [importsFollowTheTable, 'src/app/x.tsx', "import type { Move } from '../session/playback/move.ts';"],
-  [
-    importsFollowTheTable,
-    'src/app/x.tsx',
-    "import { createRoot } from 'react-dom/client'; import './x.css';",
-  ],
-  [importsFollowTheTable, 'src/cli/x.ts', "import { readFileSync } from 'node:fs';"],
-  [importsFollowTheTable, 'src/main.tsx', "import { App } from './app/page.tsx'; import 'react';"],
   [startsWithHeader, 'src/app/x.ts', '/**\n * What this is for.\n */\nconst a = 1;'],
   [exportsByName, 'src/app/x.ts', "export { a } from './y.ts'; export const b = 1;"],
   [commentsAreSentences, 'src/app/x.ts', '// TODO #12: the other half'],
@@ -183,24 +133,4 @@ describe('left alone', () => {
     '$name: $path: $text',
     ({ rule, path, text }) => expect(rule(sourceOf(path, text))).toEqual([]),
   );
-});
-
-describe('orphans', () => {
-  const main = sourceOf('src/main.tsx', "import './app/page.tsx';");
-  const app = sourceOf(
-    'src/app/page.tsx',
-    "import type { X } from './x.ts'; const later = import('./later.ts');",
-  );
-  const x = sourceOf('src/app/x.ts', "new Worker(new URL('./x.worker.ts', import.meta.url));");
-  const later = sourceOf('src/app/later.ts', '');
-  const worker = sourceOf('src/app/x.worker.ts', '');
-
-  test('are files that nothing imports', () => {
-    const alone = sourceOf('src/app/alone.ts', "import './page.tsx';");
-    expect(orphans([main, app, x, later, worker, alone])).toEqual(['src/app/alone.ts']);
-  });
-
-  test('exclude files that are imported for types, on demand or as workers', () => {
-    expect(orphans([main, app, x, later, worker])).toEqual([]);
-  });
 });

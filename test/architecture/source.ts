@@ -20,11 +20,8 @@ export interface Source {
 export interface Import {
   /** As written. A `*` stands for the folder of each lab. */
   readonly specifier: string;
-  /** Names of values; empty for types, side effects and `import()`. */
-  readonly values: readonly string[];
-  readonly typesOnly: boolean;
-  /** `url`: `new URL('./x.ts', import.meta.url)`, how a worker is named. */
-  readonly kind: 'static' | 'dynamic' | 'type' | 'url';
+  /** `computed`: a glob, or an `import()` without a plain path. `url`: how a worker is named. */
+  readonly kind: 'plain' | 'computed' | 'url';
 }
 
 export interface Node {
@@ -140,6 +137,12 @@ export function ownNames(program: Node): ReadonlySet<string> {
   return names;
 }
 
+/** Where a relative import leads, below the project's folder; null for a package. */
+export function targetOf(source: Source, specifier: string): string | null {
+  if (!specifier.startsWith('.')) return null;
+  return posix.join(posix.dirname(source.path), specifier.replace(/[?#].*$/, ''));
+}
+
 function importsOf(program: Node): readonly Import[] {
   const found: Import[] = [];
   walk(program, (node) => {
@@ -153,21 +156,14 @@ function importOf(node: Node): Import | null {
   const specifier = literalText(node.source) ?? '';
   switch (node.type) {
     case 'ImportDeclaration':
-      return { specifier, kind: 'static', ...importedNames(node, 'importKind', 'imported') };
     case 'ExportAllDeclaration':
-      return { specifier, kind: 'static', values: ['*'], typesOnly: node.exportKind === 'type' };
     case 'ExportNamedDeclaration':
-      if (!node.source) return null;
-      return { specifier, kind: 'static', ...importedNames(node, 'exportKind', 'local') };
-    case 'ImportExpression':
-      return {
-        specifier: specifier || patternIn(node.source),
-        kind: 'dynamic',
-        values: [],
-        typesOnly: false,
-      };
     case 'TSImportType':
-      return { specifier, kind: 'type', values: [], typesOnly: true };
+      return node.source ? { specifier, kind: 'plain' } : null;
+    case 'ImportExpression':
+      return specifier
+        ? { specifier, kind: 'plain' }
+        : { specifier: patternIn(node.source), kind: 'computed' };
     case 'CallExpression':
       return parseGlobImport(node);
     case 'NewExpression':
@@ -186,18 +182,7 @@ function patternIn(node: unknown): string {
 /** Vite's `import.meta.glob`. */
 function parseGlobImport(node: Node): Import | null {
   const specifier = isMember(node.callee, 'glob') ? literalText(listNodes(node.arguments)[0]) : null;
-  return specifier === null ? null : { specifier, kind: 'dynamic', values: [], typesOnly: false };
-}
-
-/** The value names of an import or a re-export; it is one of types when it names only types. */
-function importedNames(node: Node, kindKey: string, nameKey: string): Pick<Import, 'values' | 'typesOnly'> {
-  const parts = listNodes(node.specifiers);
-  const isType = (part: Node) => part[kindKey] === 'type';
-  const values = parts
-    .filter((part) => !isType(part))
-    .map((part) => nameOf(part[nameKey]) ?? (part.type === 'ImportDefaultSpecifier' ? 'default' : '*'));
-  if (isType(node)) return { values: [], typesOnly: true };
-  return { values, typesOnly: parts.length > 0 && values.length === 0 };
+  return specifier === null ? null : { specifier, kind: 'computed' };
 }
 
 function workerAddress(node: Node): Import | null {
@@ -206,5 +191,5 @@ function workerAddress(node: Node): Import | null {
   const base = isMember(second, 'url') ? second?.object : null;
   const isOwnAddress = isNode(base) && base.type === 'MetaProperty';
   if (nameOf(node.callee) !== 'URL' || specifier === null || !isOwnAddress) return null;
-  return { specifier, kind: 'url', values: [], typesOnly: false };
+  return { specifier, kind: 'url' };
 }

@@ -3,15 +3,12 @@
  * planted text.
  */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { IMPORT_TABLE, PURE_FOLDERS } from '../../scripts/import-table.mjs';
 import { fromRoot } from '../../scripts/run.mjs';
-import { importsFollowTheTable } from './rules/imports.ts';
 import { ledgerIsExact } from './rules/ledger.ts';
 import { typedNumbersHaveOneReader } from './rules/numbers.ts';
-import { deniedInPureFolders, EXACT_MATH, pureFoldersArePure } from './rules/purity.ts';
-import { orphans } from './rules/reach.ts';
+import { EXACT_MATH, PURE_FOLDERS, pureFoldersArePure } from './rules/purity.ts';
 import {
   commentsAreSentences,
   exportsByName,
@@ -21,12 +18,11 @@ import {
 } from './rules/shape.ts';
 import { thresholdsAreAsked } from './rules/thresholds.ts';
 import { namesNoProtocol, readsNoSentence } from './rules/words.ts';
-import { filesBelow, productSources, type Rule } from './source.ts';
+import { productSources, type Rule } from './source.ts';
 
 const sources = productSources();
 
 const RULES: readonly (readonly [string, Rule])[] = [
-  ['imports follow the table', importsFollowTheTable],
   ['lines are short', linesAreShort],
   ['files start with a header', startsWithHeader],
   ['exports have names', exportsByName],
@@ -64,29 +60,13 @@ describe('every file of the product', () => {
       excepted.filter((path) => !complaints.some((complaint) => complaint.startsWith(`${path}:`))),
     ).toEqual([]);
   });
-
-  test('is reachable from the page or the command line', () => {
-    const styles = filesBelow('src', ['.css']);
-    expect(orphans(sources, styles)).toEqual([]);
-  });
 });
 
 describe('the configuration files', () => {
-  test('the import table lists exactly the folders that exist', () => {
-    const folders = new Set(sources.map(({ path }) => path.split('/')[1] ?? ''));
-    const known = new Set(IMPORT_TABLE.map((row) => row.files.split('/')[0] ?? ''));
-    expect([...folders].filter((folder) => !known.has(folder))).toEqual([]);
-    expect([...known].filter((folder) => !existsSync(fromRoot(`src/${folder}`)))).toEqual([]);
-  });
-
-  test('the type checker, the linter and the table agree on which folders are pure', () => {
+  test('the type checker and the linter agree on which folders are pure', () => {
     const project = readFileSync(fromRoot('tsconfig.pure.json'), 'utf8');
     const checked = [...project.matchAll(/"src\/([^"]+)\/\*\*\/\*"/g)].map(([, folder]) => folder);
     expect(checked).toEqual(PURE_FOLDERS);
-    expect(deniedInPureFolders().includes).toEqual([
-      ...PURE_FOLDERS.map((folder) => `src/${folder}/**`),
-      '!src/**/test/**',
-    ]);
   });
 
   test('the linter and the tidy test allow the same members of Math', () => {

@@ -3,12 +3,22 @@
  * stopped working would otherwise look like a clean house.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { PURE_FOLDERS } from '../../scripts/import-table.mjs';
 import { fromRoot } from '../../scripts/run.mjs';
+import { PURE_FOLDERS } from '../architecture/rules/purity.ts';
+import { filesBelow, sourceOf, targetOf } from '../architecture/source.ts';
 
 const CONFIGURATION = ['biome.json', '.gitignore', '.dependency-cruiser.mjs', 'scripts', 'package.json'];
 const BIOME = 'node_modules/@biomejs/biome/bin/biome';
@@ -53,27 +63,93 @@ describe('the linter', () => {
     expect(run(BIOME, ['lint', 'src/session']).code).toBe(0);
   });
 
-  test.each(['export const x: any = 1;\n', 'export default 1;\n', "export * from './x.ts';\n"])(
-    'denies everywhere: %s',
-    (text) => {
-      plant('src/app/planted.ts', text);
-      expect(run(BIOME, ['lint', 'src/app']).code).not.toBe(0);
-    },
-  );
+  test.each([
+    'export const x: any = 1;',
+    'export default 1;',
+    "export * from './x.ts';",
+    "export { readFileSync } from 'fs';",
+    "export { x } from '../x.js';",
+  ])('denies everywhere: %s', (text) => {
+    plant('src/app/planted.ts', `${text}\n`);
+    expect(run(BIOME, ['lint', 'src/app']).code).not.toBe(0);
+  });
 });
 
 describe('dependency-cruiser', () => {
-  test('sees cycles, imports that lead nowhere, and nothing else', () => {
-    plant('src/core/kernel/ids.ts', 'export const a = 1;\n');
-    plant('src/core/kernel/bad.ts', "import './missing.ts';\n");
-    plant('src/core/ledger/ok.ts', "import { a } from '../kernel/ids.ts';\nexport const b = a;\n");
-    plant('src/core/sim/one.ts', "import type { T } from './two.ts';\nexport type S = T;\n");
-    plant('src/core/sim/two.ts', "import type { S } from './one.ts';\nexport type T = S;\n");
-    const { output } = run(CRUISER, ['--config', '.dependency-cruiser.mjs', '--output-type', 'json', 'src']);
-    expect(parseViolations(output)).toEqual([
-      'no-cycle: src/core/sim/one.ts -> src/core/sim/two.ts',
-      'resolves: src/core/kernel/bad.ts -> ./missing.ts',
-    ]);
+  /** A file below `src`, its text, and the rule that refuses it. */
+  const IMPORTS = [
+    ['core/kernel/a.ts', "import { x } from '../sim/x.ts';", 'row core/kernel'],
+    ['core/kernel/b.ts', "export type { X } from '../ledger/x.ts';", 'row core/kernel'],
+    ['core/kernel/c.ts', "type X = import('../ledger/x.ts').X;", 'row core/kernel'],
+    ['core/kernel/d.ts', "import('../ledger/x.ts');", 'row core/kernel'],
+    ['core/kernel/e.ts', "import '../../../test/x.ts';", 'row core/kernel'],
+    ['core/kernel/f.ts', "import '../sim/test/x.ts';", 'row core/kernel'],
+    ['core/kernel/g.ts', "import '@noble/hashes/sha2.js';", 'row core/kernel'],
+    ['core/kernel/crypto/a.ts', "import '@noble/hashes/sha2.js'; import './x.ts';", null],
+    ['core/kernel/h.ts', "import './a';", 'resolves'],
+    ['core/kernel/i.ts', "import 'no-such-package';", 'resolves'],
+    ['core/ledger/a.ts', "import 'node:fs';", 'row core/ledger'],
+    ['cli/a.ts', "import 'node:fs/promises';", null],
+    ['cli/b.ts', "import 'd3';", 'row cli'],
+    ['core/run/a.ts', "import '../../features/a/index.ts';", 'row core/run'],
+    ['core/scenario/a.ts', "import { x } from '../sim/x.ts';", 'types only in core/scenario'],
+    ['core/scenario/b.ts', "import { type X } from '../sim/x.ts';", null],
+    ['core/sim/a.ts', "import { quorum } from '../kernel/quorum.ts';", 'no-thresholds-by-hand'],
+    ['core/sim/b.ts', "import type { C } from './c.ts';", 'no-cycle'],
+    ['core/sim/c.ts', "import type { B } from './b.ts';", null],
+    ['protocols/raft/a.ts', "import type { X } from '../pbft/x.ts';", 'row protocols/*'],
+    ['protocols/raft/b.ts', "import 'xstate';", 'row protocols/*'],
+    ['protocols/raft/c.ts', "import '../../core/kernel/x.ts';", 'row protocols/*'],
+    ['protocols/raft/d.ts', "import '../kit/index.ts'; import './rules.ts';", null],
+    ['protocols/raft/verdicts.ts', "import './rules.ts';", 'row protocols/*/verdicts.ts'],
+    ['protocols/a/verdicts.ts', "import type { X } from './messages.ts';", null],
+    ['protocols/b/verdicts.ts', "import type { X } from '../a/messages.ts';", 'row protocols/*/verdicts.ts'],
+    ['protocols/registry.ts', "import './raft/rules.ts';", 'row protocols/registry.ts'],
+    ['session/a.ts', "import '../protocols/pbft/index.ts';", 'row session'],
+    ['app/a.tsx', "import '../core/sim/x.ts';", 'row app'],
+    ['app/b.tsx', "import { x } from '../session/x.ts';", 'types only in app'],
+    ['app/c.tsx', "import '../session/frames/x.ts'; import 'react-dom/client'; import './x.css';", null],
+    ['features/a/model/a.ts', "import '../../../app/x.ts';", 'row features'],
+    ['features/a/deep/ui/a.ts', "import '../../../../app/x.ts';", null],
+    ['elsewhere/a.ts', "import './x.ts';", 'has-a-row'],
+  ] as const;
+
+  test('refuses each kind of forbidden import, and no other', () => {
+    for (const [path, text] of IMPORTS) plant(`src/${path}`, text);
+    for (const [path, text] of IMPORTS) plantTargets(`src/${path}`, text);
+    const refused = IMPORTS.filter(([, , rule]) => rule !== null);
+    expect(cruise().filter((line) => !line.startsWith('no-unused-file'))).toEqual(
+      refused.map(([path, , rule]) => `${rule}: src/${path}`).sort(),
+    );
+  });
+
+  test('finds unused files, but not those that are loaded by a pattern or as workers', () => {
+    const text = `import type { X } from './app/type.ts';
+      import('./app/later.ts');
+      import(\`./app/\${id}/part.ts\`);
+      import.meta.glob<X>('./app/*/link.ts');
+      new Worker(new URL('./app/x.worker.ts', import.meta.url));`;
+    plantTargets(plant('src/main.tsx', text), text);
+    plant('src/app/unused.ts', "import './later.ts';");
+    plant('src/app/unused.css', '');
+    expect(cruise()).toEqual(['no-unused-file: src/app/unused.css', 'no-unused-file: src/app/unused.ts']);
+  });
+
+  test('allows the product’s globs and computed imports, which it sees only as plain ones', () => {
+    const computing = filesBelow('src', ['.ts', '.tsx'])
+      .filter((path) => !path.includes('/test/'))
+      .map((path) => ({ path, text: readFileSync(fromRoot(path), 'utf8') }))
+      .filter(({ text }) => /import\.meta\.glob|import\((?!'[^']*'\))/.test(text));
+    for (const { path, text } of computing) {
+      const computed = sourceOf(path, text).imports.filter(({ kind }) => kind === 'computed');
+      // An `import()` of a variable becomes an import that leads nowhere.
+      const plain = computed.map(
+        ({ specifier }) => `import '${specifier.replaceAll('*', 'x') || 'variable'}';`,
+      );
+      plantTargets(plant(path, plain.join('\n')), plain.join('\n'));
+    }
+    expect(computing).not.toEqual([]);
+    expect(cruise().filter((line) => !line.startsWith('no-unused-file'))).toEqual([]);
   });
 });
 
@@ -81,6 +157,15 @@ function plant(path: string, text: string): string {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
   writeFileSync(join(folder, path), text);
   return path;
+}
+
+/** Creates the missing files that a text imports. */
+function plantTargets(path: string, text: string): void {
+  const source = sourceOf(path, text);
+  const targets = source.imports.map(({ specifier }) => targetOf(source, specifier.replaceAll('*', 'x')));
+  for (const target of targets)
+    if (target !== null && posix.extname(target) !== '' && !existsSync(join(folder, target)))
+      plant(target, '');
 }
 
 /** Statements cannot be exported; wrap them. */
@@ -100,15 +185,8 @@ function run(
   return { code: status, output: stdout + stderr };
 }
 
-interface Violation {
-  readonly rule: { readonly name: string };
-  readonly from: string;
-  readonly to: string;
-}
-
-function parseViolations(json: string): readonly string[] {
-  const { summary } = JSON.parse(json) as { summary: { violations: readonly Violation[] } };
-  return summary.violations
-    .map(({ rule, from, to }) => `${rule.name}: ${from} -> ${to.replace(/^.*node_modules\//, '')}`)
-    .sort();
+/** Each broken rule, with the file that breaks it. */
+function cruise(): readonly string[] {
+  const { summary } = JSON.parse(run(CRUISER, ['--output-type', 'json', 'src']).output);
+  return summary.violations.map(({ rule, from }) => `${rule.name}: ${from}`).sort();
 }

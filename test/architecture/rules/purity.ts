@@ -4,7 +4,6 @@
  * does not look (`const m = Math`).
  */
 import { readFileSync } from 'node:fs';
-import { createMatcher, PURE_FOLDERS } from '../../../scripts/import-table.mjs';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { complaint, type Node, nameOf, ownNames, type Source, walk } from '../source.ts';
 
@@ -39,7 +38,7 @@ interface BiomeConfig {
 }
 
 /** The part of biome.json that speaks about the pure folders. */
-export function deniedInPureFolders(): {
+function deniedInPureFolders(): {
   readonly includes: readonly string[];
   readonly globals: Record<string, string>;
 } {
@@ -51,9 +50,14 @@ export function deniedInPureFolders(): {
   throw new Error('biome.json denies no globals in the pure folders');
 }
 
-export function isPure(path: string): boolean {
-  return PURE_FOLDERS.some((folder) => createMatcher(folder).test(path.slice('src/'.length)));
-}
+/** Below `src`. A `*` stands for one folder name, and `**` for several. */
+export const PURE_FOLDERS = deniedInPureFolders()
+  .includes.filter((glob) => !glob.startsWith('!'))
+  .map((glob) => glob.slice('src/'.length, -'/**'.length));
+
+const PURE_PATH = new RegExp(
+  `^src/(${PURE_FOLDERS.join('|').replaceAll('**', '.+').replaceAll('*', '[^/]+')})/`,
+);
 
 /** This file may read `globalThis`, to find Node's SHA-256. */
 const LOOKS_FOR_NODE = 'src/core/kernel/crypto/node-sha256.ts';
@@ -63,7 +67,7 @@ const LOADS = /(core\/ledger\/modules|features\/[^/]+\/model\/ledger)\.ts$/;
 
 /** No denied global, no inexact member of Math, nothing that waits. */
 export function pureFoldersArePure(source: Source): readonly string[] {
-  if (!isPure(source.path)) return [];
+  if (!PURE_PATH.test(source.path)) return [];
   // Whether a name is the global one is a question of scope, which the linter answers exactly. Here a name
   // that the file gives to anything of its own, such as `self`, is left to it.
   const own = new Set(ownNames(source.program));

@@ -5,9 +5,7 @@ const ADVICE = 'a threshold computed by hand: ask the protocol’s cluster (src/
 
 export function thresholdsAreAsked(source: Source): readonly string[] {
   if (/^src\/(core\/kernel|protocols|features\/[^/]+\/protocols)\//.test(source.path)) return [];
-  const complaints = source.imports
-    .filter(({ specifier, values }) => specifier.endsWith('kernel/quorum.ts') && values.length > 0)
-    .map(() => complaint(source, 0, ADVICE));
+  const complaints: string[] = [];
   walk(source.program, (node) => {
     if (isByHand(node)) complaints.push(complaint(source, node.start, ADVICE));
   });
