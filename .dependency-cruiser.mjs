@@ -311,8 +311,7 @@ const RULES = [
   },
   {
     name: 'resolves',
-    comment:
-      'An import leads nowhere: a wrong path, a missing extension, or a package that is not installed.',
+    comment: 'An import leads nowhere: a wrong path, or a package that is not installed.',
     from: {},
     to: { couldNotResolve: true },
   },
@@ -333,14 +332,12 @@ const RULES = [
 export default {
   forbidden: RULES.map((rule) => ({ ...rule, severity: 'error' })),
   options: {
-    exclude: { path: '\\.(test|spec|bench)\\.tsx?$' },
     doNotFollow: { path: 'node_modules|/test/' },
     tsPreCompilationDeps: true,
     extraExtensionsToScan: ['.css'],
     skipAnalysisNotInRules: true,
     enhancedResolveOptions: {
-      // Without `.ts`, an import that leaves out its extension leads nowhere, as it does in Node.
-      extensions: ['.js'],
+      extensions: ['.ts', '.tsx', '.d.ts', '.js', '.mjs', '.json', '.css'],
       exportsFields: ['exports'],
       conditionNames: ['import', 'require', 'node', 'default', 'types'],
     },

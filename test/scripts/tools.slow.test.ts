@@ -68,7 +68,8 @@ describe('the linter', () => {
     'export default 1;',
     "export * from './x.ts';",
     "export { readFileSync } from 'fs';",
-    "export { x } from '../x.js';",
+    "export { x } from '../../x.js';",
+    "export const x = import('./x');",
   ])('denies everywhere: %s', (text) => {
     plant('src/app/planted.ts', `${text}\n`);
     expect(run(BIOME, ['lint', 'src/app']).code).not.toBe(0);
@@ -86,7 +87,7 @@ describe('dependency-cruiser', () => {
     ['core/kernel/f.ts', "import '../sim/test/x.ts';", 'row core/kernel'],
     ['core/kernel/g.ts', "import '@noble/hashes/sha2.js';", 'row core/kernel'],
     ['core/kernel/crypto/a.ts', "import '@noble/hashes/sha2.js'; import './x.ts';", null],
-    ['core/kernel/h.ts', "import './a';", 'resolves'],
+    ['core/kernel/h.ts', "import './missing';", 'resolves'],
     ['core/kernel/i.ts', "import 'no-such-package';", 'resolves'],
     ['core/ledger/a.ts', "import 'node:fs';", 'row core/ledger'],
     ['cli/a.ts', "import 'node:fs/promises';", null],
