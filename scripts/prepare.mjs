@@ -11,10 +11,9 @@ import { licencesPlugin } from './page/licences.mjs';
 import { fromRoot, ROOT, run } from './run.mjs';
 import { readVersion } from './version.mjs';
 
-const LARGE_DEPENDENCY = /node_modules[\\/](acorn|bullmq)[\\/]/;
+const LARGE_DEPENDENCY = /node_modules[\\/]((acorn|bullmq)[\\/]|@exodus.bytes.fallback.multi-byte)/;
 /** These would share a chunk with our own code, which is not minified. So each gets its own. */
 const SEPARATE_DEPENDENCIES = [
-  'bytes',
   'hashes',
   'curves',
   'fflate',
@@ -23,7 +22,7 @@ const SEPARATE_DEPENDENCIES = [
   'ses',
   'valibot',
   'xstate',
-].map((name) => ({ name, test: new RegExp(`node_modules.(@noble.|@exodus.)?${name}[\\\\/]`) }));
+].map((name) => ({ name, test: new RegExp(`node_modules.(@noble.)?${name}[\\\\/]`) }));
 
 readFlags(`node scripts/prepare.mjs
     Builds what the package holds.`);

@@ -3,13 +3,18 @@ import './node-version.mjs';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { ServeOptions } from '../src/cli/cli.ts';
 import { runProgram } from '../src/cli/program.ts';
-import { servePage } from './show.mjs';
 
 // The package has dist beside the folder of this program.
 const inPackage = (path: string): string => join(fileURLToPath(import.meta.url), '../..', path);
 const root = inPackage('dist');
 const template = inPackage('lib/template.ts');
+
+/** Most commands need no server, and `node:http` is slow to load. */
+async function serve(site: Pick<ServeOptions, 'port' | 'isOpened'>): Promise<string> {
+  return (await import('./show.mjs')).servePage({ root, ...site });
+}
 
 await runProgram({
   program: 'quorumscope',
@@ -21,6 +26,6 @@ await runProgram({
     licences: ['lib/licenses.md', 'dist/licenses.md'].map(inPackage),
   }),
   builtPage: async () => root,
-  page: { isDefault: true, serve: (site) => servePage({ root, ...site }) },
-  custom: { template, protocols: inPackage('lib/protocols'), show: (site) => servePage({ root, ...site }) },
+  page: { isDefault: true, serve },
+  custom: { template, protocols: inPackage('lib/protocols'), show: serve },
 });

@@ -4,7 +4,6 @@ import { encodeLink } from '../core/scenario/links/encoding.ts';
 import { accept, type Checked, refuse } from '../core/scenario/problem.ts';
 import { printFile } from '../core/scenario/validate.ts';
 import { judgeLiars } from '../explore/attack/faults.ts';
-import { limits } from '../explore/attack/limits.ts';
 import { type QuestionFields, readQuestion } from '../explore/attack/question.ts';
 import { attackWords } from '../explore/attack/text/attack.ts';
 import type { SearchQuestion } from '../explore/attack/text/progress.ts';
@@ -15,103 +14,13 @@ import { attackLines, coveredLines } from './attack-lines.ts';
 import { wrapLine } from './attack-table.ts';
 import { type ConditionReport, checkConditions, describeConditions } from './check-conditions.ts';
 import { badInput, type Cli, createProgress, exit, formatWriteError, warn } from './cli.ts';
-import type { Command } from './command.ts';
-import { optionFlag, readOptionFlags } from './option-flag.ts';
+import { readOptionFlags } from './option-flag.ts';
 import { searchOnAllCores } from './threads/search-threads.ts';
-import { coresFlag, readCores, usualMemory } from './threads/threads.ts';
+import { readCores, usualMemory } from './threads/threads.ts';
 import { describeUnusedDemands, describeUnusedFlags } from './unused-flags.ts';
 
-export const searchFlags = {
-  '--replicas': {
-    value: 'N',
-    help: 'Number of replicas.',
-    default: 'the fewest that tolerate a fault, and usually the next two sizes as well',
-  },
-  '--requests': { value: 'N', help: 'Number of requests, each from a different client.', default: 2 },
-  '--liars': {
-    value: 'N',
-    help: 'Number of replicas that lie.',
-    default: 'as many as the protocol tolerates, or 1 if the cluster is below its usual minimum',
-  },
-  '--goal': {
-    value: 'G',
-    isId: true,
-    help: 'What counts as an attack: "any" violated verdict, or only a "fork".',
-    default: 'fork if there are more liars than the protocol tolerates, otherwise any',
-  },
-  '--timeouts': {
-    value: 'N',
-    help: 'Maximum number of timeouts in one schedule of the exhaustive search.',
-    default: 'the number of replicas',
-  },
-  '--crashes': {
-    value: 'N',
-    help: 'Maximum number of restarts in one schedule of the exhaustive search.',
-    default: "1, or 0 if the protocol's replicas never restart",
-  },
-  '--method': {
-    value: 'M',
-    isId: true,
-    help:
-      'Search method: exhaustive (shortest schedules first), walk (looks for forks) or guided (runs ' +
-      'with simulated time).',
-    default: 'all that apply',
-  },
-  '--budget': {
-    value: 'RUNS',
-    help: 'Stop after this many runs. The result is the same on every machine.',
-  },
-  '--seconds': { value: 'N', help: 'Stop after this many seconds.' },
-  '--memory': {
-    value: 'MB',
-    help: 'Memory limit in megabytes.',
-    default: `a quarter of the machine's memory, but at least ${limits.minMb}`,
-  },
-  '--seed': { value: 'N', help: 'Random seed for the search.', default: 1 },
-  '--cores': coresFlag,
-  '--out': { value: 'FILE', help: 'Save the attack as a session file for "run".' },
-} satisfies Command['flags'];
-
-export const check: Command = {
-  name: 'check',
-  summary: 'Search for an attack on a protocol.',
-  help:
-    'The search delays messages, crashes replicas and lets some of them lie, until a verdict is ' +
-    'violated or it reaches its limit.',
-  example: 'check --protocol pbft --liars 2 --out attack.json',
-  exitCodes: {
-    0: 'No attack was found. This does not prove that there is none.',
-    1: 'An attack was found.',
-    2: 'The input is invalid, a file cannot be written, or the search could not be completed.',
-  },
-  takesProtocolFile: true,
-  flags: {
-    '--protocol': {
-      value: 'P',
-      isRequired: true,
-      isId: true,
-      isPositional: true,
-      help: 'The id of a built-in protocol, or a protocol file.',
-    },
-    '--bug': {
-      value: 'LIST',
-      help: 'Plant these bugs, separated by commas. Each removes a rule of the protocol.',
-    },
-    '--option': optionFlag,
-    '--queue': { value: '[URL]', help: 'Let the workers of a queue search as well (see "work").' },
-    ...searchFlags,
-    '--seconds': { ...searchFlags['--seconds'], default: '60, unless you pass --budget' },
-    '--json': {
-      help:
-        'Print JSON whose keys include question, exhaustive, guided, tried, elapsedMs, ended, attack, ' +
-        'covered and link. With --option, it also has conditions.',
-    },
-  },
-  run: search,
-};
-
 /** Resolves to the exit code, which is 1 if there is an attack. */
-async function search(cli: Cli, given: Arguments): Promise<number> {
+export async function search(cli: Cli, given: Arguments): Promise<number> {
   const parsed = parseSearchFlags(given);
   const question = parsed.ok ? withOptions(parsed.value, given) : parsed;
   if (!question.ok) return badInput(cli, question.problem);

@@ -22,7 +22,7 @@ export interface Cli extends CliProgram {
   /** From the arguments or the environment. No message may repeat it. */
   readonly queue?: QueueAddress;
   /** What a file may be, if it is not what the command reads. */
-  readonly fileKinds?: readonly FileKind[];
+  readonly loadFileKinds?: () => Promise<readonly FileKind[]>;
   /** Whether this program serves tasks when it is started as a thread. */
   readonly hasThreads?: boolean;
   /** Writes to standard output, as is. */

@@ -14,6 +14,8 @@ export interface Command extends Syntax {
   readonly exitCodes: Readonly<Partial<Record<0 | 1 | 2, string>>>;
   /** Whether the help offers `--with FILE`, which is read before the command's own flags. */
   readonly takesProtocolFile?: true;
-  /** Resolves to the exit code. */
+  /** All protocols are loaded before a command runs, unless it loads what it needs itself. */
+  readonly skipsPreload?: true;
+  /** Resolves to the exit code. It imports the command's code, so that the help stays quick. */
   run(cli: Cli, given: Arguments): Promise<number>;
 }

@@ -1,23 +1,15 @@
-/** All commands, in the order of the help. The two smallest, `list` and `schema`, are defined here. */
+/** All commands, in the order of the help. The two smallest, `list` and `schema`, are declared here. */
 
-import { catalogue } from '../assembly/catalogue/catalogue.ts';
-import { normaliseId, offerIds } from '../core/scenario/ids.ts';
-import { scenarioJsonSchema } from '../core/scenario/json-schema.ts';
-import { show } from '../core/scenario/problem.ts';
 import type { Feature } from '../registry/feature.ts';
-import { features } from '../registry/features.ts';
-import type { Arguments } from './arguments.ts';
-import { check } from './check.ts';
-import { badInput, type Cli, exit } from './cli.ts';
+import { check } from './check-command.ts';
 import type { Command } from './command.ts';
-import { newProtocol } from './custom/new.ts';
-import { tryProtocol } from './custom/try.ts';
-import { type FileKind, scenarioFile } from './file-kinds.ts';
-import { minimise } from './minimise.ts';
+import { newProtocol, tryProtocol } from './custom/commands.ts';
+import type { FileKind } from './file-kinds.ts';
+import { minimise } from './minimise-command.ts';
 import { work } from './queue/command.ts';
-import { run } from './run/run.ts';
+import { run } from './run/command.ts';
 import { serve } from './serve.ts';
-import { swarm } from './swarm/swarm.ts';
+import { swarm } from './swarm/command.ts';
 
 const list: Command = {
   name: 'list',
@@ -31,7 +23,7 @@ const list: Command = {
   flags: {
     '--json': { help: 'Print a JSON list of objects with the keys id, title, protocol and replicas.' },
   },
-  run: printCatalogue,
+  run: async (cli, given) => (await import('./listings.ts')).printCatalogue(cli, given),
 };
 
 /** `schema`: the JSON Schema of scenario and session files, for editors. */
@@ -42,70 +34,57 @@ const schema: Command = {
   example: 'schema',
   exitCodes: { 0: 'The schema was printed.' },
   flags: {},
-  run: printSchema,
+  run: async (cli) => (await import('./listings.ts')).printSchema(cli),
 };
 
+/** A text stands for the commands of that group of features. */
+const ORDER: readonly (Command | NonNullable<Feature['commands']>)[] = [
+  serve,
+  run,
+  swarm,
+  check,
+  'checking',
+  work,
+  newProtocol,
+  tryProtocol,
+  'teaching',
+  minimise,
+  'labs',
+  list,
+  schema,
+];
+
 export async function allCommands(): Promise<readonly Command[]> {
-  return [
-    serve,
-    run,
-    swarm,
-    check,
-    ...(await loadCommands('checking')),
-    work,
-    newProtocol,
-    tryProtocol,
-    ...(await loadCommands('teaching')),
-    minimise,
-    ...(await loadCommands('labs')),
-    list,
-    schema,
-  ];
+  const groups = ORDER.map(async (entry) => (typeof entry === 'string' ? loadGroup(entry) : entry));
+  return (await Promise.all(groups)).flat();
+}
+
+/** Asks the features only if the base has no such command. */
+export async function findCommand(name: string | undefined): Promise<Command | undefined> {
+  const isNamed = (command: Command): boolean => command.name === name;
+  const ofBase = ORDER.filter((entry) => typeof entry !== 'string');
+  return ofBase.find(isNamed) ?? (await allCommands()).find(isNamed);
 }
 
 export async function allFileKinds(): Promise<readonly FileKind[]> {
-  const parts = await loadParts(features.filter(({ commands }) => commands !== undefined));
-  return [scenarioFile, ...parts.flatMap(({ fileKinds = [] }) => fileKinds)];
+  const { scenarioFile } = await import('./file-kinds.ts');
+  const parts = await loadParts(({ commands }) => commands !== undefined);
+  const kinds = await Promise.all(parts.map(async (part) => (await part.loadFileKinds?.()) ?? []));
+  return [scenarioFile, ...kinds.flat()];
 }
 
-async function loadCommands(group: Feature['commands']): Promise<readonly Command[]> {
-  const parts = await loadParts(features.filter(({ commands }) => commands === group));
+async function loadGroup(group: Feature['commands']): Promise<readonly Command[]> {
+  const parts = await loadParts(({ commands }) => commands === group);
   return parts.flatMap(({ commands }) => commands);
 }
 
 /** What a feature's `cli/commands.ts` exports. */
 interface CliPart {
   readonly commands: readonly Command[];
-  readonly fileKinds?: readonly FileKind[];
+  readonly loadFileKinds?: () => Promise<readonly FileKind[]>;
 }
 
-function loadParts(chosen: readonly Feature[]): Promise<readonly CliPart[]> {
-  return Promise.all(chosen.map(({ id }) => import(`../features/${id}/cli/commands.ts`)));
-}
-
-async function printSchema(cli: Cli): Promise<number> {
-  cli.out(`${JSON.stringify(scenarioJsonSchema(cli.known), null, 2)}\n`);
-  return exit.asExpected;
-}
-
-/** With `--json`, a list of objects. */
-async function printCatalogue(cli: Cli, given: Arguments): Promise<number> {
-  const [wanted] = given.positionals.map(normaliseId);
-  const listed = catalogue.filter(({ protocol }) => wanted === undefined || protocol.id === wanted);
-  if (listed.length === 0) {
-    const protocols = [...new Set(catalogue.map(({ protocol }) => protocol.id))];
-    return badInput(
-      cli,
-      `expected a protocol (${offerIds(protocols, wanted)}), found ${show(wanted)}, at PROTOCOL`,
-    );
-  }
-  const entries = listed.map(({ id, title = '', protocol }) => {
-    return { id, title, protocol: protocol.id, replicas: protocol.replicas };
-  });
-  const width = Math.max(...entries.map(({ id }) => id.length));
-  const lines = entries.map(({ id, title, protocol, replicas }) => {
-    return `${id.padEnd(width)}  ${protocol}, n = ${replicas}  ${title}\n`;
-  });
-  cli.out(given.has('--json') ? `${JSON.stringify(entries)}\n` : lines.join(''));
-  return exit.asExpected;
+async function loadParts(isChosen: (feature: Feature) => boolean): Promise<readonly CliPart[]> {
+  const { features } = await import('../registry/features.ts');
+  return Promise.all(features.filter(isChosen).map(({ id }) => import(`../features/${id}/cli/commands.ts`)));
 }

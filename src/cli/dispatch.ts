@@ -6,7 +6,7 @@ import { formatList, show } from '../core/scenario/problem.ts';
 import { readArguments } from './arguments.ts';
 import { badInput, type Cli, type CliProgram, exit, warn } from './cli.ts';
 import type { Command } from './command.ts';
-import { allCommands, allFileKinds } from './commands.ts';
+import { allCommands, allFileKinds, findCommand } from './commands.ts';
 import { formatCommandHelp, formatOverview } from './help.ts';
 import { serve } from './serve.ts';
 import { suggestName } from './suggest-name.ts';
@@ -16,22 +16,22 @@ const HELP_WORDS = ['help', '--help', '-h'];
 /** Resolves to the exit code. */
 export async function dispatch(cli: Cli, args: readonly string[]): Promise<number> {
   const [name, ...rest] = args;
-  const commands = await allCommands();
   if (name === 'help' || args.includes('--help') || args.includes('-h'))
-    return printHelp(cli, commands, args);
+    return printHelp(cli, await allCommands(), args);
   if (name === 'version' || name === '-v' || args.includes('--version')) {
     cli.out(formatVersion(cli));
     return exit.asExpected;
   }
   if (cli.page?.isDefault && (name === undefined || name.startsWith('-'))) return execute(cli, serve, args);
-  const command = commands.find((candidate) => candidate.name === name);
-  return command === undefined ? refuseCommand(cli, commands, name) : execute(cli, command, rest);
+  const command = await findCommand(name);
+  return command === undefined ? refuseCommand(cli, await allCommands(), name) : execute(cli, command, rest);
 }
 
 async function execute(cli: Cli, command: Command, args: readonly string[]): Promise<number> {
   const given = readArguments(args, command);
   if (!given.ok) return badInput(cli, given.problem);
-  return command.run({ ...cli, fileKinds: await allFileKinds() }, given.value);
+  if (!command.skipsPreload) await import('../assembly/known.ts');
+  return command.run({ ...cli, loadFileKinds: allFileKinds }, given.value);
 }
 
 /** Both `help run` and `run --help` print the help of `run`. */

@@ -24,13 +24,13 @@ export function hasJsonKey(text: string, key: string): boolean {
 
 /**
  * "found a deck, which …", or null if the text is of an accepted kind, or of none that is known.
- * @param kinds the first one that matches counts
+ * @param loadKinds the first kind that matches counts
  */
-export function describeOtherKind(
+export async function describeOtherKind(
   text: string,
   accepted: readonly FileKind[],
-  kinds: readonly FileKind[] = [],
-): string | null {
-  const kind = kinds.find(({ matches }) => matches(text));
+  loadKinds?: () => Promise<readonly FileKind[]>,
+): Promise<string | null> {
+  const kind = (await loadKinds?.())?.find(({ matches }) => matches(text));
   return kind === undefined || accepted.includes(kind) ? null : `found ${kind.name}, which ${kind.use}`;
 }

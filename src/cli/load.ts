@@ -1,11 +1,18 @@
 /** Loads the argument of `run`: the id of a scenario, a scenario file, a session file or a link. */
 
 import { basename, dirname, resolve } from 'node:path';
-import { catalogueIds, findScenario, findSource } from '../assembly/catalogue/catalogue.ts';
 import { type LinkBase, withTexts } from '../assembly/catalogue/link-differences.ts';
+import { loaded as present } from '../assembly/loaded.ts';
 import { correctedSince } from '../assembly/migrations/editions.ts';
 import { type EditionSettings, settingsOf } from '../assembly/migrations/settings.ts';
-import { packs } from '../assembly/protocols.ts';
+import { findScenario, findSource, loadedIds } from '../assembly/on-demand/catalogue.ts';
+import {
+  loadCatalogued,
+  loadEverything,
+  loadPackFor,
+  loadRowParser,
+  retryWithAllLoaded,
+} from '../assembly/on-demand/load.ts';
 import { workloadRows } from '../assembly/workload.ts';
 import { hasOtherSettings } from '../core/scenario/expect.ts';
 import { readJson } from '../core/scenario/formats/json.ts';
@@ -45,13 +52,14 @@ interface FoundScenario extends LoadedLink {
  * A problem is one sentence that names the file. `commands` is the path of a file whose rows replace those of
  * the workload. The scenario's expected commits and view do not apply to these rows, so they are dropped.
  */
-export function load(
+export async function load(
   cli: Cli,
   file: string,
   commands: string | null,
   columns: ColumnMapping = {},
-): Checked<Runnable> {
-  const found = find(cli, file);
+): Promise<Checked<Runnable>> {
+  await loadRowParser();
+  const found = await find(cli, file);
   if (!found.ok) return found;
   const { scenario, folder, name, corrected = [] } = found.value;
   if (corrected.length > 0) cli.err(`${correctedWords(corrected)}\n`);
@@ -71,10 +79,13 @@ export function load(
   return withRows(cli, { ...found.value, scenario: changed, rowsNotice: null }, from);
 }
 
-function find(cli: Cli, file: string): Checked<FoundScenario> {
-  const known = findScenario(file, cli.known);
+/** Loads only the scenario's own protocol, except for a link or a refusal. */
+async function find(cli: Cli, file: string): Promise<Checked<FoundScenario>> {
+  const isPath = /[./\\]/.test(file);
+  const known = isPath ? null : await loadScenario(file, cli.known);
   if (known !== null) return accept({ scenario: known, isChanged: false, folder: '.', name: file });
   if (isLink(file)) {
+    await loadEverything();
     const linked = loadLink(file, cli.known);
     return linked.ok
       ? accept({ ...linked.value, folder: '.', name: 'the link' })
@@ -86,33 +97,44 @@ function find(cli: Cli, file: string): Checked<FoundScenario> {
   if (!text.ok) {
     // A file of this name comes first, so the id is only read loosely now.
     const id = normaliseId(file);
-    const scenario = findScenario(id, cli.known) ?? findFirstScenario(id, cli.known);
+    const scenario = (await loadScenario(id, cli.known)) ?? (await loadFirstScenario(id, cli.known));
     if (scenario !== null) return accept({ scenario, isChanged: false, folder: '.', name: scenario.id });
-    const offered = offerIds([...catalogueIds, ...Object.keys(cli.known.protocols)], file);
+    await loadEverything();
+    const offered = offerIds([...loadedIds(), ...Object.keys(cli.known.protocols)], file);
     return refuse(
       `expected a scenario or session file, or a built-in id (${offered}), ${text.problem}, at ${file}`,
     );
   }
-  const parsed = parseFile(text.value, cli.known);
+  const written = readJson(text.value, limits.scenarioCharacters);
+  if (written.ok) await loadPackFor(written.value.value);
+  const parsed = await retryWithAllLoaded(() => parseFile(text.value, cli.known));
   if (!parsed.ok) {
-    const other = describeOtherKind(text.value, [scenarioFile], cli.fileKinds);
+    const other = await describeOtherKind(text.value, [scenarioFile], cli.loadFileKinds);
     return refuse(
       other ? `expected ${scenarioFile.name}, ${other}, at ${file}` : `${parsed.problem} of ${file}`,
     );
   }
-  const loaded = loadedFrom(parsed.value, cli.known);
+  const loaded = await retryWithAllLoaded(() => loadedFrom(parsed.value, cli.known));
   if (!loaded.ok) return refuse(`${loaded.problem} of ${file}`);
-  const written = readJson(text.value, limits.scenarioCharacters);
   const rowsNotice = written.ok ? builtInRowsNotice(written.value.value) : null;
   return accept({ ...loaded.value, rowsNotice, folder: dirname(file), name: file });
 }
 
+/** Null if there is no such scenario. */
+async function loadScenario(id: string, known: Known): Promise<Scenario | null> {
+  await loadCatalogued(id);
+  if (findSource(id, known) === undefined) return null;
+  // A scenario may name more than its protocol, such as cities.
+  if (findScenario(id, known) === null) await loadEverything();
+  return findScenario(id, known);
+}
+
 /** The scenario that a protocol's name stands for. Null if there is no such protocol. */
-function findFirstScenario(protocol: string, known: Known): Scenario | null {
-  const pack = packs.find(({ definition }) => definition.id === protocol);
+async function loadFirstScenario(protocol: string, known: Known): Promise<Scenario | null> {
+  const pack = present.packs.find(({ definition }) => definition.id === protocol);
   const ofFile = known.scenarios?.find(({ id }) => id === `${protocol}-first`);
   const id = ofFile?.id ?? pack?.lookAlike ?? pack?.opensOn ?? pack?.scenarios[0]?.id;
-  return id === undefined ? null : findScenario(id, known);
+  return id === undefined ? null : loadScenario(id, known);
 }
 
 interface RowsFrom {
@@ -181,7 +203,7 @@ export function loadLink(link: string, known: Known): Checked<LoadedLink> {
     const { id: scenario, seed, edition } = body;
     if (!findSource(scenario, known))
       return refuse(
-        `expected a scenario of the catalogue (${offerIds(catalogueIds, scenario)}), found ${show(scenario)}`,
+        `expected a scenario of the catalogue (${offerIds(loadedIds(), scenario)}), found ${show(scenario)}`,
       );
     const session = { scenario, ...(seed !== undefined && { seed }), commands: [], edition };
     return fromData({ version: 1, session }, known);
@@ -209,7 +231,7 @@ function fromData(data: unknown, known: Known): Checked<LoadedLink> {
 export function loadedFrom(file: Scenario | SessionFile, known: Known): Checked<LoadedLink> {
   if (!isSessionFile(file)) return accept({ scenario: file, isChanged: false });
   const find: FindScenario = (id, edition) => findScenario(id, known, edition);
-  const scenario = sessionScenario(file, known, find, catalogueIds);
+  const scenario = sessionScenario(file, known, find, loadedIds());
   if (!scenario.ok) return scenario;
   const { scenario: given, commands, edition = UNNAMED_EDITION } = file.session;
   const original = find(scenario.value.id, edition) ?? (typeof given === 'string' ? null : given);

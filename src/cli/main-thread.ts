@@ -3,13 +3,11 @@
 import { fstatSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { isMistake } from '../assembly/custom/watch.ts';
-import { known } from '../assembly/known.ts';
-import { runScenario } from '../assembly/run.ts';
+import { known } from '../assembly/on-demand/known.ts';
 import { isUnicode } from '../core/scenario/formats/encodings.ts';
 import { decodeText, detectEncoding } from '../core/scenario/formats/text-of.ts';
 import type { Checked } from '../core/scenario/problem.ts';
 import type { Known } from '../core/scenario/types.ts';
-import { minimise } from '../explore/minimise/minimise.ts';
 import {
   badInput,
   type Cli,
@@ -28,6 +26,10 @@ import { isHangProblem, isMemoryProblem, isQueueProblem } from './threads/errors
 
 /** The exit code for a defect of the program. */
 const defect = 3;
+
+const runScenario: RunScenario = async (...args) => (await import('../assembly/run.ts')).runScenario(...args);
+const minimise: Minimise = async (...args) =>
+  (await import('../explore/minimise/minimise.ts')).minimise(...args);
 
 export async function runCommand(program: CliProgram): Promise<void> {
   const cli = { ...createNodeCli(known, runScenario, minimise, program), hasThreads: true };

@@ -6,39 +6,11 @@ import { printFile } from '../core/scenario/validate.ts';
 import type { Minimised } from '../explore/minimise/types.ts';
 import type { Arguments } from './arguments.ts';
 import { badInput, type Cli, createProgress, exit, formatWriteError } from './cli.ts';
-import type { Command } from './command.ts';
 import { load, type Runnable } from './load.ts';
 
-export const minimise: Command = {
-  name: 'minimise',
-  positional: 'FILE',
-  summary: 'Shrink a failing run while it still violates the same verdict.',
-  help: 'FILE is a scenario file, a session file, the id of a built-in scenario, or a link in quotes.',
-  example: 'minimise attack.json --out smaller.json',
-  exitCodes: {
-    0: 'The smallest run that was found is printed.',
-    1: 'The run does not violate the verdict, so there is nothing to shrink.',
-  },
-  takesProtocolFile: true,
-  flags: {
-    '--verdict': {
-      value: 'ID',
-      help: 'The verdict that must stay violated.',
-      default: 'the first one that is violated',
-    },
-    '--out': { value: 'FILE', help: 'Save the smallest run as a session file for "run".' },
-    '--json': {
-      help:
-        'Print JSON with the keys verdict, because, event, before, after, runs, complete, heldFor, ' +
-        'wallMs, link and session.',
-    },
-  },
-  run: minimiseFile,
-};
-
 /** Resolves to the exit code, which is 1 if the run violates nothing. */
-async function minimiseFile(cli: Cli, given: Arguments): Promise<number> {
-  const loaded = load(cli, given.positionals[0] ?? '', null);
+export async function minimiseFile(cli: Cli, given: Arguments): Promise<number> {
+  const loaded = await load(cli, given.positionals[0] ?? '', null);
   if (!loaded.ok) return badInput(cli, loaded.problem);
   const typed = given.value('--verdict');
   const verdicts = typed === null ? [] : await listVerdicts(cli, loaded.value);

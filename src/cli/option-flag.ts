@@ -4,13 +4,7 @@ import { known } from '../assembly/known.ts';
 import { matchId, offerIds } from '../core/scenario/ids.ts';
 import { accept, type Checked, refuse, show } from '../core/scenario/problem.ts';
 import { validateScenario } from '../core/scenario/validate.ts';
-import type { Arguments, Flag } from './arguments.ts';
-
-export const optionFlag: Flag = {
-  value: 'NAME=N',
-  isRepeatable: true,
-  help: "Change a threshold, as in commitQuorum=2. Zero means the paper's value. You can repeat this flag.",
-};
+import type { Arguments } from './arguments.ts';
 
 /** Returns the options as a scenario has them under `own`. The protocol and its replicas must be valid. */
 export function readOptionFlags(

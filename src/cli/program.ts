@@ -3,11 +3,11 @@
 import { setFlagsFromString } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 import type { CliProgram } from './cli.ts';
-import { loadInThread } from './custom/load.ts';
-import { serveTasks } from './threads/threads.ts';
 
 export async function runProgram(program: CliProgram): Promise<void> {
   if (!isMainThread) {
+    const { loadInThread } = await import('./custom/load.ts');
+    const { serveTasks } = await import('./threads/threads.ts');
     await loadInThread();
     return serveTasks();
   }

@@ -28,6 +28,7 @@ export const serve: Command = {
     '--port': { ...serveFlags['--port'], isRepeatable: true, default: DEFAULT_PORT },
     '--no-open': { ...serveFlags['--no-open'], isRepeatable: true },
   },
+  skipsPreload: true,
   run: startServer,
 };
 

@@ -1,7 +1,8 @@
 /** The help is short and true, and a mistyped name gets a suggestion. */
 import { describe, expect, it, vi } from 'vitest';
 import { readArguments } from '../../src/cli/arguments.ts';
-import { check, parseSearchFlags } from '../../src/cli/check.ts';
+import { parseSearchFlags } from '../../src/cli/check.ts';
+import { check } from '../../src/cli/check-command.ts';
 import { allCommands } from '../../src/cli/commands.ts';
 import { dispatch } from '../../src/cli/dispatch.ts';
 import { serve } from '../../src/cli/serve.ts';

@@ -12,13 +12,15 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { createMultibyteEncoder } from '@exodus/bytes/multi-byte.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
@@ -43,6 +45,9 @@ const RESOLUTIONS = [
 ];
 /** The most that the installed files may take together. */
 const MAX_BYTES = 40_000_000;
+/** Makes a process name each module that it loads. */
+const LIST_MODULES = `data:text/javascript,import { registerHooks } from 'node:module';
+  registerHooks({ load(url, context, next) { console.error(url); return next(url, context); } });`;
 /** Only there to give up: npm starts itself again, and a machine may be busy. */
 const LONGEST_MS = 900_000;
 
@@ -141,6 +146,21 @@ describe('installed from its tarball', { timeout: LONGEST_MS }, () => {
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toContain(` ${readdirSync(target).length} `);
     expect(stderr).toContain(target);
+  });
+
+  it.each([
+    ['--version', 300_000, []],
+    ['--help', 450_000, []],
+    ['grade --help', 450_000, []],
+    ['run primary-crash', 2_000_000, ['pbft']],
+  ])('loads little for %s', (line, maxBytes, protocols) => {
+    const { stderr } = spawnSync(process.execPath, ['--import', LIST_MODULES, command, ...line.split(' ')]);
+    const files = (String(stderr).match(/^file:.*/gm) ?? []).map((url) => fileURLToPath(url));
+    expect(files).toContain(realpathSync(command));
+    expect(files.reduce((sum, file) => sum + statSync(file).size, 0)).toBeLessThan(maxBytes);
+    expect(protocolIds.filter((id) => files.some((file) => basename(file) === `${id}.js`))).toEqual(
+      protocols,
+    );
   });
 
   it('stays below its size limit', () => {

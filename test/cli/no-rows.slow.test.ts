@@ -38,7 +38,7 @@ it.each([
 ])('the report of a file with the workload %j names %s', async (workload, named) => {
   const written = JSON.stringify({ ...leastScenario, workload });
   const readText = (path: string) => accept(path === 'x.json' ? written : '[]');
-  const { scenario, rows, rowsNotice } = load({ known, readText, err() {} }, 'x.json', null).value;
+  const { scenario, rows, rowsNotice } = (await load({ known, readText, err() {} }, 'x.json', null)).value;
   const { warnings } = await runScenario(scenario, rows, { rowsNotice });
   expect(warnings).toMatchObject([{ text: expect.stringContaining(named) }]);
 });

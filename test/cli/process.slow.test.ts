@@ -6,6 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { simulate } from '../../src/cli/simulate.ts';
+import { leastScenario } from '../support/known.ts';
 
 const program = fileURLToPath(new URL('../../scripts/sim.mjs', import.meta.url));
 
@@ -47,6 +49,20 @@ describe('sim', () => {
     expect(report).toMatchObject({ scenario: 'first-light', n: 4, f: 1, endedBecause: 'quiet' });
     expect(readFileSync(trace, 'utf8').trimEnd().split('\n')).toHaveLength(report.events);
     expect(JSON.parse(call('run', 'first-light', '--json').stdout).traceHash).toBe(report.traceHash);
+  });
+
+  it('loads what a file needs besides its protocol, and names all protocols in a refusal', async () => {
+    const file = join(folder, 'cities.json');
+    const regions = [
+      { name: 'west', city: 'London', replicas: [0, 1] },
+      { name: 'east', city: 'Tokyo', replicas: [2, 3] },
+    ];
+    const scenario = { ...leastScenario, network: { regions }, workload: { count: 1 } };
+    writeFileSync(file, JSON.stringify(scenario));
+    const { traceHash } = await simulate(scenario);
+    expect(JSON.parse(call('run', file, '--json').stdout)).toMatchObject({ traceHash });
+    writeFileSync(file, JSON.stringify({ ...scenario, protocol: { id: 'unknown', replicas: 4 } }));
+    expect(call('run', file).stderr).toContain('pbft');
   });
 
   it('ends with 1 when expectations fail', () => {

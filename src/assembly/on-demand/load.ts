@@ -58,6 +58,19 @@ function findProtocolOf(scenario: string): string | undefined {
   return loadedSources().find(({ id }) => id === scenario)?.protocol.id;
 }
 
+/** The keys of a scenario or a session that name a pack. Unchecked data may have any type there. */
+interface Unchecked {
+  readonly session?: { readonly scenario?: unknown } | null;
+  readonly protocol?: { readonly id?: unknown } | null;
+}
+
+/** Loads the pack of a scenario or a session that is not checked yet. */
+export function loadPackFor(file: unknown): Promise<void> {
+  const scenario = (file as Unchecked | null)?.session?.scenario ?? file;
+  if (typeof scenario === 'string') return loadCatalogued(scenario);
+  return loadPack((scenario as Unchecked | null)?.protocol?.id);
+}
+
 /** Loads the reader of CSV and JSON files with rows. */
 export async function loadRowParser(): Promise<void> {
   loaded.parseRows ??= (await import('../../core/scenario/rows/rows.ts')).parseRows;

@@ -9,7 +9,6 @@ import { offerIds } from '../../core/scenario/ids.ts';
 import { show } from '../../core/scenario/problem.ts';
 import type { Arguments } from '../arguments.ts';
 import { badInput, type Cli, exit, formatWriteError } from '../cli.ts';
-import type { Command } from '../command.ts';
 import { writeCopyReadme } from './kit-rules.ts';
 import { quoteArgument } from './with-file.ts';
 
@@ -30,30 +29,7 @@ protocol({
 });
 `;
 
-export const newProtocol: Command = {
-  name: 'new',
-  positional: 'NAME',
-  summary: 'Create a protocol file of your own.',
-  help: 'The new file NAME.ts holds a small protocol that you can edit, and then attack with "try".',
-  example: 'new my-protocol --small',
-  exitCodes: {
-    0: 'The protocol was written.',
-    2: 'The input is invalid, or the file or folder already exists or cannot be written.',
-  },
-  flags: {
-    '--small': {
-      help: "Start from a few lines that make one decision, written with the workshop's small API.",
-    },
-    '--from': {
-      value: 'ID',
-      isId: true,
-      help: 'Copy the code and the scenarios of this built-in protocol into the folder NAME.',
-    },
-  },
-  run: writeProtocol,
-};
-
-async function writeProtocol(cli: Cli, given: Arguments): Promise<number> {
+export async function writeProtocol(cli: Cli, given: Arguments): Promise<number> {
   invariant(cli.custom !== undefined, 'expected a program that has the template');
   const name = given.positionals[0]?.replace(/\.ts$/, '') ?? '';
   const id = basename(name).toLowerCase().replace(/[ _]/g, '-');

@@ -4,14 +4,14 @@ import { Worker } from 'node:worker_threads';
 import { limits } from '../../assembly/custom/limits.ts';
 import { accept, type Checked, refuse, show } from '../../core/scenario/problem.ts';
 import { limits as searchLimits } from '../../explore/attack/limits.ts';
-import { type Arguments, type Flag, wholeNumber } from '../arguments.ts';
-import { parseSearchFlags, saveAttack, searchFlags } from '../check.ts';
+import { type Arguments, wholeNumber } from '../arguments.ts';
+import { parseSearchFlags, saveAttack } from '../check.ts';
 import { badInput, type Cli, exit, warn } from '../cli.ts';
-import type { Command } from '../command.ts';
-import { MAX_PORT, serveFlags } from '../serve.ts';
+import { DEFAULT_RUNS, DEFAULT_TRY_PORT } from '../flags.ts';
+import { MAX_PORT } from '../serve.ts';
 import { readCores, usualMemory } from '../threads/threads.ts';
 import { describeUnusedFlags } from '../unused-flags.ts';
-import { demandFlags, readDemands } from './demand-flags.ts';
+import { readDemands } from './demand-flags.ts';
 import { watchProtocolFiles } from './follow.ts';
 import { compileTask, trialVariable } from './load.ts';
 import { formatTrialReport } from './report.ts';
@@ -19,53 +19,12 @@ import { runTrial } from './trial.ts';
 import { printWarning, type Running, serveTrial, startTrial } from './trial-process.ts';
 
 const lookMs = 50;
-const DEFAULT_PORT = 4273;
-const DEFAULT_RUNS = 40;
 
-export const runsFlag: Flag = {
-  value: 'N',
-  help: 'Number of random scenarios to run in addition to the --budget.',
-  default: DEFAULT_RUNS,
-};
-
-export const tryProtocol: Command = {
-  name: 'try',
-  positional: 'FILE',
-  summary: 'Show your protocol on the page, and attack it whenever you save.',
-  help:
-    'FILE is a protocol file, such as one that "new" created. To use it in another command, pass ' +
-    '--with FILE to that command.',
-  example: 'try my-protocol.ts --once',
-  exitCodes: {
-    0: 'You stopped the server, or --once found no attack.',
-    1: 'An attack was found with --once, or the page cannot be served.',
-    2: 'The input is invalid, a file cannot be written, or the search could not be completed.',
-  },
-  flags: {
-    '--once': { help: 'Attack the protocol once and exit, without serving the page.' },
-    ...serveFlags,
-    '--port': { ...serveFlags['--port'], default: DEFAULT_PORT },
-    '--runs': runsFlag,
-    ...searchFlags,
-    '--budget': {
-      ...searchFlags['--budget'],
-      default: `${searchLimits.usualBudget}, unless you pass --seconds`,
-    },
-    ...demandFlags,
-    '--json': {
-      help:
-        'Like --once, but print JSON with the keys question, notPromised, states, search, runs, ' +
-        'attack, covered and link.',
-    },
-  },
-  run: tryFile,
-};
-
-async function tryFile(cli: Cli, given: Arguments): Promise<number> {
+export async function tryFile(cli: Cli, given: Arguments): Promise<number> {
   const [file = ''] = given.positionals;
   const runs = readSwarm(given);
   if (!runs.ok) return badInput(cli, runs.problem);
-  const port = upTo(given, '--port', MAX_PORT, DEFAULT_PORT);
+  const port = upTo(given, '--port', MAX_PORT, DEFAULT_TRY_PORT);
   if (!port.ok) return badInput(cli, port.problem);
   const isOnce = given.has('--once') || given.has('--json');
   const cores = readCores(cli, given);

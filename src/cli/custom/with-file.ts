@@ -6,8 +6,7 @@ import { isLink } from '../../core/scenario/links/link.ts';
 import { badInput, type Cli, warn } from '../cli.ts';
 import { demandFlags, readDemands } from './demand-flags.ts';
 import { ignoreCase, PROTOCOL_FILE } from './helpers.ts';
-import { type Compiled, compileProtocol, loadCompiled, raiseFence } from './load.ts';
-import { isReplayProcess, joinReplay, startReplay } from './replay-process.ts';
+import type { Compiled } from './load.ts';
 
 type Command = (cli: Cli, args: readonly string[]) => Promise<number>;
 
@@ -53,6 +52,8 @@ export async function withFile(cli: Cli, given: readonly string[], command: Comm
   const [name, ...rest] = args.toSpliced(at, 2);
   const hasLink = rest.some(isLink);
   const flag = args[at];
+  const { compileProtocol, loadCompiled, raiseFence } = await import('./load.ts');
+  const { isReplayProcess, joinReplay, startReplay } = await import('./replay-process.ts');
 
   async function runWith(own: Cli, compiled: Compiled): Promise<number> {
     if (hasLink || (name === 'run' && demanded !== null)) await raiseFence();

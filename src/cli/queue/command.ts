@@ -1,6 +1,6 @@
-/** `work`. The queue's libraries load only when it runs. */
+/** Declares `work`. */
 import type { Command } from '../command.ts';
-import { coresFlag } from '../threads/threads.ts';
+import { coresFlag } from '../flags.ts';
 import { queueVariable } from './address.ts';
 
 export const work: Command = {

@@ -1,6 +1,6 @@
 /** Formats the report of a run, as JSON or as text. */
 
-import { known } from '../../assembly/known.ts';
+import { known } from '../../assembly/on-demand/known.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import { membersWith } from '../../core/kernel/members.ts';
 import { guaranteeNames } from '../../core/kernel/verdicts/assumptions.ts';

@@ -1,6 +1,7 @@
 /** `run FILE`: runs a scenario, prints its report, and compares it with the expectations. */
 
 import type { Assembly } from '../../assembly/assemble.ts';
+import { loadEverything, loadLabs } from '../../assembly/on-demand/load.ts';
 import { clusterWith, findShortfall } from '../../core/kernel/cluster.ts';
 import { membersWith } from '../../core/kernel/members.ts';
 import type { Declaration } from '../../core/kernel/operation.ts';
@@ -31,7 +32,7 @@ import {
   stdoutLines,
   warn,
 } from '../cli.ts';
-import type { Command } from '../command.ts';
+import { DEFAULT_TRACE_FORMAT } from '../flags.ts';
 import { load, type Runnable } from '../load.ts';
 import { mistakeLines, reportAsJson, reportAsText, warningLines } from './format.ts';
 import { withBugs } from './planted.ts';
@@ -39,95 +40,9 @@ import { readRecords } from './result.ts';
 import { saveRun } from './save.ts';
 import { formats, type TraceFile, traceFile } from './traces/formats.ts';
 
-const DEFAULT_TRACE_FORMAT = 'jsonl';
-
-export const run: Command = {
-  name: 'run',
-  positional: 'FILE',
-  summary: 'Run one scenario and print a report.',
-  help:
-    'FILE is a scenario file, a session file, the id of a built-in scenario (see "list"), or a ' +
-    'link in quotes. The id of a protocol runs its simplest scenario.',
-  example: 'run primary-crash --seed 7',
-  exitCodes: {
-    0: 'The run ended as its scenario expects. If it expects nothing, no verdict was violated.',
-    1: 'The run did not end as expected. Standard error says why.',
-  },
-  takesProtocolFile: true,
-  flags: {
-    '--seed': { value: 'N', help: 'Random seed.', default: 'the seed in FILE' },
-    '--until-ms': {
-      value: 'T',
-      help: 'Stop after this many simulated milliseconds.',
-      default: "the scenario's time limit",
-    },
-    '--commands': {
-      value: 'ROWS',
-      help:
-        "Replace the workload's rows with the deposits, transfers and other operations in this CSV or " +
-        'JSON file.',
-    },
-    '--columns': {
-      value: 'LIST',
-      help:
-        'Name the column of the --commands file that holds each field, or give one value for all rows, ' +
-        'as in "account=Payer, to=Payee, amount=Sum, asset=USD, kind=transfer".',
-    },
-    '--bugs': {
-      value: 'LIST',
-      help:
-        'Plant these bugs, separated by commas, or "none". The run is then only expected to violate no ' +
-        'verdict. A bug in the ledger can name its replicas, as in nonce-unchecked@1+2.',
-      default: "the scenario's bugs",
-    },
-    '--powers': {
-      value: 'FILE',
-      help:
-        'Replace the replicas with the validators in this file of names and voting powers: CSV, a ' +
-        'Markdown table, or the JSON of a Cosmos chain. The protocol must support weights.',
-    },
-    '--powers-list': {
-      value: 'NAME',
-      help:
-        'Choose a list if the --powers file has several. Give a path in the JSON, or the number of a ' +
-        'Markdown table.',
-    },
-    '--powers-column': {
-      value: 'NAME',
-      help: 'Choose the column of voting powers by its title, or by its number counted from 1.',
-    },
-    '--json': { help: 'Print the report as one JSON object.' },
-    '--save': {
-      value: 'OUT',
-      help: 'Write a session file that repeats this exact run, without flags or other files.',
-    },
-    '--trace': {
-      value: 'OUT',
-      help: 'Write the events of the run to this file. Application states are left out.',
-    },
-    '--format': {
-      value: 'F',
-      isId: true,
-      help:
-        'Format of the --trace file: jsonl (one event on each line), itf (for Quint and Apalache), ' +
-        'shiviz or mermaid.',
-      default: DEFAULT_TRACE_FORMAT,
-    },
-    '--csv': {
-      value: '[TABLE]',
-      choices: Object.keys(tables),
-      help:
-        'Print a CSV table instead of the report: requests, decisions, messages or replicas. If you ' +
-        'name no table, it prints requests.',
-    },
-    '--out': { value: 'FILE', help: 'Write the --csv table to this file, and print the report as well.' },
-  },
-  run: runFile,
-};
-
 /** All arguments and files are checked before the run begins. */
-async function runFile(cli: Cli, given: Arguments): Promise<number> {
-  const prepared = prepare(cli, given);
+export async function runFile(cli: Cli, given: Arguments): Promise<number> {
+  const prepared = await prepare(cli, given);
   if (!prepared.ok) return badInput(cli, prepared.problem);
   const outputs = openOutputs(cli, given, prepared.value.scenario);
   if (!outputs.ok) return badInput(cli, outputs.problem);
@@ -182,14 +97,16 @@ function openFile(cli: Cli, args: Arguments, flag: string): Checked<Lines | null
   return accept({ write, close: () => withFlagInProblem(close()) });
 }
 
-function prepare(cli: Cli, args: Arguments): Checked<Runnable> {
+async function prepare(cli: Cli, args: Arguments): Promise<Checked<Runnable>> {
+  // The labs add columns and bugs to the ledger. A refusal of powers may name other protocols.
+  await (args.has('--powers') ? loadEverything() : loadLabs());
   const seed = wholeNumber(args, '--seed');
   if (!seed.ok) return seed;
   const untilMs = readUntil(cli, args);
   if (!untilMs.ok) return untilMs;
   const columns = readColumns(args.value('--columns'), cli.known.application);
   if (!columns.ok) return columns;
-  const loaded = load(cli, args.positionals[0] ?? '', args.value('--commands'), columns.value);
+  const loaded = await load(cli, args.positionals[0] ?? '', args.value('--commands'), columns.value);
   if (!loaded.ok) return loaded;
   const bugs = args.value('--bugs');
   const planted =

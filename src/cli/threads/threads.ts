@@ -6,7 +6,7 @@ import { accept, type Checked, refuse, show } from '../../core/scenario/problem.
 import type { SearchTotals } from '../../explore/attack/text/progress.ts';
 import type { DeepProgress } from '../../explore/deep/run.ts';
 import type { FailingCase } from '../../explore/minimise/candidates/case.ts';
-import { type Arguments, type Flag, wholeNumber } from '../arguments.ts';
+import { type Arguments, wholeNumber } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { limits } from '../limits.ts';
 import { hangProblem, memoryProblem } from './errors.ts';
@@ -74,8 +74,6 @@ export function serveTasks(): void {
 export function usualMemory(): number {
   return Math.floor(Math.min(totalmem(), process.constrainedMemory() || totalmem()) / 2 ** 20 / 4);
 }
-
-export const coresFlag: Flag = { value: 'N', help: 'Number of processor cores to use.', default: 'all' };
 
 /** `--cores`, or else all cores. */
 export function readCores(cli: Cli, given: Arguments): Checked<number> {

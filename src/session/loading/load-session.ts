@@ -8,7 +8,7 @@ import {
   loadCatalogued,
   loadEverything,
   loadLabs,
-  loadPack,
+  loadPackFor,
   loadRowParser,
   retryWithAllLoaded,
 } from '../../assembly/on-demand/load.ts';
@@ -21,19 +21,6 @@ export async function loadSession(source: SessionSource): Promise<PageSession | 
   else await Promise.all([loadPackFor(source.kind === 'json' ? source.value : source.scenario), loadLabs()]);
   if (source.kind === 'json' && source.rows !== undefined) await loadRowParser();
   return retryWithAllLoaded(() => readSession(source));
-}
-
-/** The keys of a scenario or a session that name a pack. Unchecked data may have any type there. */
-interface Unchecked {
-  readonly session?: { readonly scenario?: unknown } | null;
-  readonly protocol?: { readonly id?: unknown } | null;
-}
-
-/** Loads the pack of a scenario or a session that is not checked yet. */
-export function loadPackFor(file: unknown): Promise<void> {
-  const scenario = (file as Unchecked | null)?.session?.scenario ?? file;
-  if (typeof scenario === 'string') return loadCatalogued(scenario);
-  return loadPack((scenario as Unchecked | null)?.protocol?.id);
 }
 
 export async function loadRestart(

@@ -2,8 +2,6 @@
 import { join } from 'node:path';
 import type { Arguments } from '../../../cli/arguments.ts';
 import { badInput, type Cli, exit, formatWriteError } from '../../../cli/cli.ts';
-import type { Command } from '../../../cli/command.ts';
-import { optionFlag } from '../../../cli/option-flag.ts';
 import { type ProofResult, summarise } from '../../../core/proof/results.ts';
 import { readNumber } from '../../../core/scenario/formats/numbers.ts';
 import { listObligations, type Obligation } from '../model/obligations.ts';
@@ -13,55 +11,7 @@ import { DEFAULT_TIMEOUT_MS, startSolver } from './z3.ts';
 
 const MAX_TIMEOUT_MS = 3_600_000;
 
-export const prove: Command = {
-  name: 'prove',
-  summary: 'Prove that the model of a protocol keeps agreement.',
-  help:
-    'The model covers one slot. The proof needs the solver Z3, which "npm install z3-solver" ' + 'installs.',
-  example: 'prove --protocol pbft',
-  exitCodes: {
-    0: 'Agreement is proved.',
-    1: 'Agreement is not proved: the proof failed, does not cover the question, or the solver gave up.',
-    2: 'The input is invalid, a file cannot be written, or Z3 is not installed.',
-  },
-  flags: {
-    '--protocol': {
-      value: 'P',
-      isRequired: true,
-      isId: true,
-      isPositional: true,
-      help: 'The id of a protocol that has a model.',
-    },
-    '--bug': {
-      value: 'LIST',
-      isId: true,
-      help: 'Plant these bugs, separated by commas. Each removes a rule from the model.',
-    },
-    '--option': optionFlag,
-    '--replicas': {
-      value: 'N',
-      help: 'Number of replicas. The answer then lists the conditions on the thresholds.',
-      default: 'any number, or with --option the fewest that tolerate a fault',
-    },
-    '--smt': {
-      value: 'DIR',
-      help: 'Write each proof obligation to this folder as an SMT-LIB file, for another solver.',
-    },
-    '--timeout-ms': {
-      value: 'N',
-      help: 'Time limit for each obligation, in milliseconds.',
-      default: DEFAULT_TIMEOUT_MS,
-    },
-    '--json': {
-      help:
-        'Print JSON with the keys protocol, bugs, result, lemmas and outside. For one cluster, it also has ' +
-        'replicas, faults, thresholds and conditions.',
-    },
-  },
-  run: runProof,
-};
-
-async function runProof(cli: Cli, given: Arguments): Promise<number> {
+export async function runProof(cli: Cli, given: Arguments): Promise<number> {
   const question = await readQuestion(given);
   if (!question.ok) return badInput(cli, question.problem);
   const timeout = given.value('--timeout-ms') ?? String(DEFAULT_TIMEOUT_MS);

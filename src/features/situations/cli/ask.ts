@@ -2,7 +2,6 @@
 
 import type { Arguments } from '../../../cli/arguments.ts';
 import { badInput, type Cli, createProgress, exit, warn } from '../../../cli/cli.ts';
-import type { Command } from '../../../cli/command.ts';
 import { describeOtherKind } from '../../../cli/file-kinds.ts';
 import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { formatCount } from '../../../core/text/names.ts';
@@ -15,20 +14,7 @@ import { formatAnswers } from './text.ts';
 
 const MAX_BYTES = 4 * SITUATION_LIMITS.characters;
 
-export const ask: Command = {
-  name: 'ask',
-  positional: 'FILE',
-  summary: 'Say whether a state of the replicas can occur, and what can follow.',
-  help:
-    'FILE has a line such as "protocol: raft", and a line such as "R0: 1 1 2" for each replica. ' +
-    'You can also give the link to a situation, in quotes.',
-  example: 'ask situation.txt',
-  exitCodes: { 0: 'The answers were printed, whether or not the state can occur.' },
-  flags: { '--json': { help: 'Print the table and the answers as JSON, with the links to their runs.' } },
-  run: answerFile,
-};
-
-async function answerFile(cli: Cli, given: Arguments): Promise<number> {
+export async function answerFile(cli: Cli, given: Arguments): Promise<number> {
   const [file = ''] = given.positionals;
   const isLink = readSituationLink(file) !== null;
   const text = isLink ? accept(file) : readFile(cli, file);
@@ -36,7 +22,7 @@ async function answerFile(cli: Cli, given: Arguments): Promise<number> {
   const fail = (problem: string): number => badInput(cli, `${problem}, in ${isLink ? 'the link' : file}`);
   const reading = await readSituation(text.value);
   if (!reading.ok) {
-    const other = describeOtherKind(text.value, [], cli.fileKinds);
+    const other = await describeOtherKind(text.value, [], cli.loadFileKinds);
     if (other !== null) return fail(`expected a situation, ${other}`);
     const code = fail(reading.problem);
     const sandbox = `#/${findProtocol(text.value)}`;

@@ -2,10 +2,10 @@
 
 import { findSource, loadedIds } from '../../../../assembly/on-demand/catalogue.ts';
 import { known } from '../../../../assembly/on-demand/known.ts';
-import { loadCatalogued } from '../../../../assembly/on-demand/load.ts';
+import { loadCatalogued, loadPackFor } from '../../../../assembly/on-demand/load.ts';
 import { isRecord } from '../../../../core/kernel/form.ts';
 import { normaliseId } from '../../../../core/scenario/ids.ts';
-import { loadPackFor, loadSession } from '../../../../session/loading/load-session.ts';
+import { loadSession } from '../../../../session/loading/load-session.ts';
 import { type PageSession, withInterventions } from '../../../../session/run/page-session.ts';
 import type { ScriptLine } from '../model/lines.ts';
 import { expectedError, Mistake, requireOneOf } from '../model/mistake.ts';

@@ -2,7 +2,6 @@
 
 import { type Arguments, wholeNumber } from '../../../../cli/arguments.ts';
 import { badInput, type Cli, exit } from '../../../../cli/cli.ts';
-import type { Command } from '../../../../cli/command.ts';
 import { describeOtherKind } from '../../../../cli/file-kinds.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
@@ -27,39 +26,6 @@ import { courseFile } from '../../files/cli/file-kinds.ts';
 import { readList } from '../../grading/cli/class.ts';
 import { playChallenge, playSeeds } from './play-challenge.ts';
 
-export const play: Command = {
-  name: 'play',
-  positional: 'FILE',
-  summary: 'Test a lesson, a challenge or a course by playing it.',
-  help:
-    'It prints what a learner would read. A lesson is played with every answer, and a challenge ' +
-    "with its solution and its misconceptions. FILE is a file, the students' link in quotes, or a " +
-    'built-in id.',
-  example: 'play pay-twice',
-  exitCodes: {
-    0: 'Everything played as it is written.',
-    1: 'A challenge failed a check. For example, its solution misses the par, or a seed is unfair.',
-    2: 'The input is invalid, or the file has a mistake.',
-  },
-  flags: {
-    '--replicas': { value: 'N', help: 'Play a lesson with this many replicas.', default: 'as in FILE' },
-    '--seed': { value: 'N', help: 'Random seed.', default: 'as in FILE' },
-    '--search': {
-      value: 'N',
-      help:
-        'Make this many attempts to beat the par of a challenge. With --class or --seeds, the attempts ' +
-        'look for a solution for each seed.',
-      default: `0, or ${SEARCH_TRIES} with --class or --seeds`,
-    },
-    '--class': {
-      value: 'FILE',
-      help: 'Test a challenge with the seed of each name and id in this class list.',
-    },
-    '--seeds': { value: 'N', help: 'Test a challenge with the seeds of this many invented names.' },
-  },
-  run: playFile,
-};
-
 interface Options {
   readonly variation: Variation;
   readonly search: number | null;
@@ -67,14 +33,14 @@ interface Options {
   readonly names: readonly string[] | null;
 }
 
-async function playFile(cli: Cli, given: Arguments): Promise<number> {
+export async function playFile(cli: Cli, given: Arguments): Promise<number> {
   const [argument = ''] = given.positionals;
   const options = await parseOptions(cli, given);
   if (!options.ok) return badInput(cli, options.problem);
   const file = readCourseText(cli, argument, ['lesson', 'challenge']);
   if (!file.ok) return badInput(cli, file.problem);
   const { name, source, text } = file.value;
-  const other = describeOtherKind(text, [courseFile], cli.fileKinds);
+  const other = await describeOtherKind(text, [courseFile], cli.loadFileKinds);
   if (other !== null) return badInput(cli, `expected ${courseFile.name}, ${other}, at ${source}`);
   try {
     const kind = kindOfText(text);

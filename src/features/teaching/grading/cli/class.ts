@@ -1,6 +1,6 @@
 /** What `grade` knows of the class: its list, the teacher's decisions and the deadline. */
 
-import type { Arguments, Flag } from '../../../../cli/arguments.ts';
+import type { Arguments } from '../../../../cli/arguments.ts';
 import type { Cli } from '../../../../cli/cli.ts';
 import { ENCODINGS } from '../../../../core/scenario/formats/encodings.ts';
 import { readNumber } from '../../../../core/scenario/formats/numbers.ts';
@@ -18,65 +18,6 @@ import { readTime } from '../model/sources/time.ts';
 import { classListWords } from '../model/summary.ts';
 import { isWorkbook, readWorkbook } from '../service/workbook.ts';
 import { inFile, isInput, readUpTo } from './inputs.ts';
-
-export const classFlags: Readonly<Record<string, Flag>> = {
-  '--class': {
-    value: 'FILE',
-    help:
-      'Read the students from this CSV or .xlsx list, to see who is missing. Use it instead of ' +
-      '--gradebook.',
-  },
-  '--gradebook': {
-    value: 'FILE',
-    help: 'Preview the new grades for this export or worksheet from your course site.',
-  },
-  '--out': {
-    value: 'FILE',
-    help: 'Save the new grades for your course site, or in a copy of your class list.',
-  },
-  '--column': {
-    value: 'NAME',
-    isRepeatable: true,
-    help:
-      'Heading or number of the column to fill, or "new" to add one. Repeat the flag for each ' +
-      'challenge.',
-    default: 'the column that is named after the challenge',
-  },
-  '--missing': {
-    value: 'keep|zero',
-    isId: true,
-    help: 'Whether students without a submission keep their grade or get 0.',
-    default: 'keep',
-  },
-  '--points': {
-    value: 'N',
-    help: 'Points for a solution, in every export.',
-    default: "the column's maximum if the gradebook states one, otherwise 1",
-  },
-  '--name-columns': {
-    value: 'LIST',
-    help: "Headings or numbers of the columns that hold the students' names, separated by commas.",
-    default: 'detected',
-  },
-  '--id-columns': {
-    value: 'LIST',
-    help: "Headings or numbers of the columns that hold the students' ids, separated by commas.",
-    default: 'detected',
-  },
-  '--encoding': {
-    value: 'NAME',
-    help: 'Encoding of the class list, such as windows-1250.',
-    default: 'detected',
-  },
-  '--decisions': {
-    value: 'FILE',
-    help: 'Read your decisions about doubtful submissions and changed points from this file.',
-  },
-  '--due': {
-    value: 'TIME',
-    help: 'Mark submissions as late after this deadline, such as "2026-10-01 23:59".',
-  },
-};
 
 export interface ClassContext extends Omit<GradingContext, 'assignment'> {
   readonly points: number | undefined;
@@ -168,7 +109,7 @@ export async function readList(
   if (!bytes.ok) return refuseInFile(bytes);
   const file = isWorkbook(bytes.value) ? await readWorkbook(bytes.value) : bytes;
   if (!file.ok) return refuseInFile(file);
-  // The detector of encodings is a fifth of the program, and every command would load it.
+  // The detector of encodings takes over a megabyte, and only a class list needs it.
   const { readClassList } = await import('../model/class/class-list.ts');
   const { typedWords } = await import('../model/class/guess-encoding.ts');
   const encoding = given.value('--encoding')?.toLowerCase();

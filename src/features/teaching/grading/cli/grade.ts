@@ -2,7 +2,6 @@
 
 import type { Arguments } from '../../../../cli/arguments.ts';
 import { badInput, type Cli, exit, warn } from '../../../../cli/cli.ts';
-import type { Command } from '../../../../cli/command.ts';
 import { trialVariable } from '../../../../cli/custom/load.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { createPointsOf } from '../model/gradebook/gradebook.ts';
@@ -15,10 +14,11 @@ import {
   unknownChallengeWords,
 } from '../model/summary.ts';
 import { collectHandIns } from '../service/collect.ts';
-import { classFlags, readClass } from './class.ts';
-import { createCodeJudge, protocolFlags, searchFlagNames } from './code/judge.ts';
+import { readClass } from './class.ts';
+import { createCodeJudge, searchFlagNames } from './code/judge.ts';
 import { serveProtocol } from './code/protocol.ts';
 import { serveStage } from './code/stage.ts';
+import { protocolFlags } from './flags.ts';
 import { checkGradebook, planGradebook, writeGradebook } from './gradebook.ts';
 import { inFile, readItems } from './inputs.ts';
 import { createChallengeJudge, type Judge } from './judge.ts';
@@ -27,43 +27,7 @@ import { printFiles, printRows } from './output.ts';
 const CODE_MODES = ['--stage', '--must'];
 const FORMATS = ['--csv', '--json', '--gradescope'];
 
-export const grade: Command = {
-  name: 'grade',
-  positional: 'FILE…',
-  summary: "Grade your students' submissions.",
-  help:
-    'It replays submissions of challenges and practice rounds, and prints which are solved and ' +
-    'why. Each FILE is a submission or its link, a folder, a zip, or a table with links. With ' +
-    '--stage or --must, it attacks the protocol files in them instead. The flags from --stage ' +
-    'onwards apply only to protocol files.',
-  example: 'grade submissions.zip --challenge pay-twice --csv',
-  exitCodes: {
-    0: 'Every submission is solved. With --gradescope, the results were printed, whatever they are.',
-    1: 'A submission is unsolved or missing, or needs your decision.',
-    2:
-      'The input is invalid or too large, or a file cannot be written. If only a submission is ' +
-      'unreadable, the others are still graded.',
-  },
-  flags: {
-    '--challenge': {
-      value: 'FILE',
-      isRepeatable: true,
-      help:
-        'The assigned challenge, round or personal homework: a file, its link or a built-in id. Repeat ' +
-        'the flag to add a translation.',
-      default: 'every built-in challenge',
-    },
-    '--course': { value: 'FILE', help: 'Grade all challenges of this course file.' },
-    ...classFlags,
-    '--csv': { help: 'Print the grades as a CSV table.' },
-    '--json': { help: 'Print a JSON list with one object for each submission.' },
-    '--gradescope': { help: "Print Gradescope's results.json for the submissions of one student." },
-    ...protocolFlags,
-  },
-  run: gradeFiles,
-};
-
-async function gradeFiles(cli: Cli, given: Arguments): Promise<number> {
+export async function gradeFiles(cli: Cli, given: Arguments): Promise<number> {
   const format = parseFormat(given);
   if (!format.ok) return badInput(cli, format.problem);
   const problem = modeProblem(given);

@@ -2,9 +2,8 @@
 
 import { randomBytes } from 'node:crypto';
 import { basename, join } from 'node:path';
-import type { Flag } from '../../../../cli/arguments.ts';
+import type { Arguments } from '../../../../cli/arguments.ts';
 import { badInput, type Cli, exit, formatWriteError } from '../../../../cli/cli.ts';
-import type { Command } from '../../../../cli/command.ts';
 import { describeOtherKind } from '../../../../cli/file-kinds.ts';
 import { normaliseId, offerIds } from '../../../../core/scenario/ids.ts';
 import { LINK_LIMITS } from '../../../../core/scenario/links/limits.ts';
@@ -24,50 +23,29 @@ import { builtInMaterial, type Material, personalMaterial, readCustom } from '..
 import { LIST, type PageFiles, pageZip, scormZip } from '../model/packages.ts';
 import { listSiteSettings } from '../model/settings.ts';
 
-const DEFAULT_ZIP = 'quorumscope.zip';
 const SAVE_LINK =
   'Save your teacher’s link, and keep it to yourself, because it shows the answers. It is the page’s ' +
   'address followed by';
-const outFlag: Flag = { value: 'FILE', help: 'The zip file to write.' };
 
-export const scorm: Command = {
-  name: 'scorm',
-  positional: 'FILE',
-  summary: 'Write a SCORM 1.2 package for a course site.',
-  help:
-    'FILE is the file of a lesson, a challenge, a course or personal homework. It can also be the id of a ' +
-    'built-in lesson, challenge or round, a unit such as unit-quorums, or "all". A round or personal ' +
-    "homework gets a new key, and the teacher's link with that key is printed. To keep an earlier key, " +
-    'give its link as FILE.',
-  example: 'scorm unit-quorums',
-  exitCodes: { 0: 'The package was written.' },
-  flags: { '--out': { ...outFlag, default: 'NAME-scorm.zip, named after the input' } },
-  async run(cli, given) {
-    const [file = ''] = given.positionals;
-    const loaded = await loadMaterial(cli, file);
-    if (!loaded.ok) return badInput(cli, loaded.problem);
-    const { material, name, key } = loaded.value;
-    const out = given.value('--out') ?? `${name}-scorm.zip`;
-    const code = await write(cli, out, (page) => scormZip(page, material));
-    if (code !== exit.asExpected) return code;
-    const { kind, personal } = material;
-    for (const setting of listSiteSettings(kind))
-      cli.out(`In Moodle, set “${setting.name}” to “${setting.value}”. ${setting.reason}\n`);
-    if (personal) cli.out(`To grade on the command line, pass --challenge "${studentsHash(personal)}"\n`);
-    if (personal && key) cli.out(`${SAVE_LINK} ${teachersHash(personal, key)}\n`);
-    return code;
-  },
-};
+export async function writeScorm(cli: Cli, given: Arguments): Promise<number> {
+  const [file = ''] = given.positionals;
+  const loaded = await loadMaterial(cli, file);
+  if (!loaded.ok) return badInput(cli, loaded.problem);
+  const { material, name, key } = loaded.value;
+  const out = given.value('--out') ?? `${name}-scorm.zip`;
+  const code = await write(cli, out, (page) => scormZip(page, material));
+  if (code !== exit.asExpected) return code;
+  const { kind, personal } = material;
+  for (const setting of listSiteSettings(kind))
+    cli.out(`In Moodle, set “${setting.name}” to “${setting.value}”. ${setting.reason}\n`);
+  if (personal) cli.out(`To grade on the command line, pass --challenge "${studentsHash(personal)}"\n`);
+  if (personal && key) cli.out(`${SAVE_LINK} ${teachersHash(personal, key)}\n`);
+  return code;
+}
 
-export const zip: Command = {
-  name: 'zip',
-  summary: 'Write the whole page as a zip file.',
-  help: 'Unpack it on a web server, for example in a network without access to the internet.',
-  example: 'zip --out site.zip',
-  exitCodes: { 0: 'The zip file was written.' },
-  flags: { '--out': { ...outFlag, default: DEFAULT_ZIP } },
-  run: (cli, given) => write(cli, given.value('--out') ?? DEFAULT_ZIP, (page) => accept(pageZip(page))),
-};
+export function writeZip(cli: Cli, out: string): Promise<number> {
+  return write(cli, out, (page) => accept(pageZip(page)));
+}
 
 interface Packaged {
   readonly material: Material;
@@ -82,7 +60,9 @@ async function loadMaterial(cli: Cli, file: string): Promise<Checked<Packaged>> 
   const rounds = listAssignedRounds(await listPractice());
   const builtIn = builtInMaterial(path, inOrder(courseFiles(root, 'challenge'), path), rounds);
   const text = cli.readText(file, LINK_LIMITS.bytes);
-  const other = text.ok ? describeOtherKind(text.value, [courseFile, homeworkFile], cli.fileKinds) : null;
+  const other = text.ok
+    ? await describeOtherKind(text.value, [courseFile, homeworkFile], cli.loadFileKinds)
+    : null;
   if (other !== null)
     return refuse(`expected a lesson, a challenge, a course or personal homework, ${other}, at ${file}`);
   if (text.ok) {

@@ -3,15 +3,14 @@ import { limits as fileLimits } from '../../../../../assembly/custom/limits.ts';
 import { createProtocolError } from '../../../../../assembly/custom/watch.ts';
 import { known } from '../../../../../assembly/known.ts';
 import type { Arguments } from '../../../../../cli/arguments.ts';
-import { parseSearchFlags, searchFlags } from '../../../../../cli/check.ts';
+import { parseSearchFlags } from '../../../../../cli/check.ts';
 import { type Cli, createProgress, warn } from '../../../../../cli/cli.ts';
-import type { Command } from '../../../../../cli/command.ts';
 import { demandFlags, readDemands } from '../../../../../cli/custom/demand-flags.ts';
 import { startTrial, type TrialTask } from '../../../../../cli/custom/trial-process.ts';
-import { readSwarm, runsFlag } from '../../../../../cli/custom/try.ts';
+import { readSwarm } from '../../../../../cli/custom/try.ts';
 import { quoteArgument } from '../../../../../cli/custom/with-file.ts';
 import { limits } from '../../../../../cli/limits.ts';
-import { coresFlag, readCores, usualMemory } from '../../../../../cli/threads/threads.ts';
+import { readCores, usualMemory } from '../../../../../cli/threads/threads.ts';
 import { accept, type Checked, refuse } from '../../../../../core/scenario/problem.ts';
 import { limits as searchLimits } from '../../../../../explore/attack/limits.ts';
 import { UNPLAYED } from '../../../../course/challenges/model/grade.ts';
@@ -31,34 +30,6 @@ const usual: Readonly<Record<string, number>> = {
   '--budget': searchLimits.usualBudget,
   '--seconds': limits.gradedSeconds,
   '--memory': limits.gradedMb,
-};
-
-export const protocolFlags: Command['flags'] = {
-  '--stage': {
-    value: 'STAGE',
-    help: 'Judge protocol files as this stage of the workshop does: 1 to 8, "free", or a stage file.',
-  },
-  ...demandFlags,
-  '--replicas': searchFlags['--replicas'],
-  '--liars': searchFlags['--liars'],
-  '--budget': {
-    value: 'RUNS',
-    help: 'Number of runs in the search of each file.',
-    default: searchLimits.usualBudget,
-  },
-  '--runs': runsFlag,
-  '--seed': searchFlags['--seed'],
-  '--seconds': {
-    value: 'N',
-    help: 'Limit on the processor time for each file, in seconds per core.',
-    default: limits.gradedSeconds,
-  },
-  '--memory': {
-    value: 'MB',
-    help: 'Memory limit for each file, in megabytes.',
-    default: limits.gradedMb,
-  },
-  '--cores': coresFlag,
 };
 
 /** A stage fixes what these flags would choose. */
