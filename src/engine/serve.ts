@@ -7,10 +7,10 @@ import type { OpenSession } from '../session/open/open-session.ts';
 import type { Port, RpcMessage } from '../session/threads/connect.ts';
 import { featureCaller } from './feature-services.ts';
 import { collectCalls, createSession, firstServices, makeCall, partCaller } from './first-calls.ts';
-import { shortensMarks } from './marks-once.ts';
+import { shortensLists } from './lists-once.ts';
 
 export function serveEngine(port: Port, startWorker: StartWorker | null = null): void {
-  const shorten = shortensMarks();
+  const shorten = shortensLists();
   let before: Promise<unknown> = Promise.resolve();
   const inTurn = (work: () => unknown): Promise<unknown> => {
     const answered = before.then(work).then(shorten);

@@ -23,10 +23,11 @@ const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--features NAME
     --growth             only the growth of each protocol with a log, from one to ten times the size
     --features NAME      only what a user waits for: outcome, long-outcome, log, commands or page
     --beside DIR         in place of all that: compares speed with another checkout, after npm ci there
-    --only NAME          one comparison: decisions, large-runs, memory, swarm, easy-bugs or outcome
+    --only NAME          one comparison: decisions, large-runs, memory, swarm, easy-bugs, outcome or stream
+    --protocol NAME      the protocol of the comparison stream, instead of pbft
     --first-visits DIR   in place of all that: times first visits of dist beside another built page
     --json FILE          writes the figures
-    --part, --protocol, --replicas   one part alone, as the program calls itself`;
+    --part, --replicas   one part alone, as the program calls itself`;
 
 const { values } = readFlags(HELP, {
   options: {
@@ -136,7 +137,7 @@ async function beside(other: string): Promise<void> {
   const pair = checkoutsOf(other);
   const figures: Figure[] = [];
   for (const [, compare] of chosen)
-    for await (const figure of compare(pair, values.quick)) {
+    for await (const figure of compare(pair, values.quick, values.protocol)) {
       process.stderr.write(`${figure.name} …\n`);
       figures.push(figure);
     }

@@ -88,9 +88,10 @@ export function createPlanner(
   const isLarge = hasLargeLedger(genesis, rows);
   const planted = fixed.applicationBugs.map(({ bug }) => bug);
   const hidden = hiddenCommands(scenario, seed);
+  const compile = createCompiler(protocol, signer);
   return (written, openEnded = source.openEnded) => {
-    const commands = singleCommands([...hidden, ...written], protocol);
-    const used = modulesFor(modules, [...rows, ...submittedRows(commands)], planted);
+    const commands = compile(hidden.concat(written));
+    const used = modulesFor(modules, rows.concat(submittedRows(written)), planted);
     return {
       clients: Array.from(
         { length: countClients(scenario, written) },
@@ -101,22 +102,18 @@ export function createPlanner(
       ...(isLarge && { largeLedger: hashesWholeLedger ? 'bytes' : 'root' }),
       genesis: { ...genesis, modules: used.map(({ id }) => id) },
       until: stopCondition(source, openEnded, hasColluders(commands, members, manifest)),
-      commands: compileCommands(commands, signer.copy()),
+      commands,
     };
   };
 }
 
 /** The rows that people add to the workload. */
 export function submittedRows(commands: readonly ScenarioCommand[]): readonly OperationRow[] {
-  return commands.flatMap((command) => (command.do === 'submit' ? [command.row] : []));
+  return commands.filter((command) => command.do === 'submit').map(({ row }) => row);
 }
 
 /** True when more replicas lie than the protocol tolerates. */
-function hasColluders(
-  commands: readonly ScenarioCommand[],
-  members: Members,
-  { cluster }: Manifest,
-): boolean {
+function hasColluders(commands: readonly SimCommand[], members: Members, { cluster }: Manifest): boolean {
   const liars = new Set<number>();
   for (const command of commands)
     if (command.do === 'behave' && command.as !== 'honest') liars.add(command.replica);
@@ -144,9 +141,33 @@ export function resolveOptions(
   };
 }
 
-/** Sorts by time. The sort is stable, so commands with equal times keep their order. */
-function compileCommands(commands: readonly SingleCommand[], signer: RowSigner): readonly SimCommand[] {
-  return commands.map((command) => compileCommand(command, signer)).sort((a, b) => a.at - b.at);
+interface Compiled {
+  readonly written: readonly ScenarioCommand[];
+  readonly commands: readonly SimCommand[];
+  /** It has signed their rows. */
+  readonly signer: RowSigner;
+}
+
+/**
+ * An act adds a command to the list before, or tries another last one. So the compiler remembers all but the
+ * last command, and a payment does not sign all earlier ones again.
+ */
+function createCompiler(protocol: Scenario['protocol'], firstSigner: RowSigner) {
+  const nothing: Compiled = { written: [], commands: [], signer: firstSigner };
+  let known = nothing;
+  const extend = (start: Compiled, written: readonly ScenarioCommand[]): Compiled => {
+    const signer = start.signer.copy();
+    const added = singleCommands(written.slice(start.written.length), protocol);
+    const commands = start.commands.concat(added.map((command) => compileCommand(command, signer)));
+    return { written, commands, signer };
+  };
+  return (written: readonly ScenarioCommand[]): readonly SimCommand[] => {
+    const earlier = written.slice(0, -1);
+    const goesOn = known.written.every((command, index) => command === earlier[index]);
+    known = extend(goesOn ? known : nothing, earlier);
+    // The sort is stable, so commands with equal times keep their order.
+    return extend(known, written).commands.toSorted((a, b) => a.at - b.at);
+  };
 }
 
 function compileCommand(command: SingleCommand, signer: RowSigner): SimCommand {

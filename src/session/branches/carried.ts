@@ -4,7 +4,7 @@
  * belong to one act.
  */
 
-import { isSameData } from '../../core/kernel/crypto/canonical.ts';
+import { countCommonStart } from '../../core/kernel/crypto/canonical.ts';
 import { type ScenarioCommand, toMicroseconds } from '../../core/scenario/types.ts';
 import { kindAt } from '../faults/repairs.ts';
 import { limits } from '../limits.ts';
@@ -64,9 +64,7 @@ function doneBetween(run: PageRun, from: number, to: number): ActSummary {
 /** The first cursor at which this run and one with other acts differ, as far as this run is simulated. */
 export async function firstDifference(run: PageRun, acts: readonly ScenarioCommand[]): Promise<number> {
   const mine = run.session.interventions;
-  const same = (index: number) => isSameData(mine[index], acts[index]);
-  let first = 0;
-  while (first < acts.length && first < mine.length && same(first)) first += 1;
+  const first = countCommonStart(mine, acts);
   const divergent = [mine[first], acts[first]].filter((act) => act !== undefined);
   if (divergent.length === 0) return run.length;
   const soonest = Math.min(...divergent.map(({ atMs }) => atMs));

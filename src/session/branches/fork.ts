@@ -1,6 +1,6 @@
 /** Begins the run of a changed session from the open one. */
 
-import { isSameData } from '../../core/kernel/crypto/canonical.ts';
+import { countCommonStart } from '../../core/kernel/crypto/canonical.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -25,8 +25,7 @@ export async function forkRun(session: OpenSession, changed: PageSession, cursor
 function cursorBeforeOtherActs(run: PageRun, changed: PageSession): number {
   const own = run.session.interventions;
   const other = changed.interventions;
-  let same = 0;
-  while (same < Math.min(own.length, other.length) && isSameData(own[same], other[same])) same++;
+  const same = countCommonStart(own, other);
   // The open run has done its own acts, perhaps before their place: `after` in a file may be too large.
   const removed = own.slice(same).map(({ atMs }) => commandCursor(run, { atMs }));
   const added = other

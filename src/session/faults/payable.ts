@@ -66,10 +66,9 @@ export function listWaitingPayers(run: PageRun, cursor: number): readonly (reado
 /** For each client, its unanswered and planned requests. */
 function listOpenRequests(run: PageRun, cursor: number): readonly (readonly Hex[])[] {
   const plan = planBefore(run, cursor);
+  const submits = plan.commands.filter((command) => command.do === 'submit');
   return run.frame(cursor).clients.map(({ id, accepted }, client) => {
-    const submitted = plan.commands.flatMap((command): Hex | [] =>
-      command.do === 'submit' && command.client === id ? command.operation : [],
-    );
+    const submitted = submits.filter((command) => command.client === id).map(({ operation }) => operation);
     const all = [...(plan.clients[client]?.operations ?? []), ...submitted];
     return all.slice(accepted, accepted + limits.requestsAhead);
   });

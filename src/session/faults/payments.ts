@@ -156,9 +156,8 @@ export function createTrial(run: PageRun, cursor: number, ledger: Ledger, pendin
 }
 
 function listSubmitted({ commands }: RunPlan, until: TimeUs): readonly Hex[] {
-  return commands.flatMap((command) =>
-    command.do === 'submit' && command.at <= until ? command.operation : [],
-  );
+  const submits = commands.filter((command) => command.do === 'submit');
+  return submits.filter(({ at }) => at <= until).map(({ operation }) => operation);
 }
 
 /** The commands that stay if the user acts at this cursor. */
@@ -167,7 +166,7 @@ function commandsBefore({ session, recording }: PageRun, cursor: number): readon
   return [...session.scenario.commands, ...session.interventions.filter((act) => isBefore(act, now))];
 }
 
-/** The plan of those commands. Planning signs every payment again, so the run's own plan serves if it can. */
+/** The plan of those commands. Planning may sign every payment again, so the run's own plan serves if it can. */
 export function planBefore(run: PageRun, cursor: number): RunPlan {
   const { scenario, interventions } = run.session;
   const commands = commandsBefore(run, cursor);

@@ -3,12 +3,13 @@
  * changes of leader and violations. It remembers what it has read, so that a repetition counts as routine.
  */
 import { CHOSEN_RULE } from '../../core/kernel/choice.ts';
-import type { Digest, Endpoint } from '../../core/kernel/ids.ts';
+import type { Digest, Endpoint, ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
 import { isNewRefusal, PRETENCE_RULE } from '../../core/kernel/lie.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
 import type { ClientEvent, Envelope, ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import type { Fact } from '../frames/narration.ts';
-import type { FirstView } from '../history/timeline-mark.ts';
+import type { FirstView, TimelineMark } from '../history/timeline-mark.ts';
 import { markAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { MissedMessages } from './missed-messages.ts';
@@ -246,16 +247,15 @@ export class FactReader {
    */
   private leaders({ index, replica }: ReplicaEvent): readonly Fact[] {
     const { run, view: before } = this;
-    const state = markAt(run, index) && run.recording.stateAt(replica, index + 1);
-    if (!state) return [];
-    const { manifest } = run.assembly;
-    const { view, leaders, change } = manifest.glyph(state.protocol, run.contextOf(replica));
-    const slot = manifest.slotOfView?.(state.protocol) ?? 0;
+    const mark = markAt(run, index);
+    const known = mark && getOrInsert(leadersAtMarks, mark, () => readLeaders(run, replica, index + 1));
+    if (!known) return [];
+    const { view, slot, leaders, isPending } = known;
     const ahead = slot - (before.slot ?? 0) || view - before.number;
     if (leaders.length === 0 || (ahead <= 0 && before.leaders.length > 0)) return [];
     this.view = { number: view, slot, leaders };
     const weight = `${leaders}` === `${before.leaders}` ? 'routine' : 'essential';
-    const place = { view, ...(slot > 0 && { slot }), isPending: change?.target === view };
+    const place = { view, ...(slot > 0 && { slot }), isPending };
     return [{ kind: 'leader', weight, event: index, who: leaders, others: before.leaders, ...place }];
   }
 
@@ -296,6 +296,25 @@ export class FactReader {
       ({ message, others }) => message.type === type && !others.some((end) => to.includes(end)),
     );
   }
+}
+
+interface KnownLeaders {
+  readonly view: View;
+  readonly slot: Slot;
+  readonly leaders: readonly ReplicaId[];
+  readonly isPending: boolean;
+}
+
+/** After each act, the section is read again. Most of its states would have to be computed again too. */
+const leadersAtMarks = new WeakMap<TimelineMark, KnownLeaders | null>();
+
+function readLeaders(run: PageRun, replica: ReplicaId, cursor: number): KnownLeaders | null {
+  const state = run.recording.stateAt(replica, cursor);
+  if (state === null) return null;
+  const { manifest } = run.assembly;
+  const { view, leaders, change } = manifest.glyph(state.protocol, run.contextOf(replica));
+  const slot = manifest.slotOfView?.(state.protocol) ?? 0;
+  return { view, slot, leaders, isPending: change?.target === view };
 }
 
 /** A liar acts as a leader, although nobody has elected it. */

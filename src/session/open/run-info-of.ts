@@ -4,11 +4,12 @@ import { listModules } from '../../assembly/ledger.ts';
 import { findShortfall } from '../../core/kernel/cluster.ts';
 import { affects } from '../../core/kernel/commands/traits.ts';
 import { digestValue } from '../../core/kernel/crypto/hash.ts';
-import { remembered } from '../../core/kernel/maps/remembered.ts';
+import { getOrInsert, remembered } from '../../core/kernel/maps/remembered.ts';
 import { firstMembers } from '../../core/kernel/members.ts';
 import { listMessageStyles } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { isLockStep, plainSpec } from '../../core/kernel/spec.ts';
+import type { CommandEvent } from '../../core/kernel/trace.ts';
 import { findValueField, inputAt } from '../../core/kernel/verdicts/values.ts';
 import { createDeclaration } from '../../core/ledger/modules.ts';
 import { listQuorumOptions } from '../../core/run/changed-thresholds.ts';
@@ -216,7 +217,7 @@ function describePlanned({ assembly: { plan } }: PageRun): Pick<RunInfo, 'planne
   const last = plan.commands.at(-1);
   if (last === undefined) return {};
   const deliveryTimes = new Set(
-    plan.commands.flatMap((command) => (command.do === 'deliver' ? command.at : [])),
+    plan.commands.filter((command) => command.do === 'deliver').map(({ at }) => at),
   );
   const isHurried = deliveryTimes.size > 1 && last.at < plan.network.delay.max;
   return { planned: last.at, ...(isHurried && { isHurried }) };
@@ -230,13 +231,23 @@ export function listAccounts({ assembly }: PageRun): readonly number[] {
   return accounts.map(({ id }) => Number(id)).filter((account) => account !== 0);
 }
 
+type ListedCommand = RunInfo['interventions'][number];
+
+/** Every move lists all commands, and a stream has thousands of requests. */
+const requests = new WeakMap<CommandEvent, ListedCommand>();
+
 function listInterventions(run: PageRun): RunInfo['interventions'] {
-  return run.recording.log.commands.slice().map((event) => ({
+  const describe = (event: CommandEvent): ListedCommand => ({
     at: event.at,
     cursor: event.index + 1,
     text: commandWords(run, event),
     ...(event.refused === null && { kind: actionKind(event.command) }),
-  }));
+  });
+  return run.recording.log.commands
+    .slice()
+    .map((event) =>
+      event.command.do === 'submit' ? getOrInsert(requests, event, describe) : describe(event),
+    );
 }
 
 function describeBranch(branch: KeptBranch, current: KeptBranch): Branch {

@@ -5,7 +5,6 @@ import type { SimCommand } from '../../core/kernel/commands/types.ts';
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import { isReply } from '../../core/kernel/crypto/signed.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
-import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { CommandEvent, Envelope, ReplicaEvent } from '../../core/kernel/trace.ts';
@@ -48,14 +47,9 @@ function isForced({ recording }: RecordedRun, { input, replica, at, index }: Rep
     );
 }
 
-/** Every move lists all commands, and a stream has thousands of requests. */
-const requestWords = new WeakMap<CommandEvent, string>();
-
 /** "R3's COMMIT v0 n1 to R0 is dropped" */
 export function commandWords(run: RecordedRun, event: CommandEvent): string {
   const { command } = event;
-  if (command.do === 'submit')
-    return getOrInsert(requestWords, event, () => describe(run.assembly, command, null));
   const about = command.do === 'duplicate' ? copiedWords(run, event) : messageWords(run, event);
   return describeAlteration(run, event) ?? describe(run.assembly, command, about);
 }

@@ -13,7 +13,10 @@ export function isBeforeStart({ atMs, after = 0 }: Pick<ScenarioCommand, 'atMs' 
 /** The cursor after the events of time 0, or before the user's first act at that time. */
 export function startCursor({ recording: { log } }: PageRun): number {
   const start = log.index.cursorAt(0);
-  const commands = log.commands.slice().filter(({ index }) => index < start);
+  const commands = log.commands.slice(
+    0,
+    log.commands.countUpTo(({ index }) => index, start - 1),
+  );
   // The scenario's own commands come first in their instant.
   const act = commands.find(
     ({ index }) => index > 0 && !commands.some((before) => before.index === index - 1),

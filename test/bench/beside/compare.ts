@@ -13,7 +13,7 @@ import type { Figure } from '../figures.ts';
 import { loadOf } from '../load.ts';
 import { summary } from '../summary.ts';
 import { Checkout } from './checkout.ts';
-import type { Decisions, Findings, Single, Task } from './part.ts';
+import type { Decisions, Findings, Opening, Single, Stream, Task } from './part.ts';
 
 type Pair<T> = readonly [here: T, there: T];
 
@@ -26,6 +26,7 @@ export const comparisons = {
   swarm,
   'easy-bugs': easyBugs,
   outcome,
+  stream,
 };
 
 export function checkoutsOf(other: string): Pair<Checkout> {
@@ -129,6 +130,25 @@ async function* outcome([here, there]: Pair<Checkout>): AsyncIterable<Figure> {
       const waits = [await here.measure<number>(task), await there.measure<number>(task)] as const;
       yield figureOf(`ms for the outcome of a ${tool}, ${payments} payments`, waits, waits[1] / waits[0], '');
     }
+}
+
+/** "Keep paying" up to its limit, and then the link of that run in a new process. */
+async function* stream(pair: Pair<Checkout>, isQuick: boolean, protocol: string): AsyncIterable<Figure> {
+  const streamed = isQuick ? 200 : 2_000;
+  const name = `${protocol}, ${streamed} payments`;
+  const [here, there] = await both<Stream>(pair, { id: `${protocol}-log`, streamed });
+  if (here.link.traceHash !== there.link.traceHash) throw new Error(`expected one trace hash, at ${name}`);
+  const compare = (what: string, values: Pair<number>, aim = ''): Figure =>
+    figureOf(`${name}: ${what}`, values, values[1] / values[0], aim);
+  const growth = [here.lateMs / here.earlyMs, there.lateMs / there.earlyMs] as const;
+  yield compare('ms for an early payment', [here.earlyMs, there.earlyMs]);
+  yield compare('ms for a late payment', [here.lateMs, there.lateMs]);
+  yield figureOf(`${name}: late by early`, growth, growth[0], '<= 1.3');
+  const [own, other] = await both<Opening>(pair, there.link);
+  yield compare('seconds to open the link', [own.seconds, other.seconds], '>= 2');
+  yield compare('ms for its longest part', [own.longestPartMs, other.longestPartMs]);
+  yield compare('MB that it holds', [own.heldBytes / 1e6, other.heldBytes / 1e6], '>= 2');
+  yield compare('MB at its peak', [own.peakBytes / 1e6, other.peakBytes / 1e6], '>= 2');
 }
 
 /** Every planted bug that both have gets the same time. Miners get no liars, and their bug needs one. */

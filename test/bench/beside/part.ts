@@ -6,8 +6,10 @@ import { readFileSync } from 'node:fs';
 import { known } from '../../../src/assembly/known.ts';
 import { runScenario } from '../../../src/assembly/run.ts';
 import type { OperationRow, Scenario } from '../../../src/core/scenario/types.ts';
+import type { EngineApi } from '../../../src/engine/engine.ts';
 import { runBatch } from '../../../src/explore/swarm/swarm.ts';
 import { limits } from '../../../src/session/limits.ts';
+import type { Moved } from '../../../src/session/open/call.ts';
 import { PageRun } from '../../../src/session/run/page-run.ts';
 
 /** A scenario without faults. Its time is divided by the number of its requests. */
@@ -55,7 +57,34 @@ export interface OutcomeTask {
   readonly payments: number;
 }
 
-export type Task = DecisionTask | SingleTask | SwarmTask | OutcomeTask;
+/** "Keep paying" in a run of the catalogue. */
+export interface StreamTask {
+  readonly id: string;
+  readonly streamed: number;
+}
+
+/** Processor milliseconds for a payment after a tenth of the stream and at its end, and the stream's link. */
+export interface Stream {
+  readonly earlyMs: number;
+  readonly lateMs: number;
+  readonly link: LinkTask;
+}
+
+export interface LinkTask {
+  readonly file: unknown;
+  readonly cursor: number;
+  readonly traceHash: string;
+}
+
+export interface Opening {
+  readonly seconds: number;
+  /** The longest time in which the engine answers no other call, and cannot be stopped. */
+  readonly longestPartMs: number;
+  readonly heldBytes: number;
+  readonly peakBytes: number;
+}
+
+export type Task = DecisionTask | SingleTask | SwarmTask | OutcomeTask | StreamTask | LinkTask;
 
 /** Some bugs make a run go on for minutes. A run that is cut here is no finding. */
 const maxEvents = 50_000;
@@ -63,11 +92,14 @@ const maxEvents = 50_000;
 const seedsEach = 10_000;
 
 const task: Task = JSON.parse(readFileSync(0, 'utf8'));
-process.stdout.write(JSON.stringify(await perform(task)));
+// An open port would keep the process alive.
+process.stdout.write(JSON.stringify(await perform(task)), () => process.exit());
 
 function perform(task: Task): Promise<unknown> {
   if ('bugs' in task) return swarms(task);
   if ('tool' in task) return outcome(task);
+  if ('streamed' in task) return stream(task);
+  if ('file' in task) return openLink(task);
   return 'rows' in task ? single(task) : decisions(task);
 }
 
@@ -85,6 +117,90 @@ async function outcome({ tool, payments }: OutcomeTask): Promise<number> {
   const start = performance.now();
   await engine.outcome();
   return performance.now() - start;
+}
+
+/** The page's own client, with the engine on this thread. Every message is copied, as a worker's is. */
+async function connectEngine(): Promise<EngineApi> {
+  const { serveEngine } = await import('../../../src/engine/serve.ts');
+  const { createEngineClient } = await import('../../../src/engine/client.ts');
+  const { port1: pageEnd, port2: engineEnd } = new MessageChannel();
+  serveEngine({
+    post: (message, transfer) => engineEnd.postMessage(message, transfer),
+    on: (listener) => engineEnd.on('message', listener),
+  });
+  globalThis.Worker = function startWorker() {
+    return pageEnd;
+  };
+  return createEngineClient();
+}
+
+/** The calls of one round of Play. An older release has no story. */
+async function payAndDeliver(engine: EngineApi, { frame }: Moved, hasStory: boolean): Promise<Moved> {
+  const paid = await engine.streamPayment(frame.cursor);
+  if ('problem' in paid) throw new Error(paid.problem);
+  const moved = await engine.move(paid.cursor, { kind: 'round', toCaption: true, skipsRoutine: true });
+  const { cursor } = moved.frame;
+  await engine.pace({ from: frame.cursor, to: cursor, start: frame.at, maxMs: 1_000, timesBeside: [] });
+  await engine.verdicts(cursor);
+  if (hasStory) await engine.story(cursor);
+  return moved;
+}
+
+/** A first stream warms the code up, which would otherwise make the early payments look dear. */
+async function stream({ id, streamed }: StreamTask): Promise<Stream> {
+  const engine = await connectEngine();
+  const open = () => engine.open({ kind: 'catalogue', id }, 'inline');
+  let moved = await open();
+  const hasStory = await engine.story(0).then(Boolean, () => false);
+  const payUntil = async (count: number): Promise<void> => {
+    while (moved.info.interventions.length < count) moved = await payAndDeliver(engine, moved, hasStory);
+  };
+  const timeLastPayments = async (count: number): Promise<number> => {
+    const timed = streamed / 20;
+    await payUntil(count - timed);
+    const start = processorSeconds();
+    await payUntil(count);
+    return (1000 * (processorSeconds() - start)) / timed;
+  };
+  await payUntil(streamed / 5);
+  moved = await open();
+  const earlyMs = await timeLastPayments(streamed / 10);
+  const lateMs = await timeLastPayments(streamed);
+  const { cursor } = moved.frame;
+  const link = { file: moved.info.session, cursor, traceHash: await engine.traceHash(cursor) };
+  return { earlyMs, lateMs, link };
+}
+
+/** Memory counts from an engine that has opened the same scenario without its acts. */
+async function openLink({ file, cursor, traceHash }: LinkTask): Promise<Opening> {
+  const engine = await connectEngine();
+  await engine.open(
+    { kind: 'json', value: { ...file, session: { ...file.session, commands: [] } } },
+    'inline',
+  );
+  const heldBefore = heldBytes();
+  const residentBefore = process.memoryUsage.rss();
+  const start = processorSeconds();
+  let longestPartMs = 0;
+  for (let answer = { simulated: 0 }; 'simulated' in answer;) {
+    const { user, system } = process.threadCpuUsage();
+    answer = await engine.answerPart(0, 'open', [{ kind: 'json', value: file }, 'inline', cursor], false);
+    const part = process.threadCpuUsage({ user, system });
+    longestPartMs = Math.max(longestPartMs, (part.user + part.system) / 1000);
+  }
+  await engine.verdicts(cursor);
+  await engine.story(cursor).catch(() => null);
+  const seconds = processorSeconds() - start;
+  const peakBytes = 1024 * process.resourceUsage().maxRSS - residentBefore;
+  const opening = { seconds, longestPartMs, peakBytes, heldBytes: heldBytes() - heldBefore };
+  if ((await engine.traceHash(cursor)) !== traceHash) throw new Error('expected the trace hash of the link');
+  return opening;
+}
+
+function heldBytes(): number {
+  globalThis.gc?.();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
 }
 
 function processorSeconds(): number {
@@ -121,9 +237,7 @@ async function single({ scenario, rows, holds }: SingleTask): Promise<Single> {
   });
   const heldAt = async (events: number): Promise<number> => {
     await run.extend(() => run.length >= events);
-    globalThis.gc?.();
-    const { heapUsed, arrayBuffers } = process.memoryUsage();
-    return heapUsed + arrayBuffers;
+    return heldBytes();
   };
   const [early, late] = [await heldAt(holds[0]), await heldAt(holds[1])];
   return { amount: (late - early) / (holds[1] - holds[0]), events: run.length };

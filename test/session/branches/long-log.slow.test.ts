@@ -1,5 +1,6 @@
 /** What an act or a what-if costs when the log is long. */
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { shortensLists } from '../../../src/engine/lists-once.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { streamUntil } from '../../support/app/stream.ts';
 import { good, runTo } from '../../support/pages.ts';
@@ -21,6 +22,28 @@ it('Pay replays no earlier payment, and keeps few checkpoints', async () => {
   const checkpoints = new Set(Array.from({ length }, (_, cursor) => recording.checkpointBefore(cursor)));
   expect(checkpoints.size).toBeLessThanOrEqual(3);
 });
+
+it.each(['pbft-log', 'raft-log', 'hotstuff-log'])(
+  'in %s, a late payment signs and sends no more than an early one',
+  async (id) => {
+    const page = await sandbox(id);
+    const shorten = shortensLists();
+    const measure = async (payments: number) => {
+      await page.press(streamUntil(page.engine, page.now(), payments - 4));
+      shorten(page.now());
+      const sign = vi.spyOn(page.session.run.assembly.authenticator, 'sign');
+      await page.press(streamUntil(page.engine, page.now(), payments));
+      // Accounts are called a1, a2 and so on.
+      const signatures = sign.mock.calls.filter(([signer]) => /^a/.test(signer)).length;
+      sign.mockRestore();
+      return { signatures, bytes: JSON.stringify(shorten(page.now()).info).length };
+    };
+    const early = await measure(12);
+    const late = await measure(48);
+    expect(late.signatures).toBeLessThan(1.3 * early.signatures);
+    expect(late.bytes).toBeLessThan(1.3 * early.bytes);
+  },
+);
 
 it('a dragged crash begins as many runs with 30 payments as with 3, and simulates the log once', async () => {
   const runs = [];

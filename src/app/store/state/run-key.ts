@@ -1,12 +1,13 @@
 /** The key under which the page keeps what it has asked the engine about a run. */
 
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 
 /**
  * Identifies a run by its parameters, its past acts and the seat that it is seen from. Two runs with equal
  * keys have equal events up to the shorter length.
  */
-export function runKey(info: RunInfo): string {
+export const runKey = remembered((info: RunInfo): string => {
   const parts = [
     info.viewer,
     info.scenario.id,
@@ -32,4 +33,4 @@ export function runKey(info: RunInfo): string {
   ];
   const acts = info.interventions.map(({ cursor, text }) => `${cursor}:${text}`);
   return [...parts, ...load, ...acts].join('|');
-}
+});

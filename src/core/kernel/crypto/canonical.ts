@@ -12,7 +12,15 @@ export function canonicalText(value: unknown): string {
 
 /** Compares two values as data. The order of their keys does not count. */
 export function isSameData(a: unknown, b: unknown): boolean {
-  return canonicalText(a) === canonicalText(b);
+  return Object.is(a, b) || canonicalText(a) === canonicalText(b);
+}
+
+/** The number of items with which both lists begin. */
+export function countCommonStart(a: readonly unknown[], b: readonly unknown[]): number {
+  const most = Math.min(a.length, b.length);
+  let count = 0;
+  while (count < most && isSameData(a[count], b[count])) count++;
+  return count;
 }
 
 /** The length of {@link canonicalText}. It needs neither the text nor the order of the keys. */

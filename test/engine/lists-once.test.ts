@@ -1,7 +1,7 @@
-/** Marks cross the worker border once, and the page has the same list as the engine after every answer. */
+/** Marks and acts cross the worker border once, and the page has the same list as the engine after every answer. */
 
 import { describe, expect, it } from 'vitest';
-import { joinsMarks, shortensMarks } from '../../src/engine/marks-once.ts';
+import { joinsLists, shortensLists } from '../../src/engine/lists-once.ts';
 import type { TimelineMark } from '../../src/session/history/timeline-mark.ts';
 
 const mark = (cursor: number): TimelineMark => ({
@@ -12,9 +12,9 @@ const mark = (cursor: number): TimelineMark => ({
 });
 const answer = (marks: readonly TimelineMark[]) => ({ frame: {}, info: { length: 9, marks }, stopped: null });
 
-describe('marks at the worker border', () => {
+describe('lists at the worker border', () => {
   it('arrive whole however the run grows, is undone, or is another one', () => {
-    const [shorten, join] = [shortensMarks(), joinsMarks()];
+    const [shorten, join] = [shortensLists(), joinsLists()];
     const pass = (value: unknown) => join(structuredClone(shorten(value)));
     const run = [mark(1), mark(2)];
     expect(pass(answer(run))).toEqual(answer(run));
@@ -28,7 +28,7 @@ describe('marks at the worker border', () => {
   });
 
   it('only new ones are sent, and the list stays the same object while there are none', () => {
-    const [shorten, join] = [shortensMarks(), joinsMarks()];
+    const [shorten, join] = [shortensLists(), joinsLists()];
     const run = [mark(1), mark(2)];
     join(structuredClone(shorten(answer(run))));
     run.push(mark(3));
@@ -37,5 +37,20 @@ describe('marks at the worker border', () => {
     const listOf = (value: unknown) => (value as ReturnType<typeof answer>).info.marks;
     const before = listOf(join(structuredClone(sent)));
     expect(listOf(join(structuredClone(shorten(answer(run)))))).toBe(before);
+  });
+
+  it('an act is sent once, in every list that holds it', () => {
+    const [shorten, join] = [shortensLists(), joinsLists()];
+    const withActs = (names: readonly string[]) => {
+      const commands = names.map((name) => ({ name }));
+      const session = { version: 1, session: { commands } };
+      const branches = [{ acts: commands }, { acts: null }];
+      const savedBranches = [{ run: { commands } }];
+      return { info: { marks: [], interventions: commands, session, branches, savedBranches } };
+    };
+    join(structuredClone(shorten(withActs(['first', 'second']))));
+    const sent = shorten(withActs(['first', 'other', 'third']));
+    expect(JSON.stringify(sent)).not.toContain('first');
+    expect(join(structuredClone(sent))).toEqual(withActs(['first', 'other', 'third']));
   });
 });
