@@ -26,6 +26,8 @@ export interface ReplayHooks extends EventReaders {
 
 export class Recording {
   readonly log: RunLog;
+  /** A cursor that the run is on its way to. Ranges that end well before it store no events. */
+  goal = 0;
   private readonly remaking: ReplayHooks;
   private readonly residency: Residency;
   /** All but the last one are complete. */
@@ -122,8 +124,10 @@ export class Recording {
     const segment: Segment = { start, picture, edge: log.edge, before, stretch: null, end: null };
     // In such a long run, most events are forgotten anyway. So a range stores no events until someone reads
     // it.
-    const isLight = start.cursor >= this.keeping.eventsInMemory && !this.wasRead;
-    if (isLight) this.growing = new LightRange(segment, remaking);
+    const isLong = start.cursor >= this.keeping.eventsInMemory;
+    // A range may grow to twice its length, and the narrator reads about one more before the goal.
+    const isFarFromGoal = start.cursor + 3 * this.eventsPerSegment < this.goal;
+    if ((isLong || isFarFromGoal) && !this.wasRead) this.growing = new LightRange(segment, remaking);
     else this.growing = segment.stretch = new RecordedRange(start, picture, remaking);
     this.segments.push(segment);
     this.emptied = 0;

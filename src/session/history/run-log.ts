@@ -9,6 +9,7 @@ import type { WorkRules } from '../../core/kernel/cluster.ts';
 import { requestDigest } from '../../core/kernel/crypto/signed.ts';
 import { isDigest } from '../../core/kernel/form.ts';
 import type { Digest, ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
+import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import { paddedSize } from '../../core/kernel/message-size.ts';
 import { listMessageStyles, type MessageSummary } from '../../core/kernel/present.ts';
@@ -72,6 +73,8 @@ export interface Era {
 /** The kinds of lane marks that stand for a command. */
 const ACTS: ReadonlySet<LaneMark['kind']> = new Set(['down', 'up', 'fault']);
 
+const MAX_SUMMARIES = 512;
+
 export class RunLog {
   index = new TraceIndex();
   work = new WorkLog();
@@ -94,6 +97,7 @@ export class RunLog {
   private readonly requestBytes: number;
   private readonly hasBlocks: boolean;
   private readonly voteTypes: ReadonlySet<string>;
+  private readonly summaries = new Map<Message, MessageSummary>();
   private clock: StepClock;
   private views: View[] = [];
   private slot: Slot = 0;
@@ -268,7 +272,7 @@ export class RunLog {
         copies++;
         if (resend) resent++;
       }
-      const summary = this.manifest.summary(message);
+      const summary = this.summarise(message);
       if (!isSecret) this.addValues(summary, message, event);
       if (copies === 0) continue;
       const bytes = paddedSize(message, this.requestBytes);
@@ -353,7 +357,7 @@ export class RunLog {
   }
 
   private addArrow(event: TraceEvent, envelope: Envelope, fate: Parameters<ArrowLog['push']>[2]): void {
-    const summary = this.manifest.summary(envelope.message);
+    const summary = this.summarise(envelope.message);
     const rank = this.values.indexOf(summary);
     const { names, byView } = this.values;
     const own = hasValue(summary) ? names.findOwn(summary.digest) : undefined;
@@ -365,6 +369,12 @@ export class RunLog {
     const worn = this.hasBlocks ? (block?.id ?? named?.digest) : undefined;
     const number = (worn === undefined ? plain : this.wornValue(worn)?.number) ?? -1;
     this.arrows.push(event, envelope, fate, summary, { rank, letter: number + 1, block: encodeBlock(block) });
+  }
+
+  /** A message is summarised when it is sent, and again when each of its copies arrives. */
+  private summarise(message: Message): MessageSummary {
+    if (this.summaries.size > MAX_SUMMARIES) this.summaries.clear();
+    return getOrInsert(this.summaries, message, this.manifest.summary);
   }
 
   private enteredView(event: TraceEvent, state: unknown): View | null {

@@ -8,7 +8,7 @@ import { movedTo } from '../local-view/shown.ts';
 import { defineCall, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { HostKind } from '../open/run-info.ts';
-import { listAccounts } from '../open/run-info-of.ts';
+import { findFaultSources, listAccounts } from '../open/run-info-of.ts';
 import { restartWords } from '../open/text/acts.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -125,6 +125,9 @@ async function begunAt(
   const run = await session.begin(next);
   const opening = await openingCursor(run);
   if (cursor === undefined) return [run, opening];
+  // The story of a fault reads old events, and would have to simulate them again.
+  const { own, prepared } = findFaultSources(next);
+  if (!own && !prepared) run.recording.goal = cursor;
   const arrival = await moveFrom(run, 0, { kind: 'event', target: cursor });
   // To see that the run is stuck, the narrator needs the next event, which ends the current delivery.
   const mayBeStuck = next.interventions.length > 0 && run.assembly.engine.state.clients.some(isBusy);

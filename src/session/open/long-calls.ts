@@ -49,8 +49,8 @@ export class LongCalls implements Pacer {
     return this.branches.all.length === 0 ? null : this.branches.current.run;
   }
 
-  countEvent(): void {
-    if (this.part !== null) this.part.call.simulated++;
+  countEvents(count: number): void {
+    if (this.part !== null) this.part.call.simulated += count;
   }
 
   pause(): Promise<boolean> {

@@ -81,10 +81,7 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
     start: startCursor(run),
     endedAt: engine.state.now,
     ...describePlanned(run),
-    hasFaults: {
-      own: session.interventions.some(isFault),
-      prepared: scenario.commands.some(isFault) || listSettingFaults(scenario).length > 0,
-    },
+    hasFaults: findFaultSources(session),
     until: toMicroseconds(lastMsWithCommands(scenario, session.rows)),
     ended: run.ended,
     traceHash: engine.traceHash,
@@ -206,6 +203,13 @@ export function describeRounds({
   const begun = Math.min(count ?? ROUNDS_NAMED, ROUNDS_NAMED, Math.floor(engine.state.now / length) + 1);
   const starts = Array.from({ length: begun }, (_, before) => recording.log.index.cursorAt(before * length));
   return { rounds: { length, count, starts } };
+}
+
+export function findFaultSources({ scenario, interventions }: PageSession): RunInfo['hasFaults'] {
+  return {
+    own: interventions.some(isFault),
+    prepared: scenario.commands.some(isFault) || listSettingFaults(scenario).length > 0,
+  };
 }
 
 function isFault(command: ScenarioCommand): boolean {

@@ -48,7 +48,7 @@ import { WorkerSteps } from './worker-steps.ts';
 export interface Pacer {
   /** True when the current part is over. */
   readonly isDue: boolean;
-  countEvent(): void;
+  countEvents(count: number): void;
   /** Resolves when the next part begins, which may be never. False if that part may simulate nothing. */
   pause(): Promise<boolean>;
 }
@@ -288,7 +288,7 @@ export class PageRun {
       log.condition.add(event, before?.protocol, assembly);
     }
     recording.add(event);
-    this.pacer?.countEvent();
+    this.pacer?.countEvents(1);
     if (this.isPaired && !this.workers?.isAbsent) this.workerSteps.add(event.index);
     if (version !== null) recording.addVersion(version.replica, version.state);
     const state = event.kind === 'replica' ? (version?.state?.protocol ?? null) : null;

@@ -27,22 +27,26 @@ export interface EventQuery {
 }
 
 /** The cursors just after matching events, in ascending order, at most {@link limits.searchResults}. */
-export function searchEvents(
+export async function searchEvents(
   run: PageRun,
   query: EventQuery,
   wording: Wording = run.wording,
-): readonly number[] {
+): Promise<readonly number[]> {
   const words = query.words?.toLowerCase();
   const names = words === undefined ? undefined : run.frame(run.length).names;
   const says = (event: TraceEvent): boolean =>
     words === undefined ||
     applyNames(explainEvent(event, wording).sentence, names).toLowerCase().includes(words);
   const candidates = findCandidates(run, query);
-  if (candidates === null) return withWords(run, says);
-  const isSure = words === undefined && isNamed(run, query);
+  const isSure = candidates !== null && words === undefined && isNamed(run, query);
   const found: number[] = [];
-  for (const cursor of candidates) {
+  let passed = 0;
+  for (const cursor of candidates ?? listCursors(run)) {
     if (found.length >= limits.searchResults) break;
+    // A forgotten range is simulated again, also for one of its events.
+    if (!isSure) run.pacer?.countEvents(cursor - passed);
+    passed = cursor;
+    if (run.pacer?.isDue) await run.pacer.pause();
     const event = isSure ? null : run.recording.glance(cursor - 1);
     if (event === null || (event !== undefined && matches(event, query, run) && says(event)))
       found.push(cursor);
@@ -63,13 +67,8 @@ function findCandidates(run: PageRun, query: EventQuery): Iterable<number> | nul
   return refused.filter((cursor) => both.has(cursor));
 }
 
-function withWords({ recording }: PageRun, says: (event: TraceEvent) => boolean): readonly number[] {
-  const found: number[] = [];
-  for (const event of recording.read(0)) {
-    if (found.length >= limits.searchResults) break;
-    if (says(event)) found.push(event.index + 1);
-  }
-  return found;
+function* listCursors({ length }: PageRun): Iterable<number> {
+  for (let cursor = 1; cursor <= length; cursor++) yield cursor;
 }
 
 /** True when the rows of the diagram can decide all message fields of the query. */

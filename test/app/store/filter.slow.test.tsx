@@ -91,7 +91,7 @@ describe('one filter', () => {
 
   it('only asks once while somebody types', async () => {
     const { actions, engine, getState } = await page('fault-free');
-    const search = vi.spyOn(engine, 'search');
+    const search = vi.spyOn(engine, 'answerPart');
     await Promise.all(['p', 'pr', 'prep'].map((words) => actions.setFilter({ words }, 20)));
     expect(search).toHaveBeenCalledTimes(1);
     expect(getState().search?.query).toEqual({ words: 'prep' });

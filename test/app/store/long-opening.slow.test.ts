@@ -1,6 +1,7 @@
 /** A long run opens in parts. The page shows the progress, and can stop it. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { limits } from '../../../src/session/limits.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
 import { streamUntil } from '../../support/app/stream.ts';
@@ -26,6 +27,37 @@ it.each([end, 0])('parts give the same run as one call, at event %i', async (cur
   expect(parts).toBeGreaterThan(2);
   expect(answer.frame).toEqual(whole.frame);
   expect({ ...answer.info, generation: 0 }).toEqual({ ...whole.info, generation: 0 });
+});
+
+const SHORT_RANGES = { ...limits, eventsPerSegment: 200, eventsPerCheckpoint: 100 };
+
+it('a run without faults keeps only the events near the moment of its link', async () => {
+  const page = await sandbox(source.value, end, SHORT_RANGES);
+  expect(page.now().frame).toEqual((await createEngine().open(source, 'inline', end)).frame);
+  const { recording } = page.session.run;
+  // These ranges are so short that the narrator has read several of them again.
+  expect(recording.held).toBeLessThan(0.6 * end);
+  expect(await page.engine.frame(1_000)).toEqual(await long.engine.frame(1_000));
+});
+
+it('a search for words shows its progress, and ends when the filter is cleared', async () => {
+  const query = { words: 'slot 79' };
+  const found = await long.engine.search(query);
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1_000));
+  onTestFinished(() => clock.mockRestore());
+  const { store, actions } = pageOnFake({ engine: createEngine() });
+  await actions.open(source, end);
+  const shown = new Set<number | null>();
+  store.subscribe(({ searched }) => shown.add(searched));
+  await actions.setFilter(query);
+  expect([...shown]).toEqual([null, 1_000, 2_000]);
+  expect(store.getState()).toMatchObject({ search: { found }, searched: null });
+  store.subscribe(({ searched }, before) => before.searched === null && searched && actions.clearFilter());
+  shown.clear();
+  await actions.setFilter(query);
+  expect(shown).not.toContain(2_000);
+  expect(store.getState()).toMatchObject({ search: null, searched: null });
 });
 
 /** Calls `interrupt` when the page first shows a progress. */

@@ -3,6 +3,7 @@
  * them.
  */
 import type { EngineApi } from '../../../engine/engine.ts';
+import { inParts } from '../playback/in-parts.ts';
 import { type Filter, NO_FILTER, toQuery } from '../state/filter.ts';
 import { runKey } from '../state/run-key.ts';
 import { selectCursor, type UiState, type UiStore } from '../state/state.ts';
@@ -20,13 +21,15 @@ export function createSearchActions(
   let asked = 0;
   const find = async (restMs: number) => {
     const mine = ++asked;
+    set({ searched: null });
     if (restMs > 0) await new Promise((resolve) => setTimeout(resolve, restMs));
     // The visitor may have typed more in the meantime.
     if (mine !== asked) return;
     const query = toQuery(get().filter);
     if (query === null) return set({ search: null });
-    const found = await engine.search(query);
-    if (mine === asked) set({ search: { query, found, length: get().info?.length ?? 0 } });
+    const observer = { progress: (searched: number) => set({ searched }), isStopped: () => mine !== asked };
+    const found = await inParts(engine, observer).search(query);
+    if (mine === asked) set({ search: { query, found, length: get().info?.length ?? 0 }, searched: null });
   };
   const setFilter = async (changes: Partial<Filter>, restMs = 0) => {
     set({ filter: { ...get().filter, ...changes } });

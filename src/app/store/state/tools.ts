@@ -113,6 +113,8 @@ export interface ToolState {
   readonly filter: Filter;
   /** The results of the filter; null if the filter is empty. */
   readonly search: EventSearch | null;
+  /** The events that a search has read so far, once it has taken a while. */
+  readonly searched: number | null;
   readonly minimising: MinimisingView | null;
   /** Null until the user has chosen a liar for the editor. */
   readonly lieTarget: LieTarget | null;
@@ -159,6 +161,7 @@ export const INITIAL_TOOLS: ToolState = {
   beside: null,
   filter: NO_FILTER,
   search: null,
+  searched: null,
   minimising: null,
   cover: null,
   loopEnding: null,

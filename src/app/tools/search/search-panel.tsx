@@ -8,6 +8,7 @@ import type { RunInfo } from '../../../session/open/run-info.ts';
 import { formatCount } from '../../format/names.ts';
 import { FilterParts } from '../../parts/filter-parts.tsx';
 import { endChoices, typeChoices } from '../../parts/filter-words.ts';
+import { Simulating } from '../../parts/simulating.tsx';
 import { SlotEntry } from '../../parts/slot-entry.tsx';
 import { foundAt } from '../../store/actions/found.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
@@ -30,7 +31,8 @@ export function SearchPanel() {
   const info = useUi((state) => state.info);
   const search = useUi((state) => state.search);
   const filter = useUi((state) => state.filter);
-  const { setFilter, walkFound } = useActions();
+  const searched = useUi((state) => state.searched);
+  const { setFilter, clearFilter, walkFound } = useActions();
   const slotId = useId();
   const words = useRef<HTMLInputElement>(null);
   useEffect(() => words.current?.focus(), []);
@@ -59,6 +61,7 @@ export function SearchPanel() {
           <SlotEntry id={slotId} restMs={REST_MS} />
         </label>
       </div>
+      {searched !== null && <Simulating words="Searching the run" events={searched} onStop={clearFilter} />}
       <div className="ctl-row">
         {search === null ? (
           <p className="hint">
