@@ -37,6 +37,8 @@ export default defineConfig({
     ],
     setupFiles: ['test/support/setup/setup.ts'],
     server: { deps: { external: [ENGINE] } },
+    // The watch mode cannot see which tests import what Node loads, so any change repeats the named ones.
+    forceRerunTriggers: [`${import.meta.dirname.replaceAll('\\', '/')}/{src,test/support}/**`],
     maxWorkers: WORKERS,
     sequence: { sequencer: SlowestFirst },
     // Node's own `localStorage` warns whenever the page looks for a browser's.

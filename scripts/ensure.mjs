@@ -6,7 +6,6 @@
 import './node-version.mjs';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { readFlags } from './flags.mjs';
 import { fromRoot, run } from './run.mjs';
 
@@ -60,7 +59,7 @@ function npm(args) {
   return run('npm', args, { stdio, shell: process.platform === 'win32' });
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (import.meta.main) {
   readFlags(`node scripts/ensure.mjs
     Installs the dependencies when they are missing or older than the lock file.`);
   await ensureDependencies();

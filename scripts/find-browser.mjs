@@ -8,8 +8,6 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { readFlags } from './flags.mjs';
 import { installFromDebian, isProgram, onPath } from './programs.mjs';
 import { fromRoot, run } from './run.mjs';
 
@@ -25,7 +23,8 @@ const NAMES = [
   'chrome',
 ];
 
-const HELP = 'No browser for the tests: install Chrome, Chromium or Edge, or set CHROMIUM_PATH to one.';
+export const NO_BROWSER =
+  'No browser for the tests: install Chrome, Chromium or Edge, or set CHROMIUM_PATH to one.';
 
 /**
  * @param {{ install: boolean }} options whether to install one if there is none
@@ -54,7 +53,8 @@ export function loadPlaywright() {
 
 function fromPlaywright() {
   try {
-    return programOrNull(loadPlaywright().chromium.executablePath());
+    const path = loadPlaywright().chromium.executablePath();
+    return isProgram(path) ? path : null;
   } catch {
     return null;
   }
@@ -104,20 +104,8 @@ async function installWithPlaywright() {
   return fromPlaywright();
 }
 
-/** @param {string} path */
-function programOrNull(path) {
-  return isProgram(path) ? path : null;
-}
-
-if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  const usage = `node scripts/find-browser.mjs [--no-install]
-    Prints the path of a Chromium for the browser tests, and installs one if there is none.
-    --no-install   only looks`;
-  const { values } = readFlags(usage, { options: { 'no-install': { type: 'boolean', default: false } } });
-  const path = await findBrowser({ install: !values['no-install'] });
-  if (path !== null) process.stdout.write(`${path}\n`);
-  else process.stderr.write(`${HELP}\n`);
+if (import.meta.main) {
+  const path = await findBrowser({ install: true });
+  process.stdout.write(`${path ?? NO_BROWSER}\n`);
   process.exit(path === null ? 1 : 0);
 }
-
-export { HELP as NO_BROWSER };

@@ -42,6 +42,8 @@ const TOOLS = {
   ],
   size: ['scripts/size.mjs'],
   vitest: [...LOW_CPU_FLAGS, 'node_modules/vitest/vitest.mjs', 'run'],
+  watch: ['node_modules/vitest/vitest.mjs', 'watch'],
+  build: ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error'],
   vite: ['node_modules/vite/bin/vite.js'],
   playwright: [...LOW_CPU_FLAGS, 'node_modules/@playwright/test/cli.js', 'test'],
 };
@@ -82,14 +84,6 @@ export function runQuietly(tool, args, env = {}) {
     child.on('error', (error) => resolve({ code: 127, output: error.message }));
     child.on('close', (code) => resolve({ code: code ?? 1, output }));
   });
-}
-
-/**
- * @param {string} name
- * @returns {name is Tool}
- */
-export function isTool(name) {
-  return Object.hasOwn(TOOLS, name);
 }
 
 /**

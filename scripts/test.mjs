@@ -1,236 +1,159 @@
 /**
- * `npm test` and its siblings: each runs a suite with one command, also in a fresh clone. The static checks,
- * the build and the browser run beside Vitest, and every step runs even if an earlier one failed. The last
- * line is `N passed, N failed`: it counts the tests of Vitest and Playwright, and one failure for each other
- * step that fails. Imports only Node's own modules until the dependencies are installed.
+ * `npm test` and its siblings: installs what is missing, calls the tools and prints the total. The static
+ * checks, the build and the browser run beside Vitest, and every step runs even if an earlier one failed.
+ * Imports only Node's own modules until the dependencies are installed.
  */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
+import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { ensureDependencies } from './ensure.mjs';
 import { findBrowser, NO_BROWSER } from './find-browser.mjs';
 import { ensureQueueServer } from './find-queue-server.mjs';
 import { readFlags, refuseFlags } from './flags.mjs';
-import { changedSince, testsNamed } from './reach.mjs';
-import { runQuietly, runTool } from './run.mjs';
-import { planForChanges, planForFiles, SUITES } from './testing/plans.mjs';
-import {
-  failedStep,
-  formatSummary,
-  hasFailed,
-  NO_TESTS,
-  RESULTS_FOLDER,
-  saveResults,
-} from './testing/results.mjs';
-import { playwrightCounts, vitestCounts } from './testing/test-reports.mjs';
+import { ROOT, runQuietly, runTool } from './run.mjs';
+import { countPlaywright, countVitest, printTotal, resultsFile, saveResults } from './testing/results.mjs';
 
-const HELP = `npm test -- [NAME…], npm run test:soak -- [NAME… | --shard K/N], or npm run test:changed -- [COMMIT]
+const HELP = `npm test -- [NAME…], or npm run test:soak -- [NAME… | --shard K/N]
     npm test       Checks types and lint, builds the page, and runs the quick tests, one of them in a browser.
     test:slow      Runs what .ci/run adds to npm test, and installs the programs that this needs.
     test:broad     Runs the costliest tests of .ci/run, which a slow machine leaves out.
     test:soak      Runs every test for all protocols, lessons and windows, and the long random runs.
-    test:changed   Runs the tests nearest to your uncommitted changes, or to all changes since COMMIT.
     NAME           Run only the test files whose paths contain this name, whether quick or slow.
     --shard K/N    Run only part K of N, as in --shard 1/4.`;
 
-const { values, positionals } = readFlags(HELP, {
-  options: {
-    changed: { type: 'boolean', default: false },
-    suite: { type: 'string', default: 'quick' },
-    shard: { type: 'string' },
-  },
+/**
+ * The checks to make, and the arguments of each runner. A runner without any is left out.
+ * @typedef {{ checks: import('./run.mjs').Tool[], vitest: string[], playwright: string[] }} Plan
+ * @type {Map<string, Plan>}
+ */
+const SUITES = new Map([
+  ['quick', { checks: ['types', 'lint'], vitest: ['--project=quick'], playwright: ['--project=quick'] }],
+  ['slow', { checks: ['size', 'rules'], vitest: ['--project=slow'], playwright: ['--project=slow*'] }],
+  ['broad', { checks: [], vitest: ['--project=broad'], playwright: ['--project=broad'] }],
+  ['soak', { checks: [], vitest: ['--project=*'], playwright: ['--project=*'] }],
+]);
+
+const { values, positionals: names } = readFlags(HELP, {
+  options: { suite: { type: 'string', default: 'quick' }, shard: { type: 'string' } },
   allowPositionals: true,
 });
-const isWholeSuite = !values.changed && positionals.length === 0;
-const shard = readShard(values.shard);
-const plan = choosePlan();
-const label = isWholeSuite ? values.suite : 'chosen';
+const suite =
+  SUITES.get(values.suite) ??
+  refuseFlags(HELP, `Expected quick, slow, broad or soak, found '${values.suite}' at --suite`);
+const label = names.length === 0 ? values.suite : 'named';
+const plan = names.length === 0 ? suite : planFiles(names.flatMap(findTests));
+const shard = values.shard === undefined ? [] : [readShard(values.shard)];
+const installsPrograms = label !== 'quick' && label !== 'named';
 process.env.QUORUMSCOPE_SUITE = values.suite;
 
 /** @type {import('./testing/results.mjs').Result[]} */
 const results = [];
-/** What Playwright and the steps that failed wrote. It is printed after Vitest's own output. */
+/** What Playwright and the checks that failed wrote. It is printed after Vitest's own output. */
 let heldBack = '';
 
-process.on('exit', reportEarlyExit);
 await ensureDependencies();
-const browser = plan.playwright ? await findBrowser({ install: plan.installs === true }) : null;
-if (plan.installs) await ensureQueueServer();
+const browser = plan.playwright.length === 0 ? null : await findBrowser({ install: installsPrograms });
+if (installsPrograms) await ensureQueueServer();
 
-const built = runStaticChecks().then(buildPage);
+const built = checkAndBuild();
 // The check of the size takes a silent browser for an idle one, which is true only on a quiet machine.
-if (plan.size) await built;
-await Promise.all([built.then(runBrowserTests), runNodeTests(), checkImports()]);
-process.off('exit', reportEarlyExit);
-report();
+if (plan.checks.includes('size')) await built;
+await Promise.all([built.then(runPlaywright), runVitest(), check('rules')]);
+process.stdout.write(heldBack);
+saveResults(label, results);
+printTotal(results);
 
-/** @returns {import('./testing/plans.mjs').Plan} */
-function choosePlan() {
-  const suite =
-    SUITES.get(values.suite) ??
-    refuseFlags(HELP, `Expected quick, slow, broad or soak, found '${values.suite}' at --suite`);
-  if (values.changed) return planForChanges(listChanges());
-  return isWholeSuite ? suite : planForFiles(positionals.flatMap(findTests));
-}
-
-/**
- * @param {string | undefined} written
- * @returns {string[]} the flag that both runners take
- */
-function readShard(written) {
-  if (written === undefined) return [];
-  if (!isWholeSuite) refuseFlags(HELP, 'Expected a whole suite for --shard, found a choice of tests');
-  const [, part, parts] = /^([1-9]\d?)\/([1-9]\d?)$/.exec(written) ?? [];
-  if (Number(part) <= Number(parts)) return [`--shard=${written}`];
-  return refuseFlags(HELP, `Expected one of up to 99 parts, such as 1/4, found '${written}' at --shard`);
-}
-
-/**
- * @param {string} name
- * @returns {string[]}
- */
+/** @param {string} name */
 function findTests(name) {
-  const found = testsNamed(name);
+  const part = relative(ROOT, resolve(ROOT, name)) + (/[\\/]$/.test(name) ? '/' : '');
+  const found = globSync('{src,test}/**/*.{test,spec}.{ts,tsx}', { cwd: ROOT })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => path.includes(part.replaceAll('\\', '/')));
   return found.length > 0 ? found : refuseFlags(HELP, `Expected the path of a test, found '${name}'`);
 }
 
-/** @returns {string[]} */
-function listChanges() {
-  const [commit = 'HEAD', extra] = positionals;
-  if (extra !== undefined) refuseFlags(HELP, `Unexpected argument '${extra}'`);
-  try {
-    return changedSince(commit);
-  } catch {
-    return refuseFlags(HELP, `Expected a commit of this git repository, found '${commit}'`);
-  }
-}
-
 /**
- * One after the other, so that Vitest keeps most of the machine.
- * @returns {Promise<void>}
+ * @param {string[]} files
+ * @returns {Plan}
  */
-async function runStaticChecks() {
-  if (plan.types) await runStep('types', 'types', plan.types);
-  if (plan.lint) await runStep('lint', 'lint', plan.lint);
+function planFiles(files) {
+  const specs = files.filter((path) => path.endsWith('.spec.ts'));
+  return { checks: [], vitest: files.filter((path) => !specs.includes(path)), playwright: specs };
 }
 
-/** @returns {Promise<void>} */
-async function checkImports() {
-  if (plan.rules) await runStep('import rules', 'rules', plan.rules);
+/** @param {string} written */
+function readShard(written) {
+  const [, part, parts] = /^([1-9]\d?)\/([1-9]\d?)$/.exec(written) ?? [];
+  if (Number(part) <= Number(parts)) return `--shard=${written}`;
+  return refuseFlags(HELP, `Expected one of up to 99 parts, such as 1/4, found '${written}' at --shard`);
 }
 
-/** @returns {Promise<boolean>} whether the page was built */
-async function buildPage() {
-  if (!plan.playwright) return false;
-  const isBuilt = await runStep('build', 'vite', ['build', '--logLevel', 'error']);
-  if (isBuilt && plan.size && browser !== null) await runStep('size', 'size', plan.size);
+/** One after the other, so that Vitest keeps most of the machine. Resolves to whether there is a page. */
+async function checkAndBuild() {
+  await check('types');
+  await check('lint');
+  const isBuilt = plan.playwright.length > 0 && (await runStep('build'));
+  if (isBuilt && browser !== null) await check('size');
   return isBuilt;
 }
 
-/** @returns {Promise<void>} */
-async function runNodeTests() {
-  const steps = { 'generated files': plan.generated, vitest: plan.vitest, 'shared tests': plan.rows };
-  for (const [name, args] of Object.entries(steps)) {
-    if (args === undefined) continue;
-    process.stdout.write(`\n== ${name}\n`);
-    await runTests(name, vitestCounts, (file) =>
-      runTool('vitest', [
-        ...args,
-        ...shard,
-        '--reporter=default',
-        '--reporter=json',
-        `--outputFile.json=${file}`,
-      ]),
-    );
-  }
+/** @param {import('./run.mjs').Tool} tool */
+async function check(tool) {
+  if (plan.checks.includes(tool)) await runStep(tool);
 }
 
-/**
- * @param {boolean} isBuilt
- * @returns {Promise<void>}
- */
-async function runBrowserTests(isBuilt) {
-  if (!plan.playwright) return;
-  const name = 'playwright';
-  if (browser === null && plan.isBrowserOptional) {
-    results.push({ name, status: 'skipped', details: NO_BROWSER, counts: NO_TESTS });
-  } else if (browser === null || !isBuilt) {
-    results.push(failedStep(name, 'not run', browser === null ? NO_BROWSER : 'The build failed.'));
-  } else {
-    const args = [...plan.playwright, ...shard, '--reporter=line,json'];
-    await runTests(name, playwrightCounts, async (file) => {
-      const env = { CHROMIUM_PATH: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
-      const { code, output } = await runQuietly('playwright', args, env);
-      heldBack += `\n== ${name}\n${output}`;
-      return code;
-    });
-  }
+/** @param {import('./run.mjs').Tool} tool it passes or fails as a whole */
+async function runStep(tool) {
+  const { code, output } = await runQuietly(tool, []);
+  if (code !== 0) heldBack += `\n== ${tool}\n${output}`;
+  results.push({ name: tool, passed: 0, failed: code === 0 ? 0 : 1, details: '' });
+  return code === 0;
 }
 
-/**
- * A step that passes or fails as a whole. If it passes, its last line is enough.
- * @param {string} name
- * @param {import('./run.mjs').Tool} tool
- * @param {readonly string[]} args
- * @returns {Promise<boolean>}
- */
-async function runStep(name, tool, args) {
-  const start = performance.now();
-  const { code, output } = await runQuietly(tool, args);
-  if (code !== 0) {
-    results.push(failedStep(name, formatTimeSince(start), output));
-    heldBack += `\n== ${name}\n${output}`;
-    return false;
-  }
-  const lastLine = stripVTControlCharacters(output).trim().split('\n').at(-1);
-  const details = `${formatTimeSince(start)}  ${lastLine}`.trimEnd();
-  results.push({ name, status: 'ok', details, counts: NO_TESTS });
-  return true;
+async function runVitest() {
+  if (plan.vitest.length === 0) return;
+  const reporters = ['--reporter=default', '--reporter=json'];
+  await runTests('vitest', countVitest, (report) =>
+    runTool('vitest', [...plan.vitest, ...shard, ...reporters, `--outputFile.json=${report}`]),
+  );
 }
 
-/**
- * A step that consists of tests, which are counted from the runner's report. If the runner fails without a
- * failed test, that is one failure.
- * @template Report
- * @param {string} name
- * @param {(report: Report) => import('./testing/test-reports.mjs').Counts} count
- * @param {(file: string) => Promise<number>} run writes its report to this file, and returns its exit code
- * @returns {Promise<void>}
- */
-async function runTests(name, count, run) {
-  const file = join(RESULTS_FOLDER, `${label}-${name}.json`);
-  rmSync(file, { force: true });
-  const start = performance.now();
-  const code = await run(file);
-  if (!existsSync(file)) {
-    results.push(failedStep(name, formatTimeSince(start), 'The runner wrote no report.'));
+/** @param {boolean} isBuilt */
+async function runPlaywright(isBuilt) {
+  if (plan.playwright.length === 0) return;
+  if (browser === null || !isBuilt) {
+    // `npm test` needs nothing but Node.
+    const failed = browser === null && label === 'quick' ? 0 : 1;
+    const details = `Not run. ${browser === null ? NO_BROWSER : 'The build failed.'}`;
+    results.push({ name: 'playwright', passed: 0, failed, details });
     return;
   }
-  const counts = count(JSON.parse(readFileSync(file, 'utf8')));
-  const failed = counts.failed === 0 && code !== 0 ? 1 : counts.failed;
-  const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
-  const details = `${counts.passed} passed, ${failed} failed${skipped} (${formatTimeSince(start)})`;
-  results.push({ name, status: failed === 0 ? 'ok' : 'FAILED', details, counts: { ...counts, failed } });
-}
-
-/** @returns {void} */
-function report() {
-  if (results.length === 0) process.stdout.write('Nothing has changed.\n');
-  process.stdout.write(heldBack + formatSummary(results));
-  process.exitCode = hasFailed(results) ? 1 : 0;
-  saveResults(label, results);
-}
-
-/** @returns {void} */
-function reportEarlyExit() {
-  results.push(failedStep(label, 'ended early', 'The output above says why.'));
-  report();
+  await runTests('playwright', countPlaywright, async (report) => {
+    const args = [...plan.playwright, ...shard, '--reporter=line,json'];
+    const env = { CHROMIUM_PATH: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: report };
+    const { code, output } = await runQuietly('playwright', args, env);
+    heldBack += `\n== playwright\n${output}`;
+    return code;
+  });
 }
 
 /**
- * @param {number} start
- * @returns {string}
+ * A runner that crashes, or fails without a failed test, counts as one failure.
+ * @template Report
+ * @param {string} name
+ * @param {(report: Report) => import('./testing/results.mjs').Counts} count
+ * @param {(report: string) => Promise<number>} run writes its report to this file, and returns its exit code
  */
-function formatTimeSince(start) {
-  return `${((performance.now() - start) / 1000).toFixed(1)} s`;
+async function runTests(name, count, run) {
+  const report = resultsFile(`${label}-${name}`);
+  rmSync(report, { force: true });
+  const code = await run(report);
+  if (!existsSync(report)) {
+    results.push({ name, passed: 0, failed: 1, details: 'The runner wrote no report.' });
+    return;
+  }
+  const { passed, failed, skipped, failedFiles } = count(JSON.parse(readFileSync(report, 'utf8')));
+  const details = [`${passed} passed, ${failed} failed, ${skipped} skipped`, ...failedFiles].join(
+    '\n          ',
+  );
+  results.push({ name, passed, failed: Math.max(failed, code === 0 ? 0 : 1), details });
 }

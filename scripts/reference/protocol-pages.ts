@@ -28,12 +28,10 @@ const PAGES = [
   { file: 'planted-bugs.md', part: 'planted bugs', write: writePlantedBugs },
 ];
 
-export const protocolIds = packs.map(({ definition }) => definition.id);
-
 /** The text of each page, by its path. */
-export function protocolPages(ids: readonly string[] = protocolIds): Readonly<Record<string, string>> {
+export function protocolPages(): Readonly<Record<string, string>> {
   const pages: Record<string, string> = {};
-  for (const pack of packs.filter(({ definition }) => ids.includes(definition.id))) {
+  for (const pack of packs) {
     for (const { file, part, write } of PAGES) {
       const path = `src/protocols/${pack.definition.id}/${file}`;
       pages[path] = replacePart(path, part, write(pack));

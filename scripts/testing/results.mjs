@@ -1,42 +1,54 @@
-/** The results of a suite's steps: stores them, and prints their summary. Imports only Node's own modules. */
+/** Counts the tests in the runners' reports, and prints the total. Imports only Node's own modules. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fromRoot } from '../run.mjs';
-import { formatFailures, formatSlowest } from './test-reports.mjs';
+import { dirname, relative } from 'node:path';
+import { fromRoot, ROOT } from '../run.mjs';
 
 /**
- * @typedef {object} Result
- * @property {string} name
- * @property {'ok' | 'FAILED' | 'skipped'} status
- * @property {string} details
- * @property {import('./test-reports.mjs').Counts} counts
+ * @typedef {{ name: string, passed: number, failed: number, details: string }} Result of one step
+ * @typedef {{ passed: number, failed: number, skipped: number, failedFiles: string[] }} Counts
+ * @typedef {{ file: string, specs: { ok: boolean }[], suites?: Suite[] }} Suite
  */
-
-export const RESULTS_FOLDER = fromRoot('node_modules/.cache/test');
-
-/** @type {import('./test-reports.mjs').Counts} */
-export const NO_TESTS = { passed: 0, failed: 0, skipped: 0, files: [], failures: [] };
 
 /**
- * A step that fails without a failed test counts as one failure.
- * @param {string} name
- * @param {string} details
- * @param {string} error
- * @returns {Result}
+ * A file that cannot be loaded has no failed test, but counts as a failure.
+ * @param {{ numPassedTests: number, numFailedTests: number, numPendingTests: number,
+ *   testResults: { name: string, status: string }[] }} report
+ * @returns {Counts}
  */
-export function failedStep(name, details, error) {
-  const counts = { ...NO_TESTS, failed: 1, failures: [{ names: [name], error }] };
-  return { name, status: 'FAILED', details, counts };
+export function countVitest({ numPassedTests, numFailedTests, numPendingTests, testResults }) {
+  const failedFiles = testResults
+    .filter(({ status }) => status === 'failed')
+    .map(({ name }) => relative(ROOT, name));
+  const failed = Math.max(numFailedTests, failedFiles.length);
+  return { passed: numPassedTests, failed, skipped: numPendingTests, failedFiles };
+}
+
+/**
+ * @param {{ suites: Suite[], stats: { expected: number, unexpected: number, skipped: number } }} report
+ * @returns {Counts}
+ */
+export function countPlaywright({ suites, stats }) {
+  const failedFiles = suites.filter(hasFailure).map(({ file }) => file);
+  return { passed: stats.expected, failed: stats.unexpected, skipped: stats.skipped, failedFiles };
+}
+
+/** @type {(suite: Suite) => boolean} */
+function hasFailure({ specs, suites = [] }) {
+  return specs.some(({ ok }) => !ok) || suites.some(hasFailure);
+}
+
+/** @param {string} name */
+export function resultsFile(name) {
+  return fromRoot(`node_modules/.cache/test/${name}.json`);
 }
 
 /**
  * @param {string} suite
  * @param {readonly Result[]} results
- * @returns {void}
  */
 export function saveResults(suite, results) {
-  mkdirSync(RESULTS_FOLDER, { recursive: true });
-  writeFileSync(join(RESULTS_FOLDER, `${suite}.json`), JSON.stringify(results));
+  mkdirSync(dirname(resultsFile(suite)), { recursive: true });
+  writeFileSync(resultsFile(suite), JSON.stringify(results));
 }
 
 /**
@@ -44,31 +56,20 @@ export function saveResults(suite, results) {
  * @returns {Result[]}
  */
 export function loadResults(suite) {
-  const path = join(RESULTS_FOLDER, `${suite}.json`);
-  if (!existsSync(path)) return [failedStep(suite, 'no results', 'This suite did not run to its end.')];
-  return JSON.parse(readFileSync(path, 'utf8'));
+  if (existsSync(resultsFile(suite))) return JSON.parse(readFileSync(resultsFile(suite), 'utf8'));
+  return [{ name: suite, passed: 0, failed: 1, details: 'This suite did not run to its end.' }];
 }
 
 /**
+ * Prints each step and then `N passed, N failed`, and sets the exit code.
  * @param {readonly Result[]} results
- * @returns {boolean}
  */
-export function hasFailed(results) {
-  return results.some(({ status }) => status === 'FAILED');
-}
-
-/**
- * The failures and the counts come last, because a build server may show only the last lines.
- * @param {readonly Result[]} results
- * @returns {string}
- */
-export function formatSummary(results) {
-  const steps = results.flatMap(({ name, status, details, counts }) => [
-    `${status.padEnd(8)}${name}: ${details}`,
-    ...formatSlowest(counts.files).map((line) => `          ${line}`),
-  ]);
-  const failures = formatFailures(results.flatMap(({ counts }) => counts.failures));
-  const passed = results.reduce((sum, { counts }) => sum + counts.passed, 0);
-  const failed = results.reduce((sum, { counts }) => sum + counts.failed, 0);
-  return ['', ...steps, '', ...failures, `${passed} passed, ${failed} failed`, ''].join('\n');
+export function printTotal(results) {
+  const steps = results.map(({ name, failed, details }) =>
+    `${failed === 0 ? 'ok     ' : 'FAILED '} ${name}  ${details}`.trimEnd(),
+  );
+  const passed = results.reduce((sum, result) => sum + result.passed, 0);
+  const failed = results.reduce((sum, result) => sum + result.failed, 0);
+  process.stdout.write(`\n${steps.join('\n')}\n\n${passed} passed, ${failed} failed\n`);
+  process.exitCode = failed === 0 ? 0 : 1;
 }

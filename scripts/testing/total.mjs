@@ -1,7 +1,4 @@
-/** Ends `.ci/run` with one summary of the suites that its arguments name. */
-import { formatSummary, hasFailed, loadResults } from './results.mjs';
+/** Ends `.ci/run` with the total of the suites that its arguments name. */
+import { loadResults, printTotal } from './results.mjs';
 
-const suites = process.argv.slice(2);
-const results = suites.flatMap(loadResults);
-process.stdout.write(`\n== ${new Intl.ListFormat('en').format(suites)}${formatSummary(results)}`);
-process.exitCode = hasFailed(results) ? 1 : 0;
+printTotal(process.argv.slice(2).flatMap(loadResults));

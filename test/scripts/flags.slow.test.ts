@@ -1,41 +1,25 @@
-/** Every program of the project refuses what it does not know in one line that says how to call it. */
+/** A script with flags of its own refuses what it does not know, in one line that says how to call it. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
 
-test.each([
-  'start.mjs',
-  'build.mjs',
-  'test.mjs',
-  'testing/watch.mjs',
-  'tool.mjs lint',
-  'generate.mjs',
-  'ensure.mjs',
-  'find-browser.mjs',
-  'prepare.mjs',
-  'serve.mjs',
-  'size.mjs',
-  'wrap-comments.mjs',
-  'run-ts.mjs scripts/write-schema.ts',
-])('%s refuses an unknown flag', (program) => {
-  const { status, stdout, stderr } = call(program, '--no-such-flag');
-  expect([status, stdout]).toEqual([2, '']);
-  expect(stderr).toMatch(/^Unknown.*--no-such-flag.*\n$/);
-});
+test.each(['start.mjs', 'test.mjs', 'generate.mjs', 'ensure.mjs', 'prepare.mjs', 'serve.mjs', 'size.mjs'])(
+  '%s refuses an unknown flag',
+  (program) => {
+    const { status, stdout, stderr } = call(program, '--no-such-flag');
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(/^Unknown.*--no-such-flag.*\n$/);
+  },
+);
 
-test.each(['test.mjs', 'testing/watch.mjs'])('%s refuses a name that fits no test', (program) => {
-  const { status, stderr } = call(program, 'no-such-file');
+test('npm test refuses a name that fits no test', () => {
+  const { status, stderr } = call('test.mjs', 'no-such-file');
   expect([status, stderr]).toEqual([2, expect.stringContaining('no-such-file')]);
 });
 
 test.each(['0/4', '5/4', 'half'])('the soak refuses the part %s', (part) => {
   const { status, stderr } = call('test.mjs --suite soak --shard', part);
   expect([status, stderr]).toEqual([2, expect.stringContaining(part)]);
-});
-
-test('npm run types refuses a folder, which its help does not offer', () => {
-  expect(call('tool.mjs types', 'src/core').status).toBe(2);
-  expect(call('tool.mjs types', '--help').stdout).not.toContain('FILE');
 });
 
 test('npm start -- --help names every flag', () => {

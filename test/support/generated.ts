@@ -1,17 +1,16 @@
 /**
- * Tests of files that follow from the code. `npm run generate` and `npm run test:changed` find these tests by
- * their import of this file, so a new one needs no entry in a list.
+ * Tests of files that follow from the code. `npm run generate` finds them by their use of `testGenerated`, and
+ * by its own name in their titles.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
-import { GENERATE } from '../../scripts/testing/generated.mjs';
 
 export const isGenerating = process.env.GOLDEN === 'rewrite';
 
 /** Declares a test that writes a generated file if it is asked to, and otherwise checks it. */
 export function testGenerated(title: string, check: () => void | Promise<void>, timeout?: number): void {
-  test(`${title} (if not, run: ${GENERATE})`, { timeout }, check);
+  test(`${title} (if not, run: npm run generate)`, { timeout }, check);
 }
 
 /** Returns the text of a generated file. `npm run generate` first replaces it with `fresh`. */
