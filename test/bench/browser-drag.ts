@@ -1,15 +1,10 @@
-/**
- * How soon the diagram of the whole run follows a dragged crash, beside a bare replay of the same run, and
- * whether many edits leave anything behind. `node scripts/run-ts.mjs test/bench/drag.ts` runs only the first.
- */
+/** How soon the diagram of the whole run follows a dragged crash, beside a bare replay of the same run. */
 import type { Page } from '@playwright/test';
-import { collectGarbage, rendererMemory } from './browser-measures.ts';
-import { type Ground, MARKER, openFresh } from './browser-page.ts';
+import { type Ground, openFresh } from './browser-page.ts';
 
 type Note = (name: string, value: number | string, unit: string, aim: string) => void;
 
 const MOVES = 21;
-const EDITS = 250;
 
 const RUNS = [
   { replicas: 4, payments: 1, aim: '<= 40' },
@@ -27,18 +22,6 @@ export async function measureDrag(ground: Ground, note: Note): Promise<void> {
     note(`${name}: a bare replay of the longer of the two runs`, bare, 'ms', '');
     await close();
   }
-}
-
-export async function measureEdits(ground: Ground, note: Note): Promise<void> {
-  const { page, close } = await openFresh(ground, '#/pbft/first-light');
-  await drawCrash(page, 4, 1);
-  for (let round = 1; round <= 3; round++) {
-    await editOften(page);
-    await collectGarbage(page);
-    note(`memory after ${round * EDITS} edits`, rendererMemory(MARKER).footprint, 'MB', 'stops growing');
-    note(`workers after ${round * EDITS} edits`, page.workers().length, '', 'stops growing');
-  }
-  await close();
 }
 
 async function drawCrash(page: Page, replicas: number, payments: number): Promise<void> {
@@ -114,16 +97,4 @@ async function timeDrag(page: Page): Promise<{ drag: number; bare: number }> {
 
 function median(times: readonly number[]): number {
   return Math.round(times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)]);
-}
-
-function editOften(page: Page): Promise<void> {
-  return page.evaluate(async (edits) => {
-    const { actions } = quorumscope.store.getState();
-    for (let edit = 0; edit < edits; edit++) {
-      await actions.applyGesture({ kind: 'move', id: '1', index: 0, at: 10_000 + 20_000 * (edit % 3) });
-      if (edit % 10 > 0) continue;
-      await actions.move({ kind: 'round' });
-      await actions.move({ kind: 'start' });
-    }
-  }, EDITS);
 }

@@ -18,13 +18,10 @@ export interface Ground {
   close(): Promise<void>;
 }
 
-/** Handed down to the browser's own processes, so that no other browser on this machine is counted. */
-export const MARKER = `--stack-trace-limit=${100_000 + process.pid}`;
-
 /** @param root folder of the built page */
 export async function prepareGround(root: string): Promise<Ground> {
   const served = await serve({ root, base: '/', port: 0 });
-  const browser = await launchBrowser([`--js-flags=${MARKER} --expose-gc`]);
+  const browser = await launchBrowser(['--js-flags=--expose-gc']);
   return {
     browser,
     address: served.address,

@@ -1,4 +1,4 @@
-/** Runs the measurements of a dragged fault alone, on `dist` or on the built pages that are named. */
+/** Runs the measurements of a dragged fault on `dist` or on the built pages that are named. */
 import { measureDrag } from './browser-drag.ts';
 import { prepareGround } from './browser-page.ts';
 

@@ -9,12 +9,8 @@ import { readFlags } from '../../scripts/flags.mjs';
 import { protocols } from '../../src/assembly/protocols.ts';
 import { logIds } from '../support/runs/budget.ts';
 import { checkoutsOf, comparisons } from './beside/compare.ts';
-import { type Figure, historyFigures, longFigures, memoryFigures, throughputFigures } from './figures.ts';
+import type { Figure } from './figures.ts';
 import { measureGrowth } from './growth.ts';
-import { measureHistory } from './history.ts';
-import { measureMemory } from './memory.ts';
-import { measureThresholdRuns } from './threshold-runs.ts';
-import { measureThroughput } from './throughput.ts';
 
 const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--features NAME] [--beside DIR [--only NAME]] [--json FILE]
     Measures speed and memory, and prints a table.
@@ -27,13 +23,12 @@ const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--features NAME
     --protocol NAME      the protocol of the comparison stream, instead of pbft
     --first-visits DIR   in place of all that: times first visits of dist beside another built page
     --json FILE          writes the figures
-    --part, --replicas   one part alone, as the program calls itself`;
+    --part NAME          one part alone, as the program calls itself`;
 
 const { values } = readFlags(HELP, {
   options: {
     part: { type: 'string' },
     protocol: { type: 'string', default: 'pbft' },
-    replicas: { type: 'string', default: '4' },
     beside: { type: 'string' },
     'first-visits': { type: 'string' },
     features: { type: 'string' },
@@ -45,22 +40,17 @@ const { values } = readFlags(HELP, {
   },
 });
 
-const sizes = values.quick ? [4, 16] : [4, 16, 64, 128];
 if (values.beside !== undefined) await beside(values.beside);
 else if (values['first-visits'] !== undefined) await firstVisits(values['first-visits']);
 else if (values.features !== undefined) report(featureFigures(values.features));
 else if (values.growth) report(growthFigures());
 else if (values.part === undefined) whole();
-else process.stdout.write(JSON.stringify(await part(values.part, Number(values.replicas))));
+else process.stdout.write(JSON.stringify(await part(values.part)));
 
-async function part(name: string, replicas: number): Promise<unknown> {
+async function part(name: string): Promise<unknown> {
   switch (name) {
-    case 'throughput':
-      return measureThroughput(values.protocol, replicas, values.quick);
     case 'growth':
       return measureGrowth(values.protocol, values.quick ? 10 : 100);
-    case 'threshold-runs':
-      return measureThresholdRuns(values.quick);
     case 'every-lie':
       return (await import('./every-lie.ts')).measureEveryLie();
     case 'stream':
@@ -75,12 +65,6 @@ async function part(name: string, replicas: number): Promise<unknown> {
       return collect((await import('./features/sandbox.ts')).timeLog(values.protocol));
     case 'commands':
       return collect((await import('./features/commands.ts')).timeCommands());
-    case 'memory':
-      return measureMemory(replicas, values.quick ? 10 : 100);
-    case 'history':
-      return measureHistory(replicas, values.quick ? 5_000 : 100_000);
-    case 'long':
-      return measureHistory(replicas, 1_000_000);
     default:
       throw new Error(`a part of the bench expected, found ${name}`);
   }
@@ -94,30 +78,21 @@ async function collect(figures: AsyncIterable<Figure>): Promise<readonly Figure[
 
 function featureFigures(name: string): readonly Figure[] {
   const ids = { outcome: Object.keys(protocols), 'long-outcome': logIds }[name] ?? [values.protocol];
-  return ids.flatMap((id) => inProcess<readonly Figure[]>(name, 4, id));
+  return ids.flatMap((id) => inProcess<readonly Figure[]>(name, id));
 }
 
 function growthFigures(): readonly Figure[] {
-  return logIds.flatMap((id) => inProcess<readonly Figure[]>('growth', 4, id));
+  return logIds.flatMap((id) => inProcess<readonly Figure[]>('growth', id));
 }
 
 function whole(): void {
   const figures: Figure[] = [
     ...growthFigures(),
-    ...Object.keys(protocols).flatMap((id) =>
-      throughputFigures(sizes.map((n) => inProcess('throughput', n, id))),
-    ),
-    ...inProcess<readonly Figure[]>('threshold-runs', 4),
-    ...inProcess<readonly Figure[]>('every-lie', 4),
-    ...['pbft', 'raft', 'hotstuff'].flatMap((id) => inProcess<readonly Figure[]>('stream', 4, id)),
-    ...memoryFigures(inProcess('memory', values.quick ? 16 : 128)),
-    ...[4, 16].flatMap((n) => historyFigures(inProcess('history', n))),
-    ...(values.quick ? [] : [4, 33]).flatMap((n) => longFigures(inProcess('long', n))),
+    ...inProcess<readonly Figure[]>('every-lie'),
+    ...['pbft', 'raft', 'hotstuff'].flatMap((id) => inProcess<readonly Figure[]>('stream', id)),
   ];
   if (values.browser)
     figures.push(
-      ...sizeFigures(),
-      ...browserFigures('start', ['--tries', values.quick ? '1' : '5']),
       ...browserFigures('browser-frames', ['--tries', values.quick ? '1' : '3']),
       ...browserFigures('browser-frames', [
         '--tries',
@@ -126,7 +101,6 @@ function whole(): void {
       ]),
       ...browserFigures('browser-stream', values.quick ? ['--payments', '100'] : []),
       ...browserFigures('browser-lies', []),
-      ...browserFigures('browser', values.quick ? ['--quick'] : []),
     );
   report(figures);
 }
@@ -157,16 +131,16 @@ function report(figures: readonly Figure[]): void {
 }
 
 /** The figures of one part, measured by this program in another process. */
-function inProcess<T>(name: string, replicas: number, protocol = 'pbft'): T {
-  process.stderr.write(`${name}, ${protocol}, n = ${replicas} …\n`);
-  const part = ['--part', name, '--protocol', protocol, '--replicas', String(replicas)];
+function inProcess<T>(name: string, protocol = 'pbft'): T {
+  process.stderr.write(`${name}, ${protocol} …\n`);
+  const part = ['--part', name, '--protocol', protocol];
   const args = ['--expose-gc', process.argv[1] ?? '', ...part, ...(values.quick ? ['--quick'] : [])];
   const done = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     maxBuffer: 1 << 24,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  if (done.status !== 0) throw new Error(`${name} failed for n = ${replicas}`);
+  if (done.status !== 0) throw new Error(`${name} failed for ${protocol}`);
   return JSON.parse(done.stdout) as T;
 }
 
@@ -182,17 +156,6 @@ function browserFigures(name: string, flags: readonly string[]): readonly Figure
     throw new Error('the part in a browser failed: is there a dist folder and a Chromium?');
   const figures = JSON.parse(readFileSync(report, 'utf8')) as readonly Figure[];
   return figures.map(({ name, value, unit, aim }) => ({ name, value, unit, aim }));
-}
-
-/** What scripts/size.mjs says of the built page. */
-function sizeFigures(): readonly Figure[] {
-  const { stdout } = spawnSync(process.execPath, ['scripts/size.mjs'], { encoding: 'utf8' });
-  return [...stdout.matchAll(/^(.*): ([\d.]+) kB in (\d+) files$/gm)].map(([, name, kilobytes, files]) => ({
-    name: `${name}, ${files} files`,
-    value: Number(kilobytes),
-    unit: 'kB',
-    aim: name === 'Home, until the first replica' ? '<= 250' : '',
-  }));
 }
 
 function print(figures: readonly Figure[]): void {

@@ -1,7 +1,4 @@
-/**
- * The reasons of drawn stalls are compared with the trace. test/bench/reasons.ts draws hundreds for each
- * protocol.
- */
+/** The reasons of drawn stalls are compared with the trace. `RUNS=200` draws that many for each protocol. */
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/assembly/protocols.ts';
 import type { Verdict } from '../../src/core/kernel/verdicts/property.ts';
