@@ -8,8 +8,8 @@ import { defineConfig, type Plugin } from 'vite';
 import { offlinePlugin } from './scripts/offline.mjs';
 import {
   codeSplitting,
-  selectPreloads,
   separateSha512,
+  shortPreloadLists,
   unnumberedSharedFiles,
   workersInOneBuild,
 } from './scripts/page/chunks.mjs';
@@ -32,6 +32,7 @@ export default defineConfig({
     workersInOneBuild(),
     separateSha512(),
     unnumberedSharedFiles(),
+    shortPreloadLists(),
     textExcerpts(),
     precomputedModules(),
     featureBuilds.flatMap(({ plugins = [] }) => plugins),
@@ -50,7 +51,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     // Nor does it allow the inline script that this polyfill would be; every browser with es2023 preloads
     // modules.
-    modulePreload: { polyfill: false, resolveDependencies: selectPreloads },
+    modulePreload: { polyfill: false },
     rolldownOptions: {
       // `loadProtocol()` finds a protocol by its folder, and its pattern also fits the kit.
       // The workshop's plugin builds whole workers, so its time is no reason for a warning.

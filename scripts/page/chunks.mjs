@@ -94,21 +94,48 @@ const COMMON_SCREENS = featureBuilds.flatMap(({ commonScreens = [] }) => commonS
 /** The names of these rare parts, once the build has met them. @type {string[]} */
 let rareFeatureParts = [];
 
-/** index.html loads these files, so no script needs to list them. */
-const ALWAYS_LOADED = /^(common|react|rolldown-runtime)-/;
+/**
+ * Vite fetches the imports of a late part beside the part itself, from a list in the file that asks for it.
+ * The list leaves out what that file has loaded already. Vite needs a document for this, so it is left to
+ * parts with React, which no worker loads.
+ * @returns {import('vite').Plugin}
+ */
+export function shortPreloadLists() {
+  /** @type {import('rolldown').OutputBundle} */
+  let built = {};
+  /** @type {import('vite').ResolveModulePreloadDependenciesFn} */
+  const resolveDependencies = (file, imports, { hostId, hostType }) => {
+    const name = basename(file);
+    if (RARE_PARTS.test(name) || rareFeatureParts.includes(name.replace(/-\w+\.js$/, ''))) return [];
+    if (!imports.some((path) => basename(path).startsWith('react-'))) return [];
+    if (hostType === 'html') return imports;
+    const loaded = listImportedFiles(built, hostId);
+    return imports.filter((path) => !loaded.has(path));
+  };
+  return {
+    name: 'short-preload-lists',
+    config: () => ({ build: { modulePreload: { resolveDependencies } } }),
+    generateBundle: {
+      order: 'pre',
+      handler(_options, bundle) {
+        built = bundle;
+      },
+    },
+  };
+}
 
 /**
- * Vite fetches the imports of a late part beside the part itself. It needs a document for that, so this is
- * left to parts with React, which no worker loads.
- * @param {string} file
- * @param {string[]} imports
- * @param {{ hostType: 'html' | 'js' }} importer
+ * A built file and all that it imports at once.
+ * @param {import('rolldown').OutputBundle} bundle
+ * @param {string} start
  */
-export function selectPreloads(file, imports, { hostType }) {
-  const name = basename(file);
-  if (RARE_PARTS.test(name) || rareFeatureParts.includes(name.replace(/-\w+\.js$/, ''))) return [];
-  if (!imports.some((path) => basename(path).startsWith('react-'))) return [];
-  return imports.filter((path) => hostType === 'html' || !ALWAYS_LOADED.test(basename(path)));
+function listImportedFiles(bundle, start) {
+  const found = new Set([start]);
+  for (const name of found) {
+    const file = bundle[name];
+    if (file?.type === 'chunk') for (const next of file.imports) found.add(next);
+  }
+  return found;
 }
 
 /** @typedef {import('rolldown').ChunkingContext} Graph */

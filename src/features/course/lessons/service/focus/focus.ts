@@ -11,7 +11,6 @@ import {
   PICTURES,
   type StepFocus,
 } from '../../../../../session/frames/step-focus.ts';
-import { messageAt } from '../../../../../session/inspection/inspect-message.ts';
 import {
   type Details,
   listOnlyColumns,
@@ -31,7 +30,6 @@ import { hasRing, keyMarks, type PictureMark } from './marks.ts';
 import { findNames, isLetter, LETTERS, type ResolvedName } from './names.ts';
 import { describePicture, type FocusTargets, markNames } from './picture.ts';
 import { findPower } from './power.ts';
-import { describeRefusal } from './refusal.ts';
 import { findUnused, withUntold } from './unused.ts';
 import { labelsOfLine, marksOfLine } from './written.ts';
 
@@ -84,7 +82,7 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
   // A claim may say what the viewer cannot know, or who is the liar that the votes alone do not name.
   const claims = viewer === null && show !== 'votes' ? source.claims : [];
   const requests = namedRequests(scene, source.later, caption);
-  const described = describePicture(scene, source.from, requests);
+  const described = await describePicture(scene, source.from, requests);
   // Beside a point, released files may name a value that only the key of the ring has.
   const whole = source.point && hasRing(show) ? { ...described, key: keyMarks(described.frame) } : described;
   const details = chooseDetails(scene, whole, source);
@@ -122,7 +120,8 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
     names: names
       .filter(({ isExact, marks }) => isExact || marks.some((mark) => chosen.has(mark)))
       .map((name) => linkName(name, drawn)),
-    ...describeRefusal(scene, picture.frame, explained),
+    ...(explained.length > 0 &&
+      (await import('./refusal.ts')).describeRefusal(scene, picture.frame, explained)),
     words: focusWords(inFocus),
     arrived: arrived.map(([, fate]) => fate),
     ...(Object.keys(labels).length > 0 && { labels }),
@@ -180,8 +179,8 @@ function chooseDiagramDetails({ caption, question, context, line, details }: Foc
 type Omitted = Pick<StepFocus, 'unused' | 'slots'>;
 
 function findOmitted(
-  { run, card, hasAccounts }: ScriptState,
-  { frame, marks }: FocusTargets,
+  { run, hasAccounts }: ScriptState,
+  { frame, marks, envelope }: FocusTargets,
   source: FocusSource,
   details: Details,
 ): Omitted {
@@ -189,7 +188,6 @@ function findOmitted(
   const onCard = marks.find(({ kind }) => kind === 'card')?.names.join(', ');
   const named = onCard === undefined ? listSlots(details) : namedSlots(frame, onCard);
   const slots = source.slot === null ? named : [source.slot];
-  const envelope = card ? messageAt(run, frame.cursor, card.id)?.envelope : undefined;
   const ends = [envelope?.from, envelope?.to];
   // A card may be that of a client's message, and a letter may be that of its request.
   const hasClient =
@@ -216,10 +214,9 @@ function withoutUnused(picture: FocusTargets, omitted: Omitted): FocusTargets {
 }
 
 /** The step's card, its message with sender and receiver, and the block that it is about. */
-function cardMarks({ card, run, cursor }: ScriptState, { marks, arrived }: FocusTargets): PictureMark[] {
-  const found = card && messageAt(run, cursor, card.id);
-  if (!found) return [];
-  const { from, to, message } = found.envelope;
+function cardMarks({ card, run }: ScriptState, { marks, arrived, envelope }: FocusTargets): PictureMark[] {
+  if (!card || envelope === undefined) return [];
+  const { from, to, message } = envelope;
   const block = markKey.block(run.assembly.manifest.summary(message).digest ?? '');
   const keys = [markKey.card, markKey.message(card.id), markKey.endpoint(from), markKey.endpoint(to), block];
   return [...marks, ...arrived.keys()].filter(({ key }) => keys.includes(key));

@@ -5,18 +5,15 @@
 
 import { findRefusal } from '../../../../../core/kernel/effect.ts';
 import type { Endpoint } from '../../../../../core/kernel/ids.ts';
+import type { Envelope } from '../../../../../core/kernel/trace.ts';
 import { withBoard } from '../../../../../session/board/board-of.ts';
-import { createBoardSource } from '../../../../../session/board/source.ts';
 import type { FlightEnd, Frame } from '../../../../../session/frames/frame.ts';
 import { toFlight } from '../../../../../session/frames/frame-of.ts';
 import type { StepFocus } from '../../../../../session/frames/step-focus.ts';
 import { findArrowEnd } from '../../../../../session/history/arrows.ts';
-import { buildCard } from '../../../../../session/inspection/card/card-of.ts';
-import { localKnowledge } from '../../../../../session/local-view/knowledge.ts';
-import { localFrame } from '../../../../../session/local-view/local-frame.ts';
 import { frameAt } from '../../../script/service/reading.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
-import { cardMark, hasRing, keyMarks, listMarks, messageMark, type PictureMark, rowMarks } from './marks.ts';
+import { hasRing, keyMarks, listMarks, messageMark, type PictureMark } from './marks.ts';
 import { findNames, type ResolvedName, resolveNames } from './names.ts';
 
 export interface FocusTargets {
@@ -24,6 +21,8 @@ export interface FocusTargets {
   readonly marks: readonly PictureMark[];
   /** The rows of the card. They are pale only beside a row that is in focus. */
   readonly rows: readonly PictureMark[];
+  /** The message on the card. */
+  readonly envelope: Envelope | undefined;
   /** The entries of the key below a ring that has no board. */
   readonly key: readonly PictureMark[];
   /** Messages that are drawn only if the step names them. */
@@ -43,24 +42,16 @@ const MAX_ARRIVED = 4;
  * @param from where the step's part of the run begins
  * @param requests by client: the letter that its request will get
  */
-export function describePicture(
+export async function describePicture(
   scene: ScriptState,
   from: number,
   requests: StepFocus['requests'],
-): FocusTargets {
-  const { run, viewer, cursor, show } = scene;
-  const whole = frameAt(stretchOf(scene));
-  const seen =
-    viewer === null
-      ? whole
-      : localFrame(
-          { ...whole, keepsLetters: scene.keepsLetters === true },
-          localKnowledge(run, cursor, viewer),
-          run.assembly.manifest,
-        );
+): Promise<FocusTargets> {
+  const { run, viewer, show } = scene;
+  const seen = await readVisibleFrame(scene);
   const frame = seen.board && viewer === null ? seen : withBoard(run, seen);
   const styles = run.assembly.manifest.messages;
-  const card = scene.card && buildCard(createBoardSource(run, frame), scene.card.id, true);
+  const card = scene.card && (await import('./card.ts')).describeCard(run, frame, scene.card.id);
   const { operators = [] } = run.session.scenario.protocol;
   const further = (end: Endpoint): string[] =>
     typeof end === 'number'
@@ -70,7 +61,7 @@ export function describePicture(
     ...listMarks(frame, show, styles).map((mark) =>
       mark.kind === 'endpoint' ? { ...mark, names: [...mark.names, ...mark.owners.flatMap(further)] } : mark,
     ),
-    ...(card && 'lines' in card ? [cardMark(card)] : []),
+    ...(card?.marks ?? []),
   ];
   const drawn = new Map(marks.map((mark) => [mark.key, mark]));
   const all = (hasRing(show) ? listArrived(scene, from) : []).map((fate) => {
@@ -80,12 +71,25 @@ export function describePicture(
   return {
     frame,
     marks,
-    rows: card && 'lines' in card ? rowMarks(card) : [],
+    rows: card?.rows ?? [],
+    envelope: card?.envelope,
     key: show === 'ring' ? keyMarks(frame) : [],
     arrived: new Map(all.filter(([{ key }]) => !drawn.has(key))),
     refused: all.flatMap(([mark, { fate }]) => (fate === 'refused' ? [mark] : [])),
     types: styles.map(({ type }) => type),
   };
+}
+
+async function readVisibleFrame(scene: ScriptState): Promise<Frame> {
+  const { run, viewer, cursor } = scene;
+  const whole = frameAt(stretchOf(scene));
+  if (viewer === null) return whole;
+  const [{ localFrame }, { localKnowledge }] = await Promise.all([
+    import('../../../../../session/local-view/local-frame.ts'),
+    import('../../../../../session/local-view/knowledge.ts'),
+  ]);
+  const lettered = { ...whole, keepsLetters: scene.keepsLetters === true };
+  return localFrame(lettered, localKnowledge(run, cursor, viewer), run.assembly.manifest);
 }
 
 /** The last message of each type on each link. A replica's own view has only those that it got. */

@@ -26,9 +26,9 @@ export function findPlace(
   scene: ScriptState,
   taken: readonly (string | undefined)[],
 ): Promise<AnswerPlace> {
-  return atLine(line, () => {
+  return atLine(line, async () => {
     const text = fillForParsing(line.text, scene, stretchOf(scene));
-    const keys = new Set(findKeys(text, asDrawn(scene)));
+    const keys = new Set(await findKeys(text, asDrawn(scene)));
     const [key] = keys;
     if (key === undefined || keys.size > 1)
       throw new Mistake(`expected one replica, cell, block or row of a card, found ${keys.size}`);
@@ -38,9 +38,9 @@ export function findPlace(
 }
 
 /** In "slot 2 at R1", the replica only narrows the cell. A message moves, so it is no place. */
-function findKeys(text: string, scene: ScriptState): readonly string[] {
+async function findKeys(text: string, scene: ScriptState): Promise<readonly string[]> {
   if (!PICTURES.includes(scene.show)) return figurePartsOfLine(text, scene).map(markKey.part);
-  const marks = marksOfLine(text, describePicture(scene, scene.cursor, {}));
+  const marks = marksOfLine(text, await describePicture(scene, scene.cursor, {}));
   const narrowed = marks.filter(({ kind }) => kind !== 'endpoint');
   return (narrowed.length > 0 ? narrowed : marks).flatMap(({ kind, key }) =>
     kind === 'message' || kind === 'key' || key === markKey.card ? [] : key,

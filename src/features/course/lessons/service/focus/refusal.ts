@@ -9,14 +9,14 @@ import type { PictureMark } from './marks.ts';
 
 const MAX_REFUSALS = 16;
 
-/** The sentence is about the first refusal, and names all who gave the same reason. Empty without any. */
+/** The sentence is about the first refusal, and names all who gave the same reason. */
 export function describeRefusal(
   { run, card: shown, language }: ScriptState,
   frame: Frame,
   refused: readonly PictureMark[],
 ): Pick<StepFocus, 'refusal'> {
   // A card gives the reason itself, and the rules are in English.
-  if (refused.length === 0 || shown || language) return {};
+  if (shown || language) return {};
   const source = createBoardSource(run, frame);
   const all = refused.slice(0, MAX_REFUSALS).flatMap(({ key }) => {
     const card = buildCard(source, key.slice(markKey.message('').length), false);
