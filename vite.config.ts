@@ -14,7 +14,6 @@ import {
   workersInOneBuild,
 } from './scripts/page/chunks.mjs';
 import { classicScripts } from './scripts/page/classic.mjs';
-import { textExcerpts } from './scripts/page/excerpts.mjs';
 import { featureBuilds } from './scripts/page/features.mjs';
 import { firstScreens } from './scripts/page/first-screens/plugin.mjs';
 import { licencesPlugin, TYPEFACE } from './scripts/page/licences.mjs';
@@ -33,7 +32,6 @@ export default defineConfig({
     separateSha512(),
     unnumberedSharedFiles(),
     shortPreloadLists(),
-    textExcerpts(),
     precomputedModules(),
     featureBuilds.flatMap(({ plugins = [] }) => plugins),
     licencesPlugin(...featureBuilds.map(({ ownModules }) => ownModules ?? []), [TYPEFACE]),

@@ -12,7 +12,7 @@ import { visitAll } from './page/visit.mjs';
 import { fromRoot } from './run.mjs';
 
 /** Home's live replicas appear together with its panel and its cards. Until then, a copy stands in. */
-const LIMIT = { bytes: 539_400, files: 43 };
+const LIMIT = { bytes: 535_000, files: 43 };
 /** The files that the copy of a first screen waits for. */
 const READABLE = { bytes: 65_000, paths: /^index\.html|^first-screen\.js|\/page-\w+\.css|\.woff2/ };
 const FIRST_LESSON = '#/lesson/twenty-minutes';
@@ -22,9 +22,9 @@ const FIRST_LESSON = '#/lesson/twenty-minutes';
  * counts too, so that nothing is only put off.
  */
 const TOTAL_LIMITS = new Map([
-  ['#/pbft/primary-crash?at=40', 687_300],
-  [FIRST_LESSON, 700_000],
-  ['#/lesson/one-decision', 708_000],
+  ['#/pbft/primary-crash?at=40', 676_400],
+  [FIRST_LESSON, 685_000],
+  ['#/lesson/one-decision', 692_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 

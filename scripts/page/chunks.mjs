@@ -84,9 +84,12 @@ export function unnumberedSharedFiles() {
   };
 }
 
-/** Home would have to carry the list of each part's imports. These parts find theirs when they load. */
-const RARE_PARTS =
-  /^((custom|embed|manual|terms|unknown)-screen|custom-protocol|open-files|results|sandbox|site-notice|table)-/;
+/** A first visit would carry the list of each part's imports. These parts find theirs when they load. */
+const RARE_PARTS = [
+  /^(custom|embed|manual|protocol|terms|unknown)-screen-/,
+  /^(branches|loop|mailbox|members|metrics|search|simplified|teach-with)-panel-/,
+  /^(custom-protocol|footer|open-files|results|sandbox|site-notice|table)-/,
+];
 
 /** So does all that a feature's `ui/index.ts` loads, unless it is one of these screens. */
 const COMMON_SCREENS = featureBuilds.flatMap(({ commonScreens = [] }) => commonScreens);
@@ -106,7 +109,8 @@ export function shortPreloadLists() {
   /** @type {import('vite').ResolveModulePreloadDependenciesFn} */
   const resolveDependencies = (file, imports, { hostId, hostType }) => {
     const name = basename(file);
-    if (RARE_PARTS.test(name) || rareFeatureParts.includes(name.replace(/-\w+\.js$/, ''))) return [];
+    if (RARE_PARTS.some((part) => part.test(name))) return [];
+    if (rareFeatureParts.includes(name.replace(/-\w+\.js$/, ''))) return [];
     if (!imports.some((path) => basename(path).startsWith('react-'))) return [];
     if (hostType === 'html') return imports;
     const loaded = listImportedFiles(built, hostId);

@@ -7,7 +7,10 @@ import { ROOT } from '../run.mjs';
 import { moduleId } from './chunks.mjs';
 import { featureBuilds } from './features.mjs';
 
-const MODULES = featureBuilds.flatMap(({ precomputed = [] }) => precomputed.map(moduleId));
+const MODULES = [
+  'src/app/format/term-forms.ts',
+  ...featureBuilds.flatMap(({ precomputed = [] }) => precomputed),
+].map(moduleId);
 
 /** @returns {import('vite').Plugin} */
 export function precomputedModules() {

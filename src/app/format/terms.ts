@@ -1,19 +1,11 @@
 /** Finds the glossary's words in a text (term.tsx), each in the sense that it has in the open run. */
-import { parseGlossary } from './glossary-file.ts';
 import type { Cluster } from './quorums.ts';
-
-// The build keeps only the terms that captions explain (scripts/page/excerpts.mjs).
-const EXPLAINED = parseGlossary(
-  import.meta.glob<string>(['./glossary.txt', '../../{protocols,features}/*/glossary.txt'], {
-    eager: true,
-    query: '?raw&explained',
-    import: 'default',
-  }),
-);
+import { EXPLAINED } from './term-forms.ts';
 
 export interface Used {
   readonly word: string;
-  readonly meaning: string;
+  /** Its title in the glossary, or `f`. */
+  readonly title: string;
 }
 
 /** The part of a run's information that decides what a word means. */
@@ -30,30 +22,48 @@ export function formsOf(title: string): readonly string[] {
 /** Splits a text at the first use of each explained term. A later "view 2" stays in one piece. */
 export function cutAtTerms(text: string, run: TermContext | null): readonly (string | Used)[] {
   if (run === null) return [text];
-  const meanings = termMeanings(run);
-  const longestFirst = [...meanings.keys()].sort((a, b) => b.length - a.length);
+  const titles = mapTitles(run);
+  const longestFirst = [...titles.keys()].sort((a, b) => b.length - a.length);
   // The letter f counts as a term only in "f = 1" and "f + 1".
   const terms = new RegExp(`\\b(${longestFirst.join('|')}|f(?=\\s[=+]))\\b`, 'g');
   const said = new Set<string>();
   const parts: (string | Used)[] = [];
   let end = 0;
   for (const { 0: word, index } of text.matchAll(terms)) {
-    const meaning = meanings.get(word) ?? faultsMeaning(run);
-    if (said.has(meaning)) continue;
-    said.add(meaning);
-    parts.push(text.slice(end, index), { word, meaning });
+    const title = titles.get(word) ?? 'f';
+    if (said.has(title)) continue;
+    said.add(title);
+    parts.push(text.slice(end, index), { word, title });
     end = index + word.length;
   }
   return [...parts, text.slice(end)];
 }
 
-function termMeanings(run: TermContext): ReadonlyMap<string, string> {
-  const owners = [null, run.protocol.id, ...(run.ledgerModules ?? [])];
-  return new Map(
-    EXPLAINED.filter(({ owner }) => owners.includes(owner)).flatMap(({ title, forms, says }) =>
-      forms.map((form) => [form, title === 'quorum' ? quorumMeaning(run) : says] as const),
-    ),
-  );
+/** What a term of a caption means in this run, with the run's own numbers where it has any. */
+export async function explainInRun(title: string, run: TermContext | null): Promise<string> {
+  if (run !== null && title === 'f') return faultsMeaning(run);
+  if (run !== null && title === 'quorum') return quorumMeaning(run);
+  return lookUpTerm(title, run);
+}
+
+/** The glossary is large, so it loads when the pointer or the keyboard first reaches a term. */
+export async function lookUpTerm(title: string, run: TermContext | null): Promise<string> {
+  const glossary = await import('./glossary.ts').catch(() => null);
+  const senses = glossary?.SENSES.get(title) ?? [];
+  const owners = run === null ? [] : listOwners(run);
+  const sense = senses.find(({ owner }) => owner !== null && owners.includes(owner)) ?? senses[0];
+  return sense?.says ?? 'No definition of this term is available.';
+}
+
+/** The title behind each word that this run explains. */
+function mapTitles(run: TermContext): ReadonlyMap<string, string> {
+  const owners = listOwners(run);
+  const terms = EXPLAINED.filter(({ owner }) => owner === null || owners.includes(owner));
+  return new Map(terms.flatMap(({ title, forms }) => forms.map((form) => [form, title] as const)));
+}
+
+function listOwners({ protocol, ledgerModules = [] }: TermContext): readonly string[] {
+  return [protocol.id, ...ledgerModules];
 }
 
 function quorumMeaning({ replicas, members, inForce, cluster }: Cluster): string {

@@ -1,7 +1,7 @@
 /** Explains technical terms in a text, by pointer, focus or touch. */
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { renumberAfter } from '../../core/text/display-names.ts';
-import { cutAtTerms, type Used } from '../format/terms.ts';
+import { cutAtTerms, explainInRun } from '../format/terms.ts';
 import { useNamed, useNames } from '../widgets/names.ts';
 import './term.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
@@ -19,7 +19,8 @@ interface ToldProps {
 export function Told({ text, most = Number.POSITIVE_INFINITY, plain }: ToldProps) {
   const named = useNamed();
   const draw = plain ?? named;
-  const parts = cutAtTerms(text, useCluster());
+  const run = useCluster();
+  const parts = cutAtTerms(text, run);
   const names = useNames();
   const opened = parts.filter((part) => typeof part !== 'string').slice(0, most);
   // A line may break after a term's box, so the term keeps the punctuation that follows it.
@@ -40,7 +41,7 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain }: ToldProps
     }
     return opened.includes(part) ? (
       <span key={part.word} className="term-and-stop">
-        <Term word={part.word} meaning={part.meaning} />
+        <GlossaryWord word={part.word} lookUp={() => explainInRun(part.title, run)} />
         {stopAfter(at)}
       </span>
     ) : (
@@ -50,17 +51,38 @@ export function Told({ text, most = Number.POSITIVE_INFINITY, plain }: ToldProps
   return <>{pieces}</>;
 }
 
+interface GlossaryWordProps {
+  readonly word: string;
+  readonly lookUp: () => Promise<string>;
+}
+
+/** A term whose meaning is looked up when it opens. */
+export function GlossaryWord({ word, lookUp }: GlossaryWordProps) {
+  const [meaning, setMeaning] = useState('');
+  return <Term word={word} meaning={meaning} onOpen={() => void lookUp().then(setMeaning)} />;
+}
+
+interface TermProps {
+  readonly word: string;
+  readonly meaning: string;
+  readonly onOpen?: () => void;
+}
+
 /** One word with its explanation. It is not a button, because Orca leaves buttons out of announcements. */
-export function Term({ word, meaning }: Used) {
+export function Term({ word, meaning, onOpen }: TermProps) {
   const [open, setOpen] = useState(false);
+  const show = (): void => {
+    setOpen(true);
+    onOpen?.();
+  };
   const id = useId();
   const whole = useRef<HTMLSpanElement>(null);
   useDismiss(whole, open, setOpen);
   return (
     <span
       ref={whole}
-      onPointerEnter={() => setOpen(true)}
-      onPointerUp={() => setOpen(true)}
+      onPointerEnter={show}
+      onPointerUp={show}
       // Lifting a finger also fires this event.
       onPointerLeave={({ pointerType }) => pointerType !== 'touch' && setOpen(false)}
     >
@@ -70,7 +92,7 @@ export function Term({ word, meaning }: Used) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to open the tooltip.
         tabIndex={0}
         aria-describedby={open ? id : undefined}
-        onFocus={() => setOpen(true)}
+        onFocus={show}
       >
         {word}
       </span>

@@ -37,8 +37,6 @@ export interface Application {
   balance(state: Snapshot, holding: Holding): string;
   /** The first balance that differs between two states; null for none. */
   differing(first: Snapshot, second: Snapshot): Holding | null;
-  /** The Merkle proof of one account's record, or of its absence, for the page. */
-  prove(state: Snapshot, account: number): AccountProof;
 }
 
 /** What one account has of one asset. */

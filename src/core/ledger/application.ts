@@ -4,10 +4,9 @@
  */
 
 import { amountEnd, decimalText } from '../kernel/amount.ts';
-import type { AccountProof, Application, Damage, ReceiptReading, Snapshot } from '../kernel/application.ts';
+import type { Application, Damage, ReceiptReading, Snapshot } from '../kernel/application.ts';
 import { invariant } from '../kernel/assert.ts';
 import { assets, btc, getAsset, spellAmount } from '../kernel/assets.ts';
-import { digestHex } from '../kernel/crypto/hash.ts';
 import type { Digest, Hex } from '../kernel/ids.ts';
 import { createCache } from '../kernel/maps/remembered.ts';
 import type { Asset } from '../kernel/operation.ts';
@@ -34,11 +33,9 @@ import {
   writeAccount,
   writeReserve,
 } from './state/account.ts';
-import { accountKey } from './state/state-keys.ts';
 import { createTrieView } from './state/view.ts';
 import { createTransactionCodec } from './transaction.ts';
-import { bitAt, emptyHash, emptyTrie, innerHash, keyHashOf, leafHash, type Trie } from './trie/trie.ts';
-import { checkProof, prove, type Terminal } from './trie/trie-proof.ts';
+import { emptyTrie, type Trie } from './trie/trie.ts';
 import { recomputeRoot } from './trie/trie-verify.ts';
 
 const integer = /^-?[0-9]{1,40}$/;
@@ -88,7 +85,6 @@ export function createLedger(
     describe: (state) => describeState(snapshotToTrie(state), records),
     balance: (state, holding) => describeBalance(snapshotToTrie(state), holding),
     differing: (first, second) => differingBalance(snapshotToTrie(first), snapshotToTrie(second)),
-    prove: (state, account) => proveAccount(snapshotToTrie(state), account),
   };
 }
 
@@ -212,31 +208,4 @@ function damageNote({ account, asset, before, after }: Damaged, namesAsset: bool
 
 function isAccountNumber(account: unknown): account is number {
   return typeof account === 'number' && Number.isInteger(account) && account >= 0 && account < 0x1_0000_0000;
-}
-
-/**
- * Builds the Merkle proof of one account step by step, for the page to show. The steps are computed from the
- * proof alone, as a verifier would do.
- */
-function proveAccount(trie: Trie, account: number): AccountProof {
-  const key = accountKey(account);
-  const path = keyHashOf(key);
-  const proof = prove(trie, key);
-  const leaf = hashOfEnd(path, proof.terminal);
-  let hash = leaf;
-  const deepest = proof.siblings.length - 1;
-  const steps = proof.siblings.toReversed().map((sibling, above): AccountProof['steps'][number] => {
-    const side = bitAt(path, deepest - above) === 1 ? 'left' : 'right';
-    hash = side === 'left' ? innerHash(sibling, hash) : innerHash(hash, sibling);
-    return { side, sibling, hash };
-  });
-  invariant(checkProof(hash, key, proof) !== null, 'a proof that leads to the root it was made under');
-  const ends =
-    proof.terminal.kind === 'leaf' ? 'record' : proof.terminal.kind === 'other' ? 'other' : 'nothing';
-  return { account, leaf, ends, steps, root: hash };
-}
-
-function hashOfEnd(path: Digest, terminal: Terminal): Digest {
-  if (terminal.kind === 'leaf') return leafHash(path, digestHex(terminal.value));
-  return terminal.kind === 'empty' ? emptyHash : leafHash(terminal.keyHash, terminal.valueHash);
 }

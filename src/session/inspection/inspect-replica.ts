@@ -4,6 +4,7 @@ import type { AccountProof, StateTable } from '../../core/kernel/application.ts'
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { ReplicaDetail } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
+import { proveAccount } from '../../core/ledger/account-proof.ts';
 import { applicationAt } from '../../core/run/replica-process.ts';
 import { sentenceCase } from '../../core/text/names.ts';
 import { blockNameIn } from '../history/block-names.ts';
@@ -65,7 +66,7 @@ export function inspectReplica(
     receipts: listReceipts(run, cursor, replica),
     ...(more.history === true && { history: listHistory(run, cursor, replica, localView) }),
     ...(more.account !== undefined &&
-      state !== null && { proof: application.prove(state.application, more.account) }),
+      state !== null && { proof: proveAccount(state.application, more.account) }),
   };
 }
 

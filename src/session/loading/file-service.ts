@@ -7,8 +7,9 @@ import { parseRows } from '../../assembly/workload.ts';
 import type { Declaration } from '../../core/kernel/operation.ts';
 import { defineCall, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
+import { loadRestart } from '../run/restart.ts';
 import type { RestartWith, SessionSource } from '../run/sources.ts';
-import { loadRestart, loadSession } from './load-session.ts';
+import { loadSession } from './load-session.ts';
 
 export const fileService = (session: OpenSession) => ({
   /** The operations that rows may hold. */

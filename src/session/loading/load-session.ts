@@ -12,26 +12,15 @@ import {
   loadRowParser,
   retryWithAllLoaded,
 } from '../../assembly/on-demand/load.ts';
-import { type PageSession, readSession, restartSession } from '../run/page-session.ts';
+import { type PageSession, readSession } from '../run/page-session.ts';
 import type { Problem } from '../run/problem.ts';
-import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.ts';
+import type { CatalogueEntry, SessionSource } from '../run/sources.ts';
 
 export async function loadSession(source: SessionSource): Promise<PageSession | Problem> {
   if (source.kind === 'catalogue') await loadCatalogued(source.id);
   else await Promise.all([loadPackFor(source.kind === 'json' ? source.value : source.scenario), loadLabs()]);
   if (source.kind === 'json' && source.rows !== undefined) await loadRowParser();
   return retryWithAllLoaded(() => readSession(source));
-}
-
-export async function loadRestart(
-  open: PageSession,
-  changes: RestartWith,
-  accounts: readonly number[],
-): Promise<PageSession | Problem> {
-  const { file, insert, applicationBugs } = changes;
-  if (file !== undefined) await loadRowParser();
-  if ((file ?? insert ?? applicationBugs) !== undefined) await loadLabs();
-  return restartSession(open, changes, accounts);
 }
 
 /**

@@ -18,6 +18,7 @@ import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.
 /** They bring the checks and the catalogue, which a checked scenario does not need. */
 const reading = () => import('../run/page-session.ts');
 const loading = () => import('./load-session.ts');
+const restarting = () => import('../run/restart.ts');
 const renaming = () => import('./rename.ts');
 const checkingNames = () => import('../../assembly/name-warnings.ts');
 const restoring = () => import('../branches/restore.ts');
@@ -46,7 +47,7 @@ export const loadingService = (session: OpenSession) => ({
     async full(changes: RestartWith, cursor: number = 0): Promise<Moved | Problem> {
       if (changes.names !== undefined) return (await renaming()).rename(session, changes.names, cursor);
       const before = session.run.session;
-      const next = await (await loading()).loadRestart(before, changes, listAccounts(session.run));
+      const next = await (await restarting()).loadRestart(before, changes, listAccounts(session.run));
       if ('problem' in next) return next;
       const act = { first: restartWords(changes), parts: 1 };
       const visit = { session: before, cursor: session.within(cursor), act, branch: null };

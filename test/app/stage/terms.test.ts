@@ -2,7 +2,7 @@
 import { createElement } from 'react';
 import { expect, it } from 'vitest';
 import { GLOSSARY } from '../../../src/app/format/glossary.ts';
-import { cutAtTerms } from '../../../src/app/format/terms.ts';
+import { cutAtTerms, explainInRun } from '../../../src/app/format/terms.ts';
 import { TopicEvidence } from '../../../src/app/guarantees/evidence.tsx';
 import { labs } from '../../../src/registry/features.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
@@ -23,6 +23,11 @@ const crash = {
 const words = (text: string) =>
   cutAtTerms(text, byzantine).flatMap((part) => (typeof part === 'string' ? [] : part.word));
 
+const meanings = (text: string, run) =>
+  Promise.all(
+    cutAtTerms(text, run).flatMap((part) => (typeof part === 'string' ? [] : explainInRun(part.title, run))),
+  );
+
 it('once each, and f only where it is a number of replicas', () => {
   expect(words('In view 1 a checkpoint of that view has slot 3, not slots 4 and 5.')).toEqual([
     'view',
@@ -35,31 +40,25 @@ it('once each, and f only where it is a number of replicas', () => {
 
 it.each(GLOSSARY.filter(({ owner, forms }) => owner !== null && forms.length > 0))(
   '"$title" has the sense of $owner there, and nowhere else',
-  ({ owner, forms: [word], says }) => {
-    const told = (run) => cutAtTerms(`the ${word}.`, { ...byzantine, ...run })[1];
+  async ({ owner, forms: [word], says }) => {
+    const told = (run) => meanings(`the ${word}.`, { ...byzantine, ...run });
     const isLab = labs.some(({ id }) => id === owner);
-    expect(told(isLab ? { ledgerModules: [owner] } : { protocol: { id: owner } })).toEqual({
-      word,
-      meaning: says,
-    });
-    expect(told({})).not.toEqual({ word, meaning: says });
+    expect(await told(isLab ? { ledgerModules: [owner] } : { protocol: { id: owner } })).toEqual([says]);
+    expect(await told({})).not.toEqual([says]);
   },
 );
 
-it('with the numbers of the run', () => {
-  const told = (cluster: Parameters<typeof cutAtTerms>[1]) =>
-    cutAtTerms('a quorum with f = 1', cluster).flatMap((part) =>
-      typeof part === 'string' ? [] : part.meaning,
-    );
-  expect(told(byzantine)).toEqual([
+it('with the numbers of the run', async () => {
+  const told = (cluster) => meanings('a quorum with f = 1', cluster);
+  expect(await told(byzantine)).toEqual([
     expect.stringMatching(/3 of 4.*honest/),
     expect.stringMatching(/lie.*1 of 4/),
   ]);
-  expect(told(crash)).toEqual([
+  expect(await told(crash)).toEqual([
     expect.stringMatching(/3 of 5.*share a/),
     expect.stringMatching(/crash.*2 of 5/),
   ]);
-  expect(told(null)).toEqual([]);
+  expect(await told(null)).toEqual([]);
 });
 
 it('in the evidence about faults, where f stands beside the faulty replicas', async () => {

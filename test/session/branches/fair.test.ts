@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import '../../../src/assembly/known.ts';
 import { loaded } from '../../../src/assembly/loaded.ts';
 import { adaptCommands, underProtocol } from '../../../src/session/branches/under-protocol.ts';
-import { readSession, restartSession, withInterventions } from '../../../src/session/run/page-session.ts';
+import { readSession, withInterventions } from '../../../src/session/run/page-session.ts';
+import { restartSession } from '../../../src/session/run/restart.ts';
 import { good } from '../../support/pages.ts';
 import { logIds } from '../../support/runs/budget.ts';
 

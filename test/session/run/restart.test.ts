@@ -1,6 +1,7 @@
 /** A restart with other parameters. */
 import { expect, it } from 'vitest';
-import { readSession, restartSession } from '../../../src/session/run/page-session.ts';
+import { readSession } from '../../../src/session/run/page-session.ts';
+import { restartSession } from '../../../src/session/run/restart.ts';
 import { good } from '../../support/pages.ts';
 
 it('with fewer replicas, operators lose those that are gone', () => {

@@ -1,8 +1,8 @@
 /** The sentences of a lesson. Letters of values are chips, and new terms are bold and explain themselves. */
 
 import { Fragment, type ReactNode, useState } from 'react';
-import { formsOf } from '../../../../app/format/terms.ts';
-import { Term, Told } from '../../../../app/parts/term.tsx';
+import { formsOf, lookUpTerm } from '../../../../app/format/terms.ts';
+import { GlossaryWord, Told } from '../../../../app/parts/term.tsx';
 import { ValueChip } from '../../../../app/parts/value-chip.tsx';
 import { useCluster } from '../../../../app/store/hooks/use-cluster.ts';
 import { useNamed } from '../../../../app/widgets/names.ts';
@@ -59,19 +59,12 @@ export function Prose({ text, terms = [], language, isCurrent = false }: ProsePr
 
 type BoldTermProps = NewTerm & Pick<ProseProps, 'language' | 'isCurrent'>;
 
-/** The glossary is large, so it loads when the pointer or the keyboard first reaches a term. */
 function BoldTerm({ word, title, language, isCurrent }: BoldTermProps): ReactNode {
   const [meaning, setMeaning] = useState('');
   const run = useCluster();
-  const lookUp = async (): Promise<string> => {
-    const glossary = await import('../../../../app/format/glossary.ts').catch(() => null);
-    const senses = glossary?.SENSES.get(title) ?? [];
-    const owners = [run?.protocol.id, ...(run?.ledgerModules ?? [])];
-    const sense = senses.find(({ owner }) => owner && owners.includes(owner)) ?? senses[0];
-    return sense?.says ?? 'No definition of this term is available.';
-  };
+  const lookUp = (): Promise<string> => lookUpTerm(title, run);
   const load = (): void => void lookUp().then(setMeaning);
-  const content = isCurrent ? <Term word={word} meaning={meaning} /> : word;
+  const content = isCurrent ? <GlossaryWord word={word} lookUp={lookUp} /> : word;
   // Earlier text has no Tab stops, so that the keyboard reaches the question at once. F2 opens its terms.
   return (
     <b
@@ -79,7 +72,6 @@ function BoldTerm({ word, title, language, isCurrent }: BoldTermProps): ReactNod
       lang="en"
       title={isCurrent ? undefined : meaning}
       onPointerEnter={load}
-      onFocusCapture={load}
     >
       {language ? <span lang={language}>{content}</span> : content}
     </b>

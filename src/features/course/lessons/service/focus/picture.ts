@@ -22,7 +22,7 @@ export interface FocusTargets {
   /** The rows of the card. They are pale only beside a row that is in focus. */
   readonly rows: readonly PictureMark[];
   /** The message on the card. */
-  readonly envelope: Envelope | undefined;
+  readonly envelope?: Envelope | undefined;
   /** The entries of the key below a ring that has no board. */
   readonly key: readonly PictureMark[];
   /** Messages that are drawn only if the step names them. */
