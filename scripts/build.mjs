@@ -1,4 +1,4 @@
-/** `npm run build`: checks that every protocol is complete, and writes the page to dist/. It takes Vite's flags. */
+/** `npm run build`: checks that every protocol is complete, and builds the page. It takes Vite's flags. */
 import { ensureDependencies } from './ensure.mjs';
 import { run, runTool } from './run.mjs';
 

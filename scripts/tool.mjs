@@ -1,6 +1,6 @@
 /**
- * `npm run types | lint | format | rules | test:watch`: installs the dependencies if needed, and runs one tool
- * with the given arguments. So `npm run lint -- src/core/kernel` checks one folder.
+ * `npm run types | lint | format | rules | test:watch`: installs the dependencies if needed, and runs one
+ * tool with the given arguments. So `npm run lint -- src/core/kernel` checks one folder.
  */
 import { ensureDependencies } from './ensure.mjs';
 import { runTool } from './run.mjs';

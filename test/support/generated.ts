@@ -1,6 +1,6 @@
 /**
- * Tests of files that follow from the code. `npm run generate` finds them by their use of `testGenerated`, and
- * by its own name in their titles.
+ * Tests of files that follow from the code. `npm run generate` finds them by their use of `testGenerated`,
+ * and by its own name in their titles.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'vitest';

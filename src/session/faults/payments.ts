@@ -166,7 +166,9 @@ function commandsBefore({ session, recording }: PageRun, cursor: number): readon
   return [...session.scenario.commands, ...session.interventions.filter((act) => isBefore(act, now))];
 }
 
-/** The plan of those commands. Planning may sign every payment again, so the run's own plan serves if it can. */
+/**
+ * The plan of those commands. Planning may sign every payment again, so the run's own plan serves if it can.
+ */
 export function planBefore(run: PageRun, cursor: number): RunPlan {
   const { scenario, interventions } = run.session;
   const commands = commandsBefore(run, cursor);
