@@ -7,6 +7,8 @@ import { dirname } from 'node:path';
 import { accept, type Checked, refuse } from '../core/scenario/problem.ts';
 import { bufferLines, type Lines, type ReadBytes } from './cli.ts';
 
+const pieceBytes = 65_536;
+
 /** Stops after the limit, because some files, such as devices, never end. */
 export function readBytes(path: string, maxBytes: number): ReadBytes {
   try {
@@ -18,14 +20,20 @@ export function readBytes(path: string, maxBytes: number): ReadBytes {
   }
 }
 
+/** A buffer as large as the limit would cost more than reading most files. */
 function firstBytes(path: string, count: number): Uint8Array {
   const file = fs.openSync(path, 'r');
   try {
-    const buffer = Buffer.alloc(count);
+    const pieces: Uint8Array[] = [];
     let length = 0;
-    for (let read = -1; read !== 0 && length < count; length += read)
-      read = fs.readSync(file, buffer, length, count - length, null);
-    return buffer.subarray(0, length);
+    while (length < count) {
+      const piece = Buffer.alloc(Math.min(pieceBytes, count - length));
+      const read = fs.readSync(file, piece);
+      if (read === 0) break;
+      pieces.push(piece.subarray(0, read));
+      length += read;
+    }
+    return Buffer.concat(pieces);
   } finally {
     fs.closeSync(file);
   }

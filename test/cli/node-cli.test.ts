@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { dispatch } from '../../src/cli/dispatch.ts';
 import { createNodeCli } from '../../src/cli/main-thread.ts';
@@ -90,4 +91,11 @@ it('a trace line leaves application states out and keeps all else', () => {
     applied: [{ kind: 'applied', slot: 1, root: 'aa' }],
     amount: '5',
   });
+});
+
+it('takes memory for the bytes of a file, and not for its limit', () => {
+  const path = fileURLToPath(new URL('../../package-lock.json', import.meta.url));
+  const { value } = createNodeCli(knownForTests, noRun, noRun).readBytes(path, 2 ** 24);
+  expect(readFileSync(path).equals(value)).toBe(true);
+  expect(value.buffer.byteLength).toBeLessThan(2 * value.length);
 });
