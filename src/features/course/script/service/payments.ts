@@ -37,12 +37,12 @@ export const hasPaid: StatePhrase = {
   form: '<replica> has paid account <account>',
   example: 'R1 has paid account 2',
   means: 'it is honest, and its ledger has executed a payment to this account without refusing it',
+  // The frame is costly, so it is read last.
   holds: ({ replica, account }, at) =>
-    frameAt(at).replicas[replica]?.behaviour === 'honest' &&
     listExecutions(replica, at).some(
       ({ request, isPaid }) =>
         isPaid && at.run.assembly.application.readOperation(request.operation)?.row.to === account,
-    ),
+    ) && frameAt(at).replicas[replica]?.behaviour === 'honest',
 };
 
 /** The first payment of each client, in the order in which they were sent. */
