@@ -44,7 +44,7 @@ const RESOLUTIONS = [
   ['--module', 'esnext', '--moduleResolution', 'bundler'],
 ];
 /** The most that the installed files may take together. */
-const MAX_BYTES = 40_000_000;
+const MAX_BYTES = 39_000_000;
 /** Makes a process name each module that it loads. */
 const LIST_MODULES = `data:text/javascript,import { registerHooks } from 'node:module';
   registerHooks({ load(url, context, next) { console.error(url); return next(url, context); } });`;
