@@ -19,7 +19,8 @@ const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--features NAME
     --growth             only the growth of each protocol with a log, from one to ten times the size
     --features NAME      only what a user waits for: outcome, long-outcome, log, commands or page
     --beside DIR         in place of all that: compares speed with another checkout, after npm ci there
-    --only NAME          one comparison: decisions, large-runs, memory, swarm, easy-bugs, outcome or stream
+    --only NAME          one comparison: decisions, large-runs, memory, swarm, easy-bugs, outcome,
+                         stream, start or commands
     --protocol NAME      the protocol of the comparison stream, instead of pbft
     --first-visits DIR   in place of all that: times first visits of dist beside another built page
     --json FILE          writes the figures

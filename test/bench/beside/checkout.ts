@@ -8,10 +8,11 @@ import { digestText } from '../../../src/core/kernel/crypto/hash.ts';
 
 const run = promisify(execFile);
 
-/** Makes a process say, as it ends, how much processor time it took with all its threads. */
-const sayTime =
-  'data:text/javascript,' +
-  "process.on('exit', () => console.error('\\n' + JSON.stringify(process.cpuUsage())))";
+interface TimedCall {
+  /** Processor time from the start to the end, with all threads. */
+  readonly seconds: number;
+  readonly stdout: string;
+}
 
 export class Checkout {
   private readonly root: string;
@@ -42,11 +43,30 @@ export class Checkout {
     return JSON.parse((await running).stdout);
   }
 
-  /** The processor seconds of the command line, from its start to its end, and what it printed. */
-  async time(args: readonly string[]): Promise<{ readonly seconds: number; readonly stdout: string }> {
-    const all = ['--import', sayTime, 'scripts/sim.mjs', ...args];
-    const { stdout, stderr } = await run(process.execPath, all, { cwd: this.root }).catch((failed) => failed);
-    const { user, system } = JSON.parse(stderr.trim().split('\n').at(-1));
-    return { seconds: (user + system) / 1e6, stdout };
+  /** Runs the command line from the sources. */
+  time(args: readonly string[]): Promise<TimedCall> {
+    return timeProcess(['scripts/sim.mjs', ...args], this.root);
   }
+
+  /** Runs the command as users install it. */
+  timePackage(args: readonly string[], folder = this.root): Promise<TimedCall> {
+    return timeProcess([join(this.root, 'lib/quorumscope.js'), ...args], folder);
+  }
+
+  /** Builds the package, unless it has the digest of the present sources. */
+  async buildPackage(): Promise<void> {
+    const [built] = (await this.timePackage(['--version'])).stdout.split('\n');
+    const [present] = (await this.time(['--version'])).stdout.split('\n');
+    if (built !== present) await run(process.execPath, ['scripts/prepare.mjs'], { cwd: this.root });
+  }
+}
+
+/** The shell's `times` also counts the processes that the command starts, as `try` does. */
+async function timeProcess(args: readonly string[], cwd: string): Promise<TimedCall> {
+  const script = ['-c', '"$@"; times >&2', 'bash', process.execPath, ...args];
+  const { stdout, stderr } = await run('bash', script, { cwd, maxBuffer: 2 ** 28 });
+  const ofChildren = stderr.trim().split('\n').at(-1) ?? '';
+  const times = [...ofChildren.matchAll(/(\d+)m([\d.]+)s/g)];
+  const seconds = times.reduce((sum, [, minutes, rest]) => sum + 60 * Number(minutes) + Number(rest), 0);
+  return { seconds, stdout };
 }

@@ -5,10 +5,12 @@
  * every message takes 20 ms, and all verdicts are on. A cold figure is the first run of a new process, and a
  * warm one is the mean of 4 to 30 runs after as many untimed ones.
  */
+
 import { fromRoot } from '../../../scripts/run.mjs';
 import { known } from '../../../src/assembly/known.ts';
 import type { SearchAnswer } from '../../../src/explore/attack/types.ts';
 import { deposits, sizedRun } from '../../support/runs/growth.ts';
+import { timeCases } from '../features/commands.ts';
 import type { Figure } from '../figures.ts';
 import { loadOf } from '../load.ts';
 import { summary } from '../summary.ts';
@@ -27,6 +29,8 @@ export const comparisons = {
   'easy-bugs': easyBugs,
   outcome,
   stream,
+  start,
+  commands,
 };
 
 export function checkoutsOf(other: string): Pair<Checkout> {
@@ -216,4 +220,23 @@ async function* easyBugs([here, there]: Pair<Checkout>, isQuick: boolean): Async
     unit: 'times',
     aim: '>= 3',
   };
+}
+
+/** The packaged command in a new process, as the median of nine calls. */
+async function* start(pair: Pair<Checkout>): AsyncIterable<Figure> {
+  for (const checkout of pair) await checkout.buildPackage();
+  for (const line of ['--version', 'run primary-crash', 'run raft']) {
+    const calls: (readonly { readonly seconds: number }[])[] = [];
+    while (calls.length < 9)
+      calls.push(await Promise.all(pair.map((checkout) => checkout.timePackage(line.split(' ')))));
+    const [here, there] = [0, 1].map((side) => summary(calls.map((call) => call[side].seconds)).p50);
+    yield figureOf(`seconds for ${line}`, [here, there], there / here, '>= 1.3');
+  }
+}
+
+async function* commands(pair: Pair<Checkout>): AsyncIterable<Figure> {
+  for await (const { line, seconds } of timeCases(pair)) {
+    const [here, there] = seconds;
+    yield figureOf(`seconds for ${line}`, [here, there], there / here, '>= 1');
+  }
 }
