@@ -43,7 +43,7 @@ export interface RunOptions {
 }
 
 /** The number of events between two calls of `onProgress`. */
-const progressEvery = 50_000;
+const progressEvery = 1_000;
 
 /** Runs a validated scenario. `rows` are the rows of its workload, already read. */
 export async function runScenario(

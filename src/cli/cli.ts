@@ -29,6 +29,8 @@ export interface Cli extends CliProgram {
   out(text: string): void;
   /** Writes to standard error, as is. */
   err(text: string): void;
+  /** Only on a terminal: says what is being done, in one line that later output replaces. */
+  readonly showStatus?: (line: () => string) => void;
   /** The text of a file with at most `maxBytes`. The problem does not name the file. */
   readText(path: string, maxBytes: number): Checked<string>;
   readBytes(path: string, maxBytes: number): ReadBytes;
@@ -148,10 +150,11 @@ export function warn(cli: Pick<Cli, 'err'>, sentence: string): void {
 const everyMs = 2000;
 
 /**
- * Prints the progress of a long run on standard error, every two seconds. The result may be called often. It
- * calls `line` only when a line is due.
+ * Shows the progress of work that may take minutes. Without a terminal, it prints a line on standard error
+ * every two seconds. The result may be called often. It calls `line` only when a line is due.
  */
 export function createProgress(cli: Cli): (line: () => string) => void {
+  if (cli.showStatus !== undefined) return cli.showStatus;
   let last = cli.now();
   return (line) => {
     const now = cli.now();

@@ -22,6 +22,7 @@ import { withFile } from './custom/with-file.ts';
 import { dispatch } from './dispatch.ts';
 import { fileProblem, listFolder, openLines, readBytes, writeText } from './files.ts';
 import { extractQueueAddress } from './queue/address.ts';
+import { createStatusLine } from './status-line.ts';
 import { isHangProblem, isMemoryProblem, isQueueProblem } from './threads/errors.ts';
 
 /** The exit code for a defect of the program. */
@@ -32,7 +33,7 @@ const minimise: Minimise = async (...args) =>
   (await import('../explore/minimise/minimise.ts')).minimise(...args);
 
 export async function runCommand(program: CliProgram): Promise<void> {
-  const cli = { ...createNodeCli(known, runScenario, minimise, program), hasThreads: true };
+  const cli = withStatusLine({ ...createNodeCli(known, runScenario, minimise, program), hasThreads: true });
   watchStreams(cli);
   const taken = extractQueueAddress(process.argv.slice(2), process.env);
   try {
@@ -49,6 +50,17 @@ export async function runCommand(program: CliProgram): Promise<void> {
     process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`);
     process.exitCode = defect;
   }
+}
+
+function withStatusLine(cli: Cli): Cli {
+  if (!process.stderr.isTTY || process.env['TERM'] === 'dumb') return cli;
+  const status = createStatusLine(process.stderr, cli.now);
+  process.on('exit', status.clear);
+  const afterClearing = (write: Cli['out']) => (text: string) => {
+    status.clear();
+    write(text);
+  };
+  return { ...cli, showStatus: status.show, out: afterClearing(cli.out), err: afterClearing(cli.err) };
 }
 
 /** A command goes on without a stream that fails, so that it still writes the other one and its files. */

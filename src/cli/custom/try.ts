@@ -73,7 +73,10 @@ async function report(cli: Cli, given: Arguments, { result, stop }: Running): Pr
     stop();
     process.kill(process.pid, 'SIGTERM');
   });
-  const ended = await result;
+  const started = cli.now();
+  const describeWait = () => `Attacking the protocol for ${Math.round((cli.now() - started) / 1000)} s…`;
+  const ticker = setInterval(() => cli.showStatus?.(describeWait), 1_000);
+  const ended = await result.finally(() => clearInterval(ticker));
   if (!ended.ok) return badInput(cli, ended.problem);
   cli.out(given.has('--json') ? `${JSON.stringify(ended.value)}\n` : formatTrialReport(ended.value));
   return saveAttack(cli, given, ended.value.attack);

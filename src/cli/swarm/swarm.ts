@@ -28,6 +28,7 @@ export async function runSwarm(cli: Cli, given: Arguments): Promise<number> {
     const report = tally.report(whole, done, Math.round(cli.now() - started));
     cli.out(given.has('--json') ? `${JSON.stringify(report)}\n` : asText(report));
   };
+  cli.showStatus?.(() => `Starting with seed ${whole.first} of ${seeds}…`);
   try {
     for await (const outcome of runBatches(cli, plan.value)) {
       tally.add(outcome);

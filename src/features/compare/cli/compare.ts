@@ -33,6 +33,7 @@ async function printRace(cli: Cli, given: Arguments): Promise<number> {
   for (const script of scripts.value) {
     const results: CompareResult[] = [];
     for (const id of ids) {
+      cli.showStatus?.(() => `Running ${id} with ${script.replicas} replicas…`);
       const result = await compareProtocol(id, script, { maxEvents, replays: false, probes: true });
       if ('problem' in result) return badInput(cli, `${result.problem}, at --protocols`);
       results.push(result);

@@ -16,6 +16,9 @@ export async function printSteady(cli: Cli, given: Arguments): Promise<number> {
   const points: Point[] = [];
   for (const load of loads.value) {
     for (const id of listAt(given, '--protocols') ?? offer.usual) {
+      cli.showStatus?.(
+        () => `Running ${id} with ${load.replicas} replicas and ${stepText('clients', load.clients)}…`,
+      );
       const point = await measureLoad(id, load, maxEvents);
       if ('problem' in point) return badInput(cli, `${point.problem}, at --protocols`);
       points.push(point);

@@ -27,7 +27,10 @@ const KINDS_IN_TURN: readonly QuizKind[] = [
   'state',
 ];
 
-export async function drawQuiz(request: QuizRequest): Promise<Checked<Quiz>> {
+export async function drawQuiz(
+  request: QuizRequest,
+  onProgress?: (drawn: number) => void,
+): Promise<Checked<Quiz>> {
   const { protocol, seed, count, kind } = request;
   const loaded = await loadPractice(request);
   if (!loaded.ok) return loaded;
@@ -44,6 +47,7 @@ export async function drawQuiz(request: QuizRequest): Promise<Checked<Quiz>> {
   const turns = KINDS_IN_TURN.filter((turn) => turn === (kind ?? turn));
   const questions: QuizQuestion[] = [];
   for (let turn = turns.shift(); turn && questions.length < count; turn = turns.shift()) {
+    onProgress?.(questions.length);
     const next = await sources[turn].next();
     if (next.done) continue;
     questions.push(next.value);

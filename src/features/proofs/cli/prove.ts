@@ -26,6 +26,9 @@ export async function runProof(cli: Cli, given: Arguments): Promise<number> {
   if (problem !== null) return badInput(cli, problem);
   if (folder !== null) cli.err(`Wrote ${obligations.length} SMT-LIB files to ${folder}.\n`);
 
+  const showProgress = (done: number) =>
+    cli.showStatus?.(() => `Checked ${done} of ${obligations.length} proof obligations.`);
+  showProgress(0);
   const solver = await startSolver();
   if (solver === null) {
     const advice = 'Proving needs Z3, so run "npm install z3-solver" where you installed Quorumscope.';
@@ -35,7 +38,7 @@ export async function runProof(cli: Cli, given: Arguments): Promise<number> {
       folder === null ? advice : `Nothing is proved yet. ${advice} Or give the files to another solver.`,
     );
   }
-  const open = await solver.solve(obligations, timeoutMs.value).finally(solver.close);
+  const open = await solver.solve(obligations, timeoutMs.value, showProgress).finally(solver.close);
   return report(cli, given, question.value, summarise(model, open, quorums));
 }
 

@@ -10,7 +10,11 @@ export const DEFAULT_TIMEOUT_MS = 60_000;
 
 export interface Solver {
   /** Returns the obligations that it could not prove. The time limit applies to each one. */
-  solve(obligations: readonly Obligation[], timeoutMs?: number): Promise<readonly OpenObligation[]>;
+  solve(
+    obligations: readonly Obligation[],
+    timeoutMs?: number,
+    onNext?: (done: number) => void,
+  ): Promise<readonly OpenObligation[]>;
   /** Ends the solver's threads, which would keep the process alive. */
   close(): Promise<void>;
 }
@@ -23,9 +27,10 @@ export async function startSolver(): Promise<Solver | null> {
   // A bug changes few obligations, so most of them come again for the next bug.
   const cache = new Map<string, Outcome>();
   return {
-    async solve(obligations, timeoutMs = DEFAULT_TIMEOUT_MS) {
+    async solve(obligations, timeoutMs = DEFAULT_TIMEOUT_MS, onNext) {
       const open: OpenObligation[] = [];
-      for (const { lemma, step, script } of obligations) {
+      for (const [done, { lemma, step, script }] of obligations.entries()) {
+        onNext?.(done);
         const result = cache.get(script) ?? (await checkScript(Z3, script, timeoutMs));
         if (result !== 'unknown') cache.set(script, result);
         if (result !== 'proved') open.push({ lemma, step, result });

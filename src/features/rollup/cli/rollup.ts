@@ -18,7 +18,12 @@ export async function printStories(cli: Cli, given: Arguments): Promise<number> 
     return badInput(cli, `expected ${minSteps} to ${maxSteps} transactions, found ${steps}, at --steps`);
   const [story] = given.positionals.map(normaliseId);
   if (story === undefined) {
-    const found = { stories: storyCosts(steps), costs: await paymentCosts(steps), note: simulatedProof };
+    cli.showStatus?.(() => 'Playing the stories…');
+    const stories = storyCosts(steps);
+    const costs = await paymentCosts(steps, (replicas, mode) =>
+      cli.showStatus?.(() => `Measuring ${mode} payments with ${replicas} replicas…`),
+    );
+    const found = { stories, costs, note: simulatedProof };
     cli.out(given.has('--json') ? `${JSON.stringify(found)}\n` : textOf(found));
   } else if (storyNames.includes(story)) {
     cli.out(`${JSON.stringify(storyScenario(story, steps), null, 2)}\n`);

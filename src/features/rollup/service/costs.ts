@@ -22,11 +22,15 @@ const [id, seed] = ['pbft', 42];
 const modes: readonly Mode[] = ['direct', 'optimistic', 'validity'];
 
 /** @param size payments in a batch */
-export async function paymentCosts(size: number): Promise<readonly PaymentCost[]> {
+export async function paymentCosts(
+  size: number,
+  onRun?: (replicas: number, mode: Mode) => void,
+): Promise<readonly PaymentCost[]> {
   const loads = modes.map((mode) => ({ mode, load: loadOf(createSimulated(seed), mode, size) }));
   const costs: PaymentCost[] = [];
   for (const replicas of [4, 7, 16]) {
     for (const { mode, load } of loads) {
+      onRun?.(replicas, mode);
       const about = { protocol: getManifest(id).title, replicas, mode, batch: mode === 'direct' ? 1 : size };
       costs.push({
         ...about,

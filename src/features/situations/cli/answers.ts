@@ -58,11 +58,13 @@ export async function collectAnswers(
   { situation, remarks }: Reading,
   solver: Solver,
   asked: AskedSituation,
+  onQuestion?: (answered: number, all: number) => void,
 ): Promise<Answers> {
   const { report } = asked;
   const questions: PrintedQuestion[] = [];
   const fates: PrintedFate[] = [];
   for (const question of report.questions) {
+    onQuestion?.(questions.length, report.questions.length);
     const fate = question.topic === 'loss' ? await askFate(asked, question) : undefined;
     const answer = fate?.questions[0] ?? withLink(await asked.answer(question.id));
     if (fate !== undefined) fates.push(fate);

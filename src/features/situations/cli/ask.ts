@@ -35,12 +35,15 @@ export async function answerFile(cli: Cli, given: Arguments): Promise<number> {
   const solver = await loadSolver(situation.protocol);
   if (!solver.ok) return fail(solver.problem);
   const progress = createProgress(cli);
+  cli.showStatus?.(() => 'Looking for a run that reaches this state…');
   const asked = await askSituation(situation, (tried) =>
     progress(() => `Tried ${formatCount(tried, 'plan')} so far. Press Ctrl+C to stop.`),
   );
   if (!asked.ok) return fail(asked.problem);
   for (const warning of warnings) warn(cli, warning);
-  const answers = await collectAnswers(reading.value, solver.value, asked.value);
+  const answers = await collectAnswers(reading.value, solver.value, asked.value, (answered, all) =>
+    cli.showStatus?.(() => `Answered ${answered} of ${formatCount(all, 'question')}.`),
+  );
   cli.out(`${given.has('--json') ? JSON.stringify(answers) : formatAnswers(answers)}\n`);
   return exit.asExpected;
 }

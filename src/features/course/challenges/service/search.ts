@@ -16,10 +16,15 @@ import { afterTurn } from './turns.ts';
 const MOMENTS = 12;
 
 /** The first such game among `most` tries; null for none. */
-export async function beatPar(begun: GameState, maxTries: number): Promise<GameState | null> {
+export async function beatPar(
+  begun: GameState,
+  maxTries: number,
+  onTry?: (number: number) => void,
+): Promise<GameState | null> {
   let tried = 0;
   for await (const open of tries(begun)) {
     if (tried++ >= maxTries) break;
+    onTry?.(tried);
     const game = await runRehearsal(open);
     if (game.outcome === 'solved' && compareScores(computeScore(game), game.challenge.par) < 0) return game;
   }

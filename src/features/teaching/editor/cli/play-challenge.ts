@@ -72,7 +72,8 @@ async function* checkSections(cli: Cli, begun: GameState, search: number): Async
   const idle = await runRehearsal(begun);
   if (idle.isCutOff) cli.out(`\nDoing nothing: ${idle.says}\n`);
   if (idle.outcome === 'solved') yield 'doing nothing solves the challenge';
-  const better = search > 0 ? await beatPar(begun, search) : null;
+  const showTry = (number: number) => cli.showStatus?.(() => `Try ${number} of ${search} to beat the par…`);
+  const better = search > 0 ? await beatPar(begun, search, showTry) : null;
   if (better !== null) yield `${scoreWords(computeScore(better))} beat the par: ${better.turns.join('; ')}`;
   else if (search > 0) cli.out(`\nNone of ${groupDigits(search)} tries beats the par.\n`);
 }
@@ -86,6 +87,7 @@ export async function playSeeds(cli: Cli, text: string, names: readonly string[]
   const trials: SeedTrial[] = [];
   cli.out(`${challenge.title}\n`);
   for (const name of names) {
+    cli.showStatus?.(() => `Tested ${trials.length} of ${names.length} seeds.`);
     const trial = await trySeed(challenge, name, turnsToCopy(trials), tries);
     trials.push(trial);
     if (trial.outcome !== 'solved')

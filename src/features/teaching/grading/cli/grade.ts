@@ -48,6 +48,7 @@ async function gradeDownload(
   format: string | undefined,
   judge: Judge,
 ): Promise<number> {
+  cli.showStatus?.(() => 'Reading the submissions…');
   const collected = await collectHandIns(readItems(cli, given));
   const found = collected.ok ? judge.select(collected.value) : collected;
   if (!found.ok) return badInput(cli, onOneLine(found.problem));

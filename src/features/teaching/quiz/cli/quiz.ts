@@ -24,7 +24,9 @@ export async function writeQuiz(cli: Cli, given: Arguments): Promise<number> {
   const settings = parseSettings(given);
   if (!settings.ok) return badInput(cli, settings.problem);
   const { format, title, page, ...request } = settings.value;
-  const drawn = await drawQuiz(request);
+  const drawn = await drawQuiz(request, (count) =>
+    cli.showStatus?.(() => `Generated ${count} of ${formatCount(request.count, 'question')}.`),
+  );
   if (!drawn.ok) return badInput(cli, drawn.problem);
   const { seed, questions, shortfall } = drawn.value;
   const address = page && publicAddress(page);

@@ -29,5 +29,5 @@ export const zip: Command = {
   flags: { '--out': { ...outFlag, default: DEFAULT_ZIP } },
   skipsPreload: true,
   run: async (cli, given) =>
-    (await import('./packages.ts')).writeZip(cli, given.value('--out') ?? DEFAULT_ZIP),
+    (await import('./packages.ts')).writePageZip(cli, given.value('--out') ?? DEFAULT_ZIP),
 };

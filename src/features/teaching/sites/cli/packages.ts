@@ -43,7 +43,7 @@ export async function writeScorm(cli: Cli, given: Arguments): Promise<number> {
   return code;
 }
 
-export function writeZip(cli: Cli, out: string): Promise<number> {
+export function writePageZip(cli: Cli, out: string): Promise<number> {
   return write(cli, out, (page) => accept(pageZip(page)));
 }
 
@@ -106,6 +106,7 @@ async function playMaterial(whole: string, builtIn: readonly Material[]): Promis
 
 async function write(cli: Cli, out: string, make: (page: PageFiles) => Checked<Uint8Array>): Promise<number> {
   const page = readPage(cli, (await cli.builtPage?.()) ?? 'dist');
+  cli.showStatus?.(() => `Compressing the page into ${out}…`);
   const bytes = page.ok ? make(page.value) : page;
   if (!bytes.ok) return badInput(cli, bytes.problem);
   const written = cli.writeText(out, bytes.value);
@@ -123,8 +124,7 @@ function readPage(cli: Cli, folder: string): Checked<PageFiles> {
   for (const path of [...Object.keys(list.ok ? JSON.parse(list.value) : {}), LIST]) {
     const bytes = cli.readBytes(join(folder, path), MAX_BYTES);
     if (!bytes.ok) return refuse(`expected the built page, ${bytes.problem}, at ${join(folder, path)}`);
-    // The copy frees the buffer, which is as large as the limit.
-    files.set(path, new Uint8Array(bytes.value));
+    files.set(path, bytes.value);
   }
   return accept(files);
 }

@@ -217,6 +217,7 @@ async function runTrials(
     }
   }
   if (selected.length > 1) cli.err(`Judging ${selected.length} files, ${lanes} at a time.\n`);
+  else cli.showStatus?.(() => 'Judging the file…');
   await Promise.all(Array.from({ length: lanes }, work));
   return trials;
 }
