@@ -45,8 +45,8 @@ export const limits = {
   faultSentences: 20,
   /** A long call lets other calls pass after this many events. */
   eventsPerPart: 1_000,
-  /** The most long calls that wait for their next part. The page makes up to four at once. */
-  pausedCalls: 6,
+  /** The most long calls that wait for their next part. The page makes up to six at once. */
+  pausedCalls: 8,
   /** The most acts that undo remembers. */
   undoDepth: 100,
   /** The most events that one forward move simulates before it stops with a message. */

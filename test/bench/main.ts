@@ -17,11 +17,11 @@ const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--features NAME
     --quick              small sizes only
     --browser            measures the built page too
     --growth             only the growth of each protocol with a log, from one to ten times the size
-    --features NAME      only what a user waits for: outcome, long-outcome, log, commands or page
+    --features NAME      only what a user waits for: outcome, long-outcome, log, story, commands or page
     --beside DIR         in place of all that: compares speed with another checkout, after npm ci there
     --only NAME          one comparison: decisions, large-runs, memory, swarm, easy-bugs, outcome,
-                         stream, start or commands
-    --protocol NAME      the protocol of the comparison stream, instead of pbft
+                         drag, stream, start or commands
+    --protocol NAME      for log, story and stream, instead of pbft
     --first-visits DIR   in place of all that: times first visits of dist beside another built page
     --json FILE          writes the figures
     --part NAME          one part alone, as the program calls itself`;
@@ -64,6 +64,8 @@ async function part(name: string): Promise<unknown> {
       return collect((await import('./features/page.ts')).timePage());
     case 'log':
       return collect((await import('./features/sandbox.ts')).timeLog(values.protocol));
+    case 'story':
+      return collect((await import('./features/story.ts')).timeStory(values.protocol));
     case 'commands':
       return collect((await import('./features/commands.ts')).timeCommands());
     default:

@@ -29,7 +29,7 @@ export class Recording {
   /** A cursor that the run is on its way to. Ranges that end well before it store no events. */
   goal = 0;
   private readonly remaking: ReplayHooks;
-  private readonly residency: Residency;
+  private residency: Residency;
   /** All but the last one are complete. */
   private readonly segments: Segment[];
   private growing: RecordedRange | LightRange;
@@ -63,6 +63,12 @@ export class Recording {
   /** The number of events held in complete segments, over all branches of this run. */
   get held(): number {
     return this.residency.size;
+  }
+
+  /** For a copy that is soon thrown away. Its further events must not push out those of the open run. */
+  holdSeparately(): void {
+    const { eventsInMemoryOfLong } = this.keeping;
+    this.residency = new Residency(eventsInMemoryOfLong, eventsInMemoryOfLong);
   }
 
   add(event: TraceEvent): void {
@@ -118,6 +124,7 @@ export class Recording {
     const { growing, log, remaking } = this;
     const last = this.segments.at(-1) as Segment;
     last.end = { cursor: start.cursor, hash: start.engine.hash.digest() };
+    last.residency = this.residency;
     if (last.stretch !== null) this.residency.use(last);
     const picture = growing.lastPicture();
     const before = growing.lastEvent;
@@ -201,10 +208,10 @@ export class Recording {
     const { cursor } = checkpoint;
     const number = this.numberAt(cursor);
     const segment = this.segments[number] as Segment;
-    const { start, picture, edge, stretch: range } = segment;
+    const { start, picture, edge, before, stretch: range } = segment;
     const isWhole = range === null || start.cursor === cursor;
     const own = isWhole ? new RecordedRange(start, picture, remaking) : range.upTo(checkpoint);
-    const segments = [...this.segments.slice(0, number), { ...segment, stretch: own, end: null }];
+    const segments = [...this.segments.slice(0, number), { start, picture, edge, before, stretch: own, end: null }];
     const log = this.log.upTo(cursor, this.log.edgeAt(cursor, start.cursor, edge));
     return new Recording(log, segments, remaking, this.residency);
   }
@@ -241,7 +248,7 @@ export class Recording {
   private rangeOf(segment: Segment): RecordedRange {
     const range = this.rangeToRead(segment);
     segment.stretch = range;
-    if (segment.end !== null) this.residency.use(segment);
+    segment.residency?.use(segment);
     return range;
   }
 

@@ -20,6 +20,8 @@ export interface Segment {
   stretch: RecordedRange | null;
   /** The segment's end and the trace hash there; null while it grows. */
   end: { readonly cursor: number; readonly hash: Digest } | null;
+  /** The limit that a complete segment counts towards. */
+  residency?: Residency;
 }
 
 /** The segments whose events are held, the least recently used first. */

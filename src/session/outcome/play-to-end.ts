@@ -22,13 +22,24 @@ interface SeenPast {
   readonly cursor: number;
 }
 
+/** Neither this copy nor a run that begins from it will become a branch. */
+export async function openPassingCopy(
+  open: OpenSession,
+  played: PageSession,
+  past: SeenPast | null,
+): Promise<OpenSession> {
+  const copy = await open.openCopy(played, past);
+  copy.run.recording.holdSeparately();
+  return copy;
+}
+
 export async function playToEnd(
   open: OpenSession,
   played: PageSession,
   past: SeenPast | null = null,
 ): Promise<PlayedCopy> {
   const start = past?.cursor ?? 0;
-  const copy = await open.openCopy(played, past);
+  const copy = await openPassingCopy(open, played, past);
   const ending = await playUntil(copy, start, (run) => watchEnding(run, start));
   return { run: copy.run, ending: ending ?? 'limit' };
 }

@@ -12,11 +12,12 @@ import type { OpenSession } from '../open/open-session.ts';
 import { cursorAt } from '../playback/moves.ts';
 import { findCommandMessage } from '../run/command-words.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { readInParts } from '../story/reader.ts';
 import { listPoints } from '../story/tell.ts';
 import { loadScript } from '../story/written.ts';
 import { type Aspect, isMoreImportant, listDifferences } from './model/aspects.ts';
 import { combineFaults, lengthenDelay, pickFaults } from './other-faults.ts';
-import { type PlayedCopy, playToEnd } from './play-to-end.ts';
+import { openPassingCopy, type PlayedCopy, playToEnd } from './play-to-end.ts';
 import { readOutcome } from './read-outcome.ts';
 
 interface PlayedOpenRun extends PlayedCopy {
@@ -51,7 +52,7 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
   const played = await playOpenRun(session);
   const outcome = readOutcome(played);
   // This copy stands in for the open run, which `simulateWithout` would otherwise extend.
-  const original = await session.openCopy(session.run.session, findSeenPast(played, session.run));
+  const original = await openPassingCopy(session, session.run.session, findSeenPast(played, session.run));
   const playWithout = async (fault: RunFault): Promise<PlayedCopy> =>
     playBeside(session, played, (await simulateWithout(original, fault)).run);
 
@@ -92,6 +93,7 @@ export async function reportOutcome(session: OpenSession): Promise<OutcomeReport
     effects[index] = { ...effect, overlap: isEnough ? 'enough' : 'spare' };
   }
 
+  await readInParts(played.run, played.run.length);
   return {
     outcome,
     usual,
@@ -110,7 +112,7 @@ function withLettersOf(shown: Outcome, other: Outcome): Outcome {
 
 /** How the open run would end without any fault. */
 export async function findUsualOutcome(session: OpenSession, played: PlayedOpenRun): Promise<Outcome> {
-  const original = await session.openCopy(session.run.session, findSeenPast(played, session.run));
+  const original = await openPassingCopy(session, session.run.session, findSeenPast(played, session.run));
   return readOutcome(await playSound(session, original, played));
 }
 

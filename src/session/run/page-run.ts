@@ -185,6 +185,12 @@ export class PageRun {
     }
   }
 
+  /** Lets other calls pass, if a long call has read enough events for one part. */
+  async pace(eventsRead: number): Promise<void> {
+    this.pacer?.countEvents(eventsRead);
+    if (this.pacer?.isDue) await this.pacer.pause();
+  }
+
   /** False if the pacer has cut it short. */
   private async simulatePart(enough: () => boolean): Promise<boolean> {
     const { engine } = this.assembly;

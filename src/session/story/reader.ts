@@ -10,6 +10,7 @@ import { summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import { beginsFault } from '../frames/action-kind.ts';
 import type { Violation } from '../frames/outcome.ts';
 import { between } from '../history/shared-list.ts';
+import { limits } from '../limits.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { listViolations } from '../outcome/record.ts';
 import { membersAtCursor } from '../run/members-at.ts';
@@ -54,6 +55,15 @@ export function readStory(run: PageRun, cursor: number): StoryReader {
   readers.set(run, reader);
   reader.readUpTo(cursor);
   return reader;
+}
+
+/** Reads most of the way to the cursor. Forgotten events may have to be simulated again, which takes long. */
+export async function readInParts(run: PageRun, cursor: number): Promise<void> {
+  const { eventsPerPart } = limits;
+  for (let next = readStory(run, 0).read + eventsPerPart; next < cursor; next += eventsPerPart) {
+    readStory(run, next);
+    await run.pace(eventsPerPart);
+  }
 }
 
 /** An act makes a new run. It takes over the reader of the run before, so a long past is read only once. */

@@ -5,7 +5,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Change } from './changes.ts';
 import { describeChange, NOTHING_CHANGED } from './lines.ts';
-import { type Line, type Occurrence, passReaderOn, readStory } from './reader.ts';
+import { type Line, type Occurrence, passReaderOn, readInParts, readStory } from './reader.ts';
 import { CONCLUSION, findScriptEnd, listWritten, loadScript, markDeciding, type Script } from './written.ts';
 
 export async function tellPast(session: OpenSession, upTo: number): Promise<Story> {
@@ -13,6 +13,7 @@ export async function tellPast(session: OpenSession, upTo: number): Promise<Stor
   const { run } = session;
   passReaderOn(session);
   const cursor = Math.min(upTo, findOpenChoice(session) ?? upTo);
+  await readInParts(run, cursor);
   // A run that was opened at this cursor has not finished its last instant yet.
   await run.extend(() => readStory(run, cursor).read >= cursor);
   await session.told?.settle(cursor);

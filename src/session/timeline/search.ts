@@ -44,9 +44,10 @@ export async function searchEvents(
   for (const cursor of candidates ?? listCursors(run)) {
     if (found.length >= limits.searchResults) break;
     // A forgotten range is simulated again, also for one of its events.
-    if (!isSure) run.pacer?.countEvents(cursor - passed);
-    passed = cursor;
-    if (run.pacer?.isDue) await run.pacer.pause();
+    if (!isSure && cursor - passed >= limits.eventsPerPart) {
+      await run.pace(cursor - passed);
+      passed = cursor;
+    }
     const event = isSure ? null : run.recording.glance(cursor - 1);
     if (event === null || (event !== undefined && matches(event, query, run) && says(event)))
       found.push(cursor);

@@ -28,6 +28,7 @@ export const comparisons = {
   swarm,
   'easy-bugs': easyBugs,
   outcome,
+  drag,
   stream,
   start,
   commands,
@@ -134,6 +135,20 @@ async function* outcome([here, there]: Pair<Checkout>): AsyncIterable<Figure> {
       const waits = [await here.measure<number>(task), await there.measure<number>(task)] as const;
       yield figureOf(`ms for the outcome of a ${tool}, ${payments} payments`, waits, waits[1] / waits[0], '');
     }
+}
+
+/** The engine's share of what browser-drag.ts measures. */
+async function* drag(pair: Pair<Checkout>, isQuick: boolean): AsyncIterable<Figure> {
+  const runs = [
+    { replicas: 4, payments: 1, drags: 60 },
+    { replicas: 4, payments: 30, drags: 20 },
+    { replicas: 16, payments: 1, drags: 20 },
+  ];
+  for (const run of runs) {
+    const times = await both<number>(pair, isQuick ? { ...run, drags: 2 } : run);
+    const name = `ms for a dragged crash, n = ${run.replicas}, ${run.payments} payments`;
+    yield figureOf(name, times, times[1] / times[0], '>= 1');
+  }
 }
 
 /** "Keep paying" up to its limit, and then the link of that run in a new process. */

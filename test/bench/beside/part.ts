@@ -57,6 +57,13 @@ export interface OutcomeTask {
   readonly payments: number;
 }
 
+/** A crash of PBFT's first leader is dragged back and forth on the diagram of the whole run. */
+export interface DragTask {
+  readonly replicas: number;
+  readonly payments: number;
+  readonly drags: number;
+}
+
 /** "Keep paying" in a run of the catalogue. */
 export interface StreamTask {
   readonly id: string;
@@ -84,7 +91,7 @@ export interface Opening {
   readonly peakBytes: number;
 }
 
-export type Task = DecisionTask | SingleTask | SwarmTask | OutcomeTask | StreamTask | LinkTask;
+export type Task = DecisionTask | SingleTask | SwarmTask | OutcomeTask | DragTask | StreamTask | LinkTask;
 
 /** Some bugs make a run go on for minutes. A run that is cut here is no finding. */
 const maxEvents = 50_000;
@@ -98,6 +105,7 @@ process.stdout.write(JSON.stringify(await perform(task)), () => process.exit());
 function perform(task: Task): Promise<unknown> {
   if ('bugs' in task) return swarms(task);
   if ('tool' in task) return outcome(task);
+  if ('drags' in task) return drag(task);
   if ('streamed' in task) return stream(task);
   if ('file' in task) return openLink(task);
   return 'rows' in task ? single(task) : decisions(task);
@@ -132,6 +140,27 @@ async function connectEngine(): Promise<EngineApi> {
     return pageEnd;
   };
   return createEngineClient();
+}
+
+/** Processor milliseconds for a step of the drag. As many steps again warm up, and are not timed. */
+async function drag({ replicas, payments, drags }: DragTask): Promise<number> {
+  const engine = await connectEngine();
+  await engine.open({ kind: 'catalogue', id: 'first-light' }, 'inline');
+  let moved = await engine.restart({ replicas });
+  for (let paid = 1; paid < payments; paid++) {
+    moved = await engine.move(moved.frame.cursor, { kind: 'answer' });
+    moved = await engine.intervene(moved.frame.cursor, { do: 'submit' });
+  }
+  const crash = { kind: 'lane', tool: 'crash', replica: 0, at: 10_000 };
+  const { cursor } = (await engine.applyGesture(moved.frame.cursor, crash)).frame;
+  let start = 0;
+  for (let step = 0; step < 2 * drags; step++) {
+    if (step === drags) start = processorSeconds();
+    const move = { kind: 'move', id: '1', index: 0, at: step % 2 === 0 ? 30_000 : 5_000 };
+    const picture = await engine.previewGesture(cursor, move);
+    if ('problem' in picture) throw new Error(picture.problem);
+  }
+  return (1000 * (processorSeconds() - start)) / drags;
 }
 
 /** The calls of one round of Play. An older release has no story. */

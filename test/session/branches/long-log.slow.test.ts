@@ -45,6 +45,22 @@ it.each(['pbft-log', 'raft-log', 'hotstuff-log'])(
   },
 );
 
+it('the copies of "How does it end?" make the open run forget nothing, and its story comes in parts', async () => {
+  const { info, frame } = (await openLog('pbft-log', 40)).now();
+  const { session } = info.session;
+  const commands = [{ atMs: 0, do: 'crash', replica: 3 }, ...session.commands];
+  const keeping = { eventsInMemory: 1_500, eventsInMemoryOfLong: 300, eventsPerSegment: 200 };
+  const file = { version: 1, session: { ...session, commands } };
+  const page = await sandbox(file, frame.cursor, { ...keeping, eventsPerCheckpoint: 100 });
+  const { engine, session: open } = page;
+  const { held } = open.run.recording;
+  await engine.outcome();
+  expect(open.run.recording.held).toBe(held);
+  const tell = () => engine.answerPart(0, 'story', [frame.cursor]);
+  expect(await tell()).toEqual({ simulated: 1_000 });
+  expect(await tell()).toEqual(await (await sandbox(file, frame.cursor)).engine.story(frame.cursor));
+});
+
 it('a dragged crash begins as many runs with 30 payments as with 3, and simulates the log once', async () => {
   const runs = [];
   for (const payments of [3, 30]) {

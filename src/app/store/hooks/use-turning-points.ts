@@ -29,8 +29,8 @@ export function useTurningPoints(): TurningPoints {
   // A slide may return to a moment from which the lecturer has already gone on.
   const predictsAt = useUi(({ hidesFuture, landed }) => (hidesFuture ? (landed?.cursor ?? 0) : null));
   const cursor = predictsAt ?? reached;
-  const { value: story, loading } = useAsk(key === '' ? null : `${cursor} ${key}`, (engine) =>
-    engine.story(cursor),
+  const { value: story, loading } = useAsk(key === '' ? null : `${cursor} ${key}`, (_, inParts) =>
+    inParts.story(cursor),
   );
   const points = useMemo(
     () => listShownPoints(story, { reached, report }, predictsAt),
