@@ -81,7 +81,7 @@ export function createLedger(
       return receipts.write({ ...decoded.ok, code, events: [] });
     },
     readOperation: cacheReadings((operation) => readOperation(transactions, operation)),
-    describeOperation: (operation) => describeOperation(transactions, operation),
+    describeOperation: cacheReadings((operation) => describeOperation(transactions, operation)),
     describe: (state) => describeState(snapshotToTrie(state), records),
     balance: (state, holding) => describeBalance(snapshotToTrie(state), holding),
     differing: (first, second) => differingBalance(snapshotToTrie(first), snapshotToTrie(second)),
@@ -89,11 +89,13 @@ export function createLedger(
 }
 
 /** Decoding is dear, and every frame asks for the same few operations and receipts again. */
-function cacheReadings<Reading>(read: (bytes: Hex) => Reading | null): (bytes: Hex) => Reading | null {
+function cacheReadings<Reading>(read: (bytes: Hex) => Reading): (bytes: Hex) => Reading {
   const readings = createCache<Hex, Reading>();
   return (bytes) => {
-    const reading = readings.get(bytes) ?? read(bytes);
-    if (reading !== null) readings.set(bytes, reading);
+    const known = readings.get(bytes);
+    if (known !== undefined) return known;
+    const reading = read(bytes);
+    readings.set(bytes, reading);
     return reading;
   };
 }

@@ -211,7 +211,10 @@ export class Recording {
     const { start, picture, edge, before, stretch: range } = segment;
     const isWhole = range === null || start.cursor === cursor;
     const own = isWhole ? new RecordedRange(start, picture, remaking) : range.upTo(checkpoint);
-    const segments = [...this.segments.slice(0, number), { start, picture, edge, before, stretch: own, end: null }];
+    const segments = [
+      ...this.segments.slice(0, number),
+      { start, picture, edge, before, stretch: own, end: null },
+    ];
     const log = this.log.upTo(cursor, this.log.edgeAt(cursor, start.cursor, edge));
     return new Recording(log, segments, remaking, this.residency);
   }

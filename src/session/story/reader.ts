@@ -10,7 +10,6 @@ import { summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import { beginsFault } from '../frames/action-kind.ts';
 import type { Violation } from '../frames/outcome.ts';
 import { between } from '../history/shared-list.ts';
-import { limits } from '../limits.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { listViolations } from '../outcome/record.ts';
 import { membersAtCursor } from '../run/members-at.ts';
@@ -46,6 +45,8 @@ const FORKS = ['agreement', 'prefix', 'total-order'];
 
 const PROGRESS: readonly Change['kind'][] = ['decision', 'lie-fails', 'contested', 'answer', 'late'];
 
+const EVENTS_AT_ONCE = 50;
+
 const readers = new WeakMap<PageRun, StoryReader>();
 const lastRuns = new WeakMap<OpenSession, PageRun>();
 
@@ -59,10 +60,9 @@ export function readStory(run: PageRun, cursor: number): StoryReader {
 
 /** Reads most of the way to the cursor. Forgotten events may have to be simulated again, which takes long. */
 export async function readInParts(run: PageRun, cursor: number): Promise<void> {
-  const { eventsPerPart } = limits;
-  for (let next = readStory(run, 0).read + eventsPerPart; next < cursor; next += eventsPerPart) {
+  for (let next = readStory(run, 0).read + EVENTS_AT_ONCE; next < cursor; next += EVENTS_AT_ONCE) {
     readStory(run, next);
-    await run.pace(eventsPerPart);
+    await run.pace(EVENTS_AT_ONCE);
   }
 }
 

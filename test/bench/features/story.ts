@@ -69,6 +69,7 @@ async function timeUses(protocol: string, payments: number, measure: typeof meas
     ['Pay', () => show(engine.intervene(getCursor(), { do: 'pay' })), 1],
   ] as const;
   const times = new Map<string, number>();
-  for (const [use, work, repeats] of uses) times.set(use, await measure(`${payments}: ${use}`, work, repeats));
+  for (const [use, work, repeats] of uses)
+    times.set(use, await measure(`${payments}: ${use}`, work, repeats));
   return times;
 }

@@ -1,5 +1,5 @@
 /** The ledger through the contract that replicas and page see (src/core/kernel/application.ts). */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Snapshot } from '../../../src/core/kernel/application.ts';
 import { createAuthenticator, createSimulated } from '../../../src/core/kernel/crypto/authenticator.ts';
 import { createLedger, snapshotToTrie } from '../../../src/core/ledger/application.ts';
@@ -158,6 +158,16 @@ describe('for the reader', () => {
     expect(read).toMatchObject({ account: 1, nonce: '0', short: '25 USD to account 2', row });
     expect(ledger.describeOperation(payment)).toBe(`${read?.text} (nonce 0)`);
     expect(ledger.readOperation('beef')).toBeNull();
+  });
+
+  it('decodes the same bytes once, even if they are unreadable', () => {
+    const read = () => [ledger.describeOperation(payment), ledger.readReceipt('00'.repeat(8))];
+    const first = read();
+    const slice = vi.spyOn(String.prototype, 'slice');
+    const second = read();
+    const slices = slice.mock.calls.length;
+    slice.mockRestore();
+    expect([second, slices]).toEqual([first, 0]);
   });
 
   it('describes the state by account', () => {
