@@ -1,6 +1,6 @@
 /** The sandbox plays a fork that the search has found to its end, and tells it truly. */
 import { expect, it } from 'vitest';
-import { axisUnit } from '../../src/app/timeline/use-diagram-data.ts';
+import { axisUnit } from '../../src/app/timeline/diagram-data.ts';
 import { firstScenarios, sandbox } from '../support/app/sandbox.ts';
 import { ask } from '../support/rule-run.ts';
 

@@ -11,6 +11,7 @@ import { selectSubjectSlot } from '../store/state/subject.ts';
 import type { Palette } from '../theme/tokens.ts';
 import { useMedia } from '../widgets/use-media.ts';
 import type { Size } from '../widgets/use-size.ts';
+import { axisDelay, type DiagramData } from './diagram-data.ts';
 import type { SceneInput } from './drawing/diagram-layer.ts';
 import type { ArrowStore } from './scene/arrow-store.ts';
 import { messageId } from './scene/arrow-store.ts';
@@ -28,7 +29,7 @@ import {
 import { blockColumn, letterColumn, liveRows } from './scene/live-rows.ts';
 import { createArrowFilter, type RowRef, type Scene, withinSlot } from './scene/scene.ts';
 import { BusyRanges, timeMap } from './scene/time-map.ts';
-import { axisDelay, type DiagramData, useDiagramData } from './use-diagram-data.ts';
+import { useDiagramData } from './use-diagram-data.ts';
 
 interface SceneProps {
   readonly info: RunInfo;

@@ -6,9 +6,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { FilterParts } from '../../../src/app/parts/filter-parts.tsx';
 import { type Filter, NO_FILTER } from '../../../src/app/store/state/filter.ts';
+import { emptyData, extendDiagramData } from '../../../src/app/timeline/diagram-data.ts';
 import { FATES } from '../../../src/app/timeline/scene/arrow-store.ts';
 import { createArrowFilter, passesFilter } from '../../../src/app/timeline/scene/scene.ts';
-import { emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
 import { diagramWords } from '../../../src/app/timeline/words.ts';
 import { SearchPanel } from '../../../src/app/tools/search/search-panel.tsx';
 import { createEngine } from '../../../src/engine/engine.ts';

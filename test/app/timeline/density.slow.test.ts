@@ -5,6 +5,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { NO_FILTER } from '../../../src/app/store/state/filter.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';
+import { emptyData, extendDiagramData } from '../../../src/app/timeline/diagram-data.ts';
 import { cellAt, computeColumns, drawDensity, laneAbove } from '../../../src/app/timeline/drawing/columns.ts';
 import { drawFoot } from '../../../src/app/timeline/drawing/draw-background.ts';
 import { hitAt } from '../../../src/app/timeline/drawing/hit.ts';
@@ -22,7 +23,6 @@ import { MarkStore } from '../../../src/app/timeline/scene/mark-store.ts';
 import { createArrowFilter, type Scene } from '../../../src/app/timeline/scene/scene.ts';
 import { timeMap } from '../../../src/app/timeline/scene/time-map.ts';
 import { fitView } from '../../../src/app/timeline/scene/view.ts';
-import { emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { good } from '../../support/pages.ts';
 

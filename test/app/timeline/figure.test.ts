@@ -1,12 +1,12 @@
 /** The diagram as a figure: its phases follow from the run, and it shows the stretch that it is asked for. */
 import { expect, it } from 'vitest';
+import { emptyData, extendDiagramData } from '../../../src/app/timeline/diagram-data.ts';
 import { computePhases } from '../../../src/app/timeline/drawing/draw-phases.ts';
 import { ArrowStore } from '../../../src/app/timeline/scene/arrow-store.ts';
 import { stepAxis, timeAxis } from '../../../src/app/timeline/scene/axis.ts';
 import { figureGeometry } from '../../../src/app/timeline/scene/lanes.ts';
 import { timeMap } from '../../../src/app/timeline/scene/time-map.ts';
 import { figureView } from '../../../src/app/timeline/scene/view.ts';
-import { emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
 import { openScenario } from '../../support/pages.ts';
 
 it('names the five phases of Figure 1 of the PBFT paper, over time and by steps', async () => {

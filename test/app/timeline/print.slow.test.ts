@@ -4,6 +4,7 @@ import { figureTitle, renderColumnSvg } from '../../../src/app/image/sheet.ts';
 import { SvgPen } from '../../../src/app/parts/export/svg-pen.ts';
 import { NO_FILTER } from '../../../src/app/store/state/filter.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';
+import { axisUnit, emptyData, extendDiagramData } from '../../../src/app/timeline/diagram-data.ts';
 import { computeContent } from '../../../src/app/timeline/drawing/content.ts';
 import { placeHeadings } from '../../../src/app/timeline/drawing/draw-phases.ts';
 import { createInk } from '../../../src/app/timeline/drawing/ink.ts';
@@ -14,7 +15,6 @@ import { computeGeometry, createLanes, nameLanes } from '../../../src/app/timeli
 import { createArrowFilter } from '../../../src/app/timeline/scene/scene.ts';
 import { timeMap } from '../../../src/app/timeline/scene/time-map.ts';
 import { fitView } from '../../../src/app/timeline/scene/view.ts';
-import { axisUnit, emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { describeAspect } from '../../../src/session/outcome/text/outcome.ts';
 import { good, openScenario } from '../../support/pages.ts';

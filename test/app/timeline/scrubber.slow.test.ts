@@ -1,6 +1,7 @@
 /** The scrubber shows the phases and faults of real runs, stays legible, and paints only what changes. */
 import { expect, it } from 'vitest';
 import { NO_FILTER } from '../../../src/app/store/state/filter.ts';
+import { axisUnit, emptyData, extendDiagramData } from '../../../src/app/timeline/diagram-data.ts';
 import { placeFaults } from '../../../src/app/timeline/drawing/draw-faults.ts';
 import { currentPhase } from '../../../src/app/timeline/drawing/draw-phases.ts';
 import { timeAxis } from '../../../src/app/timeline/scene/axis.ts';
@@ -11,7 +12,6 @@ import { createArrowFilter } from '../../../src/app/timeline/scene/scene.ts';
 import { timeMap } from '../../../src/app/timeline/scene/time-map.ts';
 import { scrubberView } from '../../../src/app/timeline/scene/view.ts';
 import { ScrubberLayer } from '../../../src/app/timeline/scrubber/layer.ts';
-import { axisUnit, emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { good, openScenario } from '../../support/pages.ts';
 

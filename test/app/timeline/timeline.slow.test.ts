@@ -5,6 +5,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_FILTER } from '../../../src/app/store/state/filter.ts';
+import { emptyData, extendDiagramData } from '../../../src/app/timeline/diagram-data.ts';
 import { splitAtHyphens } from '../../../src/app/timeline/drawing/ink.ts';
 import { sliceArrows } from '../../../src/app/timeline/scene/arrow-store.ts';
 import { eachRow, stepAxis, timeAxis } from '../../../src/app/timeline/scene/axis.ts';
@@ -15,7 +16,6 @@ import { MarkStore } from '../../../src/app/timeline/scene/mark-store.ts';
 import { createArrowFilter, findVisible } from '../../../src/app/timeline/scene/scene.ts';
 import { BusyRanges, timeMap } from '../../../src/app/timeline/scene/time-map.ts';
 import { fitView, followPlayhead, panView, zoomView } from '../../../src/app/timeline/scene/view.ts';
-import { emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { eraNames } from '../../support/app/eras.ts';
 import { openScenario } from '../../support/pages.ts';

@@ -1,6 +1,6 @@
 /** A liar for which commands speak is told in the same way, wherever its run comes from. */
 import { expect, it } from 'vitest';
-import { axisUnit } from '../../../src/app/timeline/use-diagram-data.ts';
+import { axisUnit } from '../../../src/app/timeline/diagram-data.ts';
 import { askSituation, parseSituation } from '../../../src/features/situations/service/ask.ts';
 import { narrated } from '../../support/app/narrated.ts';
 import { ask } from '../../support/rule-run.ts';

@@ -46,6 +46,15 @@ export class ArrowStore {
     return true;
   }
 
+  /** A store that grows independently. */
+  copy(): ArrowStore {
+    const { columns, stepSoFar, ...plain } = this;
+    return Object.assign(new ArrowStore(), structuredClone(plain), {
+      columns: Object.fromEntries(arrowColumns.map((name) => [name, columns[name].upTo(this.count)])),
+      stepSoFar: stepSoFar.upTo(this.count),
+    });
+  }
+
   /** The time at which the last row ended; 0 without rows. */
   lastEnd(): TimeUs {
     return this.columns.endAt.at(this.count - 1) ?? 0;

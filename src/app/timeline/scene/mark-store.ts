@@ -53,6 +53,21 @@ export class MarkStore {
     return true;
   }
 
+  /** A store that grows independently. It shares all that can no longer change. */
+  copy(): MarkStore {
+    const running = structuredClone(this.running);
+    return Object.assign(new MarkStore(), {
+      count: this.count,
+      views: new Map([...this.views].map(([lane, views]) => [lane, views.slice()])),
+      downs: structuredClone(this.downs),
+      timers: this.timers.map((timer) => (timer.end ? timer : running.get(`${timer.lane} ${timer.name}`))),
+      reached: this.reached.slice(),
+      faults: this.faults.slice(),
+      clients: this.clients.slice(),
+      running,
+    });
+  }
+
   private add(mark: FetchedLaneMark): void {
     const { lane } = mark;
     switch (mark.kind) {

@@ -46,6 +46,10 @@ export class BusyRanges {
     this.from.push(start);
     this.to.push(end);
   }
+
+  copy(): BusyRanges {
+    return Object.assign(new BusyRanges(), structuredClone(this));
+  }
 }
 
 /** @param now idle time up to this moment is folded too */

@@ -2,9 +2,9 @@
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { RunPicture } from '../../../session/preview/run-picture.ts';
+import { axisDelay, createDiagramData, type DiagramData } from '../diagram-data.ts';
 import { type DiagramAxis, timeAxis } from '../scene/axis.ts';
 import { type TimeMap, timeMap } from '../scene/time-map.ts';
-import { axisDelay, createDiagramData, type DiagramData } from '../use-diagram-data.ts';
 
 export interface RunLayout {
   readonly picture: RunPicture;
