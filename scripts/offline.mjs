@@ -8,16 +8,24 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 import { writeArchives } from './page/archives.mjs';
+import { featureBuilds } from './page/features.mjs';
 import { fromRoot } from './run.mjs';
 
 /** Files that are not needed to open the page. */
 const EXCLUDED = /(\.map|^sw\.js|^(schema|offline)\/.*|^licenses\.md|^files\.json|\/classic-\w{8}\.js)$/;
-/** These are kept only after a visit to the workshop. */
-const WORKSHOP = /assets\/workshop\./;
+const [EXTRA = ''] = featureBuilds.flatMap(({ extraFiles }) => extraFiles ?? []);
+
+/**
+ * Extra files are kept only once their feature asks for them.
+ * @param {string} path
+ */
+function isExtra(path) {
+  return path.includes(`assets/${EXTRA}.`);
+}
 
 /** @param {string} path below the folder of the built page */
 export function isKept(path) {
-  return !EXCLUDED.test(path) && !WORKSHOP.test(path);
+  return !EXCLUDED.test(path) && !isExtra(path);
 }
 
 /** @returns {import('vite').Plugin} */
@@ -53,7 +61,7 @@ function buildManifest(folder) {
     .filter(([path]) => !EXCLUDED.test(path))
     .map(([path, digest]) => /** @type {const} */ ([`./${path}`, digest]));
   /** @type {Map<string, string>} */
-  const files = new Map(all.filter(([path]) => !WORKSHOP.test(path)));
+  const files = new Map(all.filter(([path]) => !isExtra(path)));
   const pageDigest = files.get('./index.html') ?? '';
   files.delete('./index.html');
   const archives = writeArchives(folder, [...files.keys()]);
@@ -64,7 +72,7 @@ function buildManifest(folder) {
     page: ['./', pageDigest],
     archives,
     files: [...files],
-    workshop: all.filter(([path]) => WORKSHOP.test(path)),
+    extra: { name: EXTRA, files: all.filter(([path]) => isExtra(path)) },
   };
 }
 

@@ -10,6 +10,8 @@ import { fromRoot } from '../run.mjs';
  * @typedef {object} FeatureBuild
  * @property {import('vite').Plugin[]} [plugins]
  * @property {Set<string>} [ownModules] what these plugins have bundled, for the list of licences
+ * @property {string} [extraFiles] the offline copy gets the files `assets/NAME.*` only when the page calls
+ *   `keepExtraFiles(NAME)`; one feature at most may have them
  * @property {readonly string[]} [precomputed] modules that the build replaces by their data
  * @property {(ids: readonly string[], protocols: readonly string[]) => import('./first-visits.mjs').List[]}
  *   [listVisits] gets the ids of all built modules, and returns what its addresses preload

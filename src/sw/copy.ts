@@ -13,11 +13,13 @@ export interface Copy {
 
 /** The page reads this in src/app/shell/offline/ask-worker.ts. */
 export interface CopyReport {
-  /** The cache has every file that is not the workshop's. */
+  /** The cache has every file that is not extra. */
   readonly hasPage: boolean;
-  readonly hasWorkshop: boolean;
-  /** The cache of this or another version has a file of the workshop. */
-  readonly needsWorkshop: boolean;
+  /** The name of the feature that has extra files. */
+  readonly extra: string;
+  readonly hasExtra: boolean;
+  /** The cache of this or another version has one of the extra files. */
+  readonly needsExtra: boolean;
 }
 
 /** The prefix contains the folder, because one origin can host several copies of the page. */
@@ -36,14 +38,14 @@ export async function listVersions(copy: Copy): Promise<readonly string[]> {
 }
 
 export async function inspectCopy(copy: Copy): Promise<CopyReport> {
-  const { page, files, archives, workshop } = copy.manifest;
+  const { page, files, archives, extra } = copy.manifest;
   const kept = await listKept(copy, cacheNameOf(copy));
   const isKept = ([path]: readonly [string, unknown]): boolean => kept.has(new URL(path, copy.home).href);
-  const hasWorkshop = workshop.every(isKept);
   return {
     hasPage: [page, ...files, ...archives.flatMap(({ parts }) => parts)].every(isKept),
-    hasWorkshop,
-    needsWorkshop: workshop.some(isKept) || (await wasWorkshopKept(copy)),
+    extra: extra.name,
+    hasExtra: extra.files.every(isKept),
+    needsExtra: extra.files.some(isKept) || (await wasExtraKept(copy)),
   };
 }
 
@@ -55,8 +57,8 @@ export async function installCopy(copy: Copy): Promise<void> {
   const { manifest } = copy;
   const name = cacheNameOf(copy);
   try {
-    const { needsWorkshop } = await inspectCopy(copy);
-    const files = needsWorkshop ? [...manifest.workshop, ...manifest.files] : manifest.files;
+    const { needsExtra } = await inspectCopy(copy);
+    const files = needsExtra ? [...manifest.extra.files, ...manifest.files] : manifest.files;
     await removeIncompleteVersions(copy);
     await downloadVersion(await caches.open(name), { ...manifest, files });
   } catch (error) {
@@ -67,12 +69,12 @@ export async function installCopy(copy: Copy): Promise<void> {
   if (!(await inspectCopy(copy)).hasPage) throw new Error('The copy was deleted during its download.');
 }
 
-/** Fetches what is missing. The workshop comes last, so that the page does not depend on it. */
-export async function repairCopy(copy: Copy, wantsWorkshop: boolean): Promise<void> {
-  const { hasPage, needsWorkshop } = await inspectCopy(copy);
+/** Fetches what is missing. The extra files come last, so that the page does not depend on them. */
+export async function repairCopy(copy: Copy, wantsExtra: boolean): Promise<void> {
+  const { hasPage, needsExtra } = await inspectCopy(copy);
   if (!hasPage) await addIfRoom(copy, (cache) => downloadVersion(cache, copy.manifest));
-  if (wantsWorkshop || needsWorkshop)
-    await addIfRoom(copy, (cache) => downloadFiles(cache, copy.manifest.workshop));
+  if (wantsExtra || needsExtra)
+    await addIfRoom(copy, (cache) => downloadFiles(cache, copy.manifest.extra.files));
 }
 
 /** On a full disk, it gives back the space that this download took. */
@@ -107,9 +109,9 @@ async function listOtherVersions(copy: Copy): Promise<readonly string[]> {
   return (await listVersions(copy)).filter((name) => name !== cacheNameOf(copy));
 }
 
-/** The names of the workshop's files have begun alike in every release. */
-async function wasWorkshopKept(copy: Copy): Promise<boolean> {
-  const start = new URL('assets/workshop.', copy.home).href;
+/** The names of the extra files have begun alike in every release. */
+async function wasExtraKept(copy: Copy): Promise<boolean> {
+  const start = new URL(`assets/${copy.manifest.extra.name}.`, copy.home).href;
   for (const name of await listOtherVersions(copy)) {
     const kept = await listKept(copy, name);
     if ([...kept].some((address) => address.startsWith(start))) return true;

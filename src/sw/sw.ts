@@ -43,10 +43,10 @@ self.addEventListener('fetch', (event) => {
 
 /** The page asks in src/app/shell/offline/ask-worker.ts. Pages of 0.6.0 and earlier send no port. */
 async function reply(request: unknown, port: MessagePort | undefined): Promise<void> {
-  const wantsWorkshop = request === 'keep the workshop';
-  if (wantsWorkshop || request === 'repair the copy') {
+  const wantsExtra = request === 'keep the extra files';
+  if (wantsExtra || request === 'repair the copy') {
     // Several tabs may ask at once. The report shows whether the repair has failed.
-    await navigator.locks.request(name, () => repairCopy(copy, wantsWorkshop)).catch(() => undefined);
+    await navigator.locks.request(name, () => repairCopy(copy, wantsExtra)).catch(() => undefined);
     // A tab that was reloaded with Shift has no worker, and so could not use the copy.
     await self.clients.claim().catch(() => undefined);
   }

@@ -17,8 +17,8 @@ export interface CacheManifest {
   readonly archives: readonly Archive[];
   /** The files that are in no archive. */
   readonly files: readonly BuiltFile[];
-  /** The compiler and the judge. They are large, and are kept only for a visitor of the workshop. */
-  readonly workshop: readonly BuiltFile[];
+  /** The large files of a feature, which are kept only once it asks. Their paths begin with `assets/NAME.`. */
+  readonly extra: { readonly name: string; readonly files: readonly BuiltFile[] };
 }
 
 /** The number of versions to keep, including the current one. */

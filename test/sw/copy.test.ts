@@ -4,8 +4,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { cacheNameOf, inspectCopy, installCopy, repairCopy } from '../../src/sw/copy.ts';
 
 const home = new URL('https://host.example/a/');
-const WHOLE = { hasPage: true, hasWorkshop: true, needsWorkshop: true };
-const WITHOUT_WORKSHOP = { hasPage: true, hasWorkshop: false, needsWorkshop: false };
+const WHOLE = { hasPage: true, extra: 'workshop', hasExtra: true, needsExtra: true };
+const WITHOUT_WORKSHOP = { hasPage: true, extra: 'workshop', hasExtra: false, needsExtra: false };
 const [first, second] = ['1', '2'].map((version) => ({
   home,
   manifest: {
@@ -13,7 +13,7 @@ const [first, second] = ['1', '2'].map((version) => ({
     page: ['./', ''],
     files: [[`./assets/large-${version}.js`, '']],
     archives: [{ file: ['./offline/a.bin', ''], type: 'text/css', parts: [[`./assets/${version}.css`, 1]] }],
-    workshop: ['compiler', 'judge'].map((name) => [`./assets/workshop.${name}-${version}.js`, '']),
+    extra: { name: 'workshop', files: ['compiler', 'judge'].map((name) => [`./assets/workshop.${name}-${version}.js`, '']) },
   },
 }));
 

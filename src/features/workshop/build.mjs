@@ -30,7 +30,7 @@ const BUILDERS = new Map([
 ]);
 
 /** @type {import('../../../scripts/page/features.mjs').FeatureBuild} */
-export const build = { plugins: [workshopPlugin()], ownModules: workshopModules };
+export const build = { plugins: [workshopPlugin()], ownModules: workshopModules, extraFiles: 'workshop' };
 
 /** @returns {import('vite').Plugin} */
 function workshopPlugin() {

@@ -136,7 +136,7 @@ test('the workshop runs on a host that redirects .html, and a move is told', asy
   try {
     await visit(page, `${address}#/workshop/2`);
     await page.getByRole('button', { name: 'Menu' }).click();
-    await expect(page.locator('[data-copy=ready][data-workshop=true]')).toBeVisible({ timeout: 60_000 });
+    await expect(page.locator('[data-copy=ready]:not([data-lacks])')).toBeVisible({ timeout: 60_000 });
     await page.reload();
     // The stage opens with a real attack on its starting code.
     await expect(page.locator('main.workshop')).toHaveAttribute('data-status', 'failed');
@@ -237,10 +237,10 @@ test('an update keeps the workshop, and a deleted copy comes back', async ({ pag
       return requests.map(({ url }) => url).sort();
     });
   const expectWorkshop = () =>
-    expect(page.locator('[data-copy=ready][data-workshop=true]')).toBeVisible({ timeout: 60_000 });
+    expect(page.locator('[data-copy=ready]:not([data-lacks])')).toBeVisible({ timeout: 60_000 });
   await test.step('the page of a release asks for its workshop, and updates on another screen', async () => {
     const ask =
-      "navigator.serviceWorker.ready.then(({ active }) => active.postMessage('keep the workshop'));";
+      "navigator.serviceWorker.ready.then(({ active }) => active.postMessage('keep the extra files'));";
     await publishSmall(site, 'Released', ask);
     mkdirSync(join(site.folder, 'assets'));
     writeFileSync(join(site.folder, 'assets/workshop.judge-0.js'), '');

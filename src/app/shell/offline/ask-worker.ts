@@ -3,8 +3,9 @@
 /** The worker writes this in src/sw/copy.ts. */
 export interface CopyReport {
   readonly hasPage: boolean;
-  readonly hasWorkshop: boolean;
-  readonly needsWorkshop: boolean;
+  readonly extra: string;
+  readonly hasExtra: boolean;
+  readonly needsExtra: boolean;
   /** Only the answer to "check the host" can have this. */
   readonly hasMoved?: boolean;
 }
@@ -15,7 +16,7 @@ const MAX_WAIT_MS = {
   'check the host': 10_000,
   'skip the copy once': 10_000,
   'repair the copy': 300_000,
-  'keep the workshop': 300_000,
+  'keep the extra files': 300_000,
 };
 
 /** Null if there is no worker or no answer. The workers of 0.6.0 and earlier give none. */

@@ -7,18 +7,15 @@ import { askWorker, type CopyReport, waitForWorker } from './ask-worker.ts';
 const CHECK_EVERY_MS = 60_000;
 /** The pauses before a failed download is resumed. After the last one, the next visit resumes it. */
 const RESUME_DELAYS_MS = [10_000, 60_000, 300_000];
-/** This mark outlasts the caches, so that a new copy gets the workshop back. */
-const WORKSHOP_KEY = 'quorumscope.offline-workshop.1';
 
 /** A download that has `failed` is not repeated at every check. */
 let download: 'postponed' | 'idle' | 'running' | 'failed' = 'postponed';
-let wantsWorkshop = false;
+let wantsExtra = false;
 const checks = { started: 0, answered: 0 };
 
 /** Until this call, the network is left to the page's first picture. */
 export async function startCopy(): Promise<void> {
   download = 'idle';
-  wantsWorkshop ||= Boolean(tryRead(() => localStorage.getItem(WORKSHOP_KEY)));
   const checkIfVisible = (): void => {
     if (document.hidden) return;
     void checkCopy();
@@ -51,15 +48,25 @@ export async function checkCopy(resumeDelays: readonly number[] = RESUME_DELAYS_
   else publish(report);
 }
 
-export function keepWorkshop(): void {
-  if (wantsWorkshop || useOffline.getState().copy === 'none') return;
-  rememberWorkshop();
+/** Adds a feature's extra files to the copy. `name` is the `extraFiles` of its `build.mjs`. */
+export function keepExtraFiles(name: string): void {
+  if (wantsExtra || useOffline.getState().copy === 'none') return;
+  rememberExtra(name);
   resume(RESUME_DELAYS_MS);
 }
 
-function rememberWorkshop(): void {
-  wantsWorkshop = true;
-  tryWrite(() => localStorage.setItem(WORKSHOP_KEY, 'yes'));
+function rememberExtra(name: string): void {
+  wantsExtra = true;
+  tryWrite(() => localStorage.setItem(keyOfExtra(name), 'yes'));
+}
+
+/** This mark outlasts the caches, so that a new copy gets the extra files back. */
+function keyOfExtra(name: string): string {
+  return `quorumscope.offline-${name}.1`;
+}
+
+function isExtraWanted({ extra, needsExtra }: CopyReport): boolean {
+  return wantsExtra || needsExtra || Boolean(tryRead(() => localStorage.getItem(keyOfExtra(extra))));
 }
 
 function resume(resumeDelays: readonly number[]): void {
@@ -74,15 +81,15 @@ function canUsePage(report: CopyReport | null): boolean {
 
 function isWhole(report: CopyReport | null): boolean {
   if (report === null || !canUsePage(report)) return false;
-  return report.hasWorkshop || !(wantsWorkshop || report.needsWorkshop);
+  return report.hasExtra || !isExtraWanted(report);
 }
 
 function publish(report: CopyReport | null): void {
-  if (report?.needsWorkshop && !wantsWorkshop) rememberWorkshop();
+  if (report?.needsExtra && !wantsExtra) rememberExtra(report.extra);
   if (isWhole(report)) download = 'idle';
   useOffline.setState({
     copy: canUsePage(report) ? 'ready' : 'failed',
-    hasWorkshop: report?.hasWorkshop ?? false,
+    lacks: report?.hasExtra === false ? report.extra : null,
   });
 }
 
@@ -92,7 +99,7 @@ async function saveCopy([delay, ...laterDelays]: readonly number[]): Promise<voi
   await installNewest();
   let report = await askWorker('check the copy');
   if (report !== null && !isWhole(report))
-    report = await askWorker(wantsWorkshop ? 'keep the workshop' : 'repair the copy');
+    report = await askWorker(isExtraWanted(report) ? 'keep the extra files' : 'repair the copy');
   download = 'failed';
   publish(report);
   if (!isWhole(report) && delay !== undefined) setTimeout(resume, delay, laterDelays);

@@ -12,10 +12,9 @@ const SENTENCES: Readonly<Record<CopyStatus, string>> = {
   ready: 'This page is ready for offline use.',
   failed: 'The offline copy could not be saved yet.',
 };
-const WITHOUT_WORKSHOP = 'This page is ready for offline use, except for the workshop.';
 
 export function OfflineStatus(): ReactNode {
-  const { copy, hasWorkshop } = useOffline();
+  const { copy, lacks } = useOffline();
   const [isChecked, setChecked] = useState(false);
   useEffect(() => {
     const check = (): void => void checkCopy().then(() => setChecked(true));
@@ -25,9 +24,10 @@ export function OfflineStatus(): ReactNode {
   }, []);
   // The cache may have been deleted since the last check.
   const status = copy === 'ready' && !isChecked ? 'checking' : copy;
+  const isPartial = status === 'ready' && lacks !== null;
   return (
-    <p className="hint" aria-live="polite" data-copy={status} data-workshop={hasWorkshop}>
-      {status === 'ready' && !hasWorkshop ? WITHOUT_WORKSHOP : SENTENCES[status]}
+    <p className="hint" aria-live="polite" data-copy={status} data-lacks={lacks}>
+      {isPartial ? `This page is ready for offline use, except for the ${lacks}.` : SENTENCES[status]}
     </p>
   );
 }

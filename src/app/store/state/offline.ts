@@ -6,8 +6,8 @@ export type CopyStatus = 'none' | 'checking' | 'saving' | 'ready' | 'failed';
 
 interface OfflineState {
   readonly copy: CopyStatus;
-  /** The workshop is large, so a copy is `ready` without it. */
-  readonly hasWorkshop: boolean;
+  /** The name of a feature whose extra files are not kept. A copy is `ready` without them. */
+  readonly lacks: string | null;
   /** The address that this version cannot read, while a newer version may be on its way. */
   readonly waitingHash: string | null;
   /** A newer version that is `ready` comes with the next reload. */
@@ -18,7 +18,7 @@ interface OfflineState {
 
 export const useOffline = create<OfflineState>(() => ({
   copy: 'none',
-  hasWorkshop: false,
+  lacks: null,
   waitingHash: null,
   update: 'none',
   hasMoved: false,

@@ -1,7 +1,7 @@
 /** Attacks code in the contained worker, and holds the latest answer. A new attempt ends the one before. */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { entryId } from '../../../app/routes/history.ts';
-import { keepWorkshop } from '../../../app/shell/offline/copy.ts';
+import { keepExtraFiles } from '../../../app/shell/offline/copy.ts';
 import type { StageJudgement } from '../model/judgement.ts';
 import { judgeDraft, warmUp } from './contained/client.ts';
 import { endPass, recordPass, replaceCode, useDrafts } from './drafts.ts';
@@ -68,7 +68,7 @@ export function useJudge({ stage, draftKey, start, source }: OpenedStage) {
   });
   useEffect(() => {
     // `judgeDraft` tries again, and reports a failure.
-    warmUp().then(keepWorkshop, () => undefined);
+    warmUp().then(() => keepExtraFiles('workshop'), () => undefined);
     open();
     return () => latest.current.controller.abort();
   }, []);
