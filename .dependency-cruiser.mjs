@@ -39,7 +39,6 @@ const APP_IMPORTS = [
   'protocols/about.ts',
   'protocols/*/about.ts',
   'protocols/*/subjects.ts',
-  'features/*/protocols/served.ts',
   'registry',
   'features/*/ui/subjects.ts',
   'features/*/ui/index.ts',
@@ -104,7 +103,6 @@ export const IMPORT_TABLE = [
       'protocols/*/pack.ts',
       'protocols/kit',
       'registry',
-      'features/*/protocols/*/proof.ts',
     ],
     packages: [],
   },
@@ -161,7 +159,7 @@ export const IMPORT_TABLE = [
   {
     files: 'features',
     imports: [...ENGINE_IMPORTS, 'protocols/kit', 'protocols/pack.ts (types)'],
-    packages: ['valibot', 'birpc', 'read-excel-file', '@exodus/bytes', 'jschardet', 'uqr'],
+    packages: ['valibot', 'birpc', 'read-excel-file', '@exodus/bytes', 'jschardet', 'uqr', 'fflate'],
   },
   {
     files: 'engine',
@@ -173,7 +171,6 @@ export const IMPORT_TABLE = [
       'features/*/service.ts',
       'features/*/*/service.ts',
       'features/*/narrator.ts',
-      'features/*/scenarios/captions.ts',
       'protocols/*/scenarios/captions.ts',
       'protocols/*/scenarios/more-captions.ts',
     ],
@@ -203,7 +200,9 @@ export const IMPORT_TABLE = [
   },
   // The service worker is a separate program and shares no code with the page.
   { files: 'sw', imports: [], packages: [] },
-  { files: 'main.tsx', imports: ['app', 'engine', 'explore'], alone: true, packages: ['*'] },
+  { files: 'main.tsx', imports: ['app', 'engine', 'explore', 'extensions.ts'], alone: true, packages: ['*'] },
+  { files: 'extensions.ts', imports: ['app', 'features', 'sandbox-screen.tsx'], alone: true, packages: [] },
+  { files: 'sandbox-screen.tsx', imports: ['app', 'features'], alone: true, packages: ['react'] },
 ];
 
 /** Where a program begins. */

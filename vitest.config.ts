@@ -14,7 +14,9 @@ const ROOT = import.meta.dirname.replaceAll('\\', '/').replace(/\W/g, '\\$&');
  * What Node loads by itself: all but the page, what supports its tests, and the test files. Vitest would make
  * a call of each use of an import, which slows a simulation by a third.
  */
-const ENGINE = new RegExp(`^${ROOT}/(src|test/support)/(?!app/|setup/|.*/ui/|.*\\.test\\.ts$).*\\.ts$`);
+const ENGINE = new RegExp(
+  `^${ROOT}/(src|test/support)/(?!app/|extensions|setup/|.*/ui/|.*\\.test\\.ts$).*\\.ts$`,
+);
 
 const SLOW = '{src,test}/**/*.slow.test.{ts,tsx}';
 

@@ -1,13 +1,13 @@
 /**
- * The composition root: creates the engine client, the clock, the animation loop and the store, and mounts
- * the page. No other file knows all of them.
+ * The composition root: creates the engine client, the clock, the animation loop and the store, gives the
+ * base what the features add to it, and mounts the page. No other file knows all of them.
  */
 
 // It comes first, so that a component's own rules override it.
 import './app/widgets/shared.css';
 import { type ReactNode, StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { featureUis } from './app/routes/features.ts';
+import { type SiteParts, setExtensions } from './app/routes/extensions.ts';
 import { SCREEN_FACTS, screenForHash } from './app/routes/screens.ts';
 import { App } from './app/shell/app.tsx';
 import { prepareEmbed } from './app/shell/embed/prepare.ts';
@@ -27,12 +27,14 @@ import { createLoop } from './app/widgets/canvas/loop.ts';
 import { lazyPart, NotLoaded } from './app/widgets/lazy-part.tsx';
 import { retryLater, watchLoadFailures } from './app/widgets/load-failure.ts';
 import { createEngineClient } from './engine/client.ts';
+import { extensions } from './extensions.ts';
 import './app/theme/theme.css';
 import './app/theme/screens.css';
 import './app/theme/loading.css';
 
 const Embed = lazyPart(() => import('./app/shell/embed/embed.tsx'), 'Embed');
 
+setExtensions(extensions);
 void loadTypeface(typeface);
 watchForTranslator();
 watchLoadFailures();
@@ -63,40 +65,40 @@ function show(page: ReactNode): void {
 /** These only react to the visitor, so the first picture does not wait for them. */
 function loadListeners(): void {
   const { hash } = location;
-  void import('./app/shell/input.ts').then(({ listen }) => listen(hash), retryLater(loadListeners));
+  void import('./app/shell/input.ts').then((module) => module.listen(hash), retryLater(loadListeners));
 }
 
 function startPage(): void {
-  // Only the server of `quorumscope try` sets the first attribute, and only a SCORM package the second.
-  const { own, scorm } = document.documentElement.dataset;
-  const mount = (start?: ReactNode) => show(<App sandbox={sandbox} player={player} start={start} />);
-  if (scorm === undefined) mount();
-  else startScorm(scorm, mount);
+  // Only the server of `quorumscope try` sets this attribute.
+  const { own } = document.documentElement.dataset;
+  const isInSite = startInSite();
+  if (!isInSite) mount();
   // The sandbox's sessions are saved in this browser.
   const save = (): void =>
-    void import('./app/storage/start.ts').then(({ keepSessions }) => keepSessions(store), retryLater(save));
+    void import('./app/storage/start.ts').then((module) => module.keepSessions(store), retryLater(save));
   void waitForFirstAnswer(store).then(save);
   if (own !== undefined)
-    void import('./app/shell/custom-protocol.ts').then(({ followCustomProtocol }) =>
-      followCustomProtocol(store, own),
-    );
-  else if (scorm === undefined) {
+    void import('./app/shell/custom-protocol.ts').then((module) => module.followCustomProtocol(store, own));
+  else if (!isInSite) {
     // Some screens never ask an engine.
     const loaded = Promise.race([waitForFirstAnswer(store, player.store), waitUntilIdle()]);
     keepOffline(loaded.then(preloadNextScreen));
   }
 }
 
-function startScorm(course: string, mount: (start: ReactNode) => void): void {
-  const retry = retryLater(() => startScorm(course, mount));
-  const load = [...featureUis.values()].find(({ loadPackage }) => loadPackage)?.loadPackage;
-  void load?.().then(
-    (startPackage) => startPackage(course, player.engine).then(mount),
-    (error: unknown) => {
-      retry(error);
-      show(<NotLoaded />);
-    },
-  );
+function mount(parts?: SiteParts): void {
+  setExtensions({ ...extensions, ...parts });
+  show(<App sandbox={sandbox} player={player} />);
+}
+
+/** False if the page is no part of another site. */
+function startInSite(): boolean {
+  const starting = extensions.startInSite?.(player.engine);
+  void starting?.then(mount, (error: unknown) => {
+    retryLater(startInSite)(error);
+    show(<NotLoaded />);
+  });
+  return Boolean(starting);
 }
 
 /** The files of the screen that most visitors open next come before the offline copy. */
@@ -125,7 +127,7 @@ function createPage(): PageServices {
   const matches = (query: string) => () => matchMedia(query).matches;
   const store = createUiStore({
     engine,
-    loadMinimiser: async () => (await import('./explore/minimise/client.ts')).startMinimising,
+    loadMinimiser: () => import('./explore/minimise/client.ts').then((module) => module.startMinimising),
     clock,
     loop,
     reducedMotion: matches('(prefers-reduced-motion: reduce)'),

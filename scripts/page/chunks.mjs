@@ -91,7 +91,7 @@ const RARE_PARTS = [
   /^(custom-protocol|footer|open-files|results|sandbox|site-notice|table)-/,
 ];
 
-/** So does all that a feature's `ui/index.ts` loads, unless it is one of these screens. */
+/** So does all that a feature's `ui/index.ts` or an extension loads, unless it is one of these screens. */
 const COMMON_SCREENS = featureBuilds.flatMap(({ commonScreens = [] }) => commonScreens);
 
 /** The names of these rare parts, once the build has met them. @type {string[]} */
@@ -281,12 +281,17 @@ function createSharedFiles(graph, threads, isLight) {
 }
 
 /**
- * The modules that the features' `ui/index.ts` load with `import()`.
+ * The modules that the features' `ui/index.ts` and the extensions load with `import()`.
  * @param {Graph} graph
  */
 function listFeatureParts(graph) {
-  const indexes = graph.getModuleInfo(moduleId('src/app/routes/features.ts'))?.importedIds ?? [];
-  return indexes.flatMap((id) => graph.getModuleInfo(id)?.dynamicallyImportedIds ?? []);
+  const listImports = (/** @type {string} */ path) => graph.getModuleInfo(moduleId(path))?.importedIds ?? [];
+  const loaders = [
+    ...listImports('src/app/routes/features.ts'),
+    moduleId('src/extensions.ts'),
+    ...listImports('src/extensions.ts'),
+  ];
+  return loaders.flatMap((id) => graph.getModuleInfo(id)?.dynamicallyImportedIds ?? []);
 }
 
 /**

@@ -5,6 +5,9 @@
  * feature lists the modules of its own screens in its `build.mjs` (features.mjs).
  */
 
+import { existsSync } from 'node:fs';
+import { fromRoot } from '../run.mjs';
+
 /** @typedef {{ readonly page: readonly string[], readonly workers: readonly string[] }} Starts */
 
 /**
@@ -36,9 +39,13 @@ export const CHECKS = 'src/session/loading/load-session.ts';
 /** A session in a link and a feature's service need these, because they may name a lab's operations. */
 export const LABS = 'src/assembly/ledger-modules.ts';
 
+/** The sandbox with the parts of features. The base alone does not have this file. */
+const WITH_FEATURES = ['src/sandbox-screen.tsx'].filter((path) => existsSync(fromRoot(path)));
+
 /** @type {Starts} */
 export const SANDBOX = {
   page: [
+    ...WITH_FEATURES,
     'src/app/screens/sandbox/sandbox.tsx',
     'src/app/screens/sandbox/cards/controls.ts',
     'src/app/screens/sandbox/open-address.ts',

@@ -2,7 +2,7 @@
 import type { Declaration } from '../core/kernel/operation.ts';
 import type { LedgerModule } from '../core/ledger/module.ts';
 import { createDeclaration } from '../core/ledger/modules.ts';
-import { labs } from '../registry/features.ts';
+import { features, labs } from '../registry/features.ts';
 import { loaded } from './loaded.ts';
 
 export const ledgerModules: readonly LedgerModule[] = labs.flatMap(({ ledger }) => ledger ?? []);
@@ -10,5 +10,6 @@ export const ledgerModules: readonly LedgerModule[] = labs.flatMap(({ ledger }) 
 export const declaration: Declaration = createDeclaration(ledgerModules);
 
 loaded.labs = labs;
+loaded.generated = features.flatMap(({ generates }) => generates ?? []);
 loaded.ledgerModules = ledgerModules;
 loaded.declaration = declaration;

@@ -11,7 +11,7 @@ import type { createExplainer } from '../core/run/stall/explain.ts';
 import type { ParseRows } from '../core/scenario/rows/workload.ts';
 import type { Known } from '../core/scenario/types.ts';
 import type { Pack } from '../protocols/pack.ts';
-import type { Feature } from '../registry/feature.ts';
+import type { Feature, GeneratedScenario } from '../registry/feature.ts';
 
 export const loaded = {
   /** True once `known.ts` has been imported. */
@@ -23,6 +23,7 @@ export const loaded = {
   customScenarios: [] as NonNullable<Known['scenarios']>,
   /** Empty until `ledger-modules.ts` has been imported. */
   labs: [] as readonly Feature[],
+  generated: [] as readonly GeneratedScenario[],
   ledgerModules: [] as readonly LedgerModule[],
   /** What files and the page know of the ledger with these modules. */
   declaration: createDeclaration([]),

@@ -3,11 +3,9 @@ import { listTexts } from '../core/scenario/texts.ts';
 import type { Scenario } from '../core/scenario/types.ts';
 import { applyNames, replicaName } from '../core/text/display-names.ts';
 import { joinWithAnd } from '../core/text/names.ts';
+import { loaded } from './loaded.ts';
 import { findScenario } from './on-demand/catalogue.ts';
 import { known } from './on-demand/known.ts';
-
-/** The id of the run behind a situation, whose texts are generated. */
-export const SITUATION_RUN = 'situation';
 
 const MAX_LISTED = 3;
 
@@ -68,7 +66,7 @@ function warnOfRenamedText(scenario: Scenario): readonly string[] {
 }
 
 function listOwnTexts(scenario: Scenario): readonly string[] {
-  if (scenario.id === SITUATION_RUN) return [];
+  if (loaded.generated.some(({ id }) => id === scenario.id)) return [];
   const ours = listTexts(findScenario(scenario.id, known) ?? {});
   return listTexts(scenario).filter((text) => !ours.includes(text));
 }

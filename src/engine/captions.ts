@@ -1,6 +1,6 @@
 /**
- * Loads the captions of the catalogue when a scenario is opened. A pack or a feature exports them from
- * its `scenarios/captions.ts`, which nothing else imports. So other bundles and shared links leave them out.
+ * Loads the captions of the catalogue when a scenario is opened. A pack exports them from its
+ * `scenarios/captions.ts`, and a lab names their loader. So other bundles and shared links leave them out.
  * A large pack keeps the rarely used ones in `scenarios/more-captions.ts`.
  */
 import { idOfTexts, loaded } from '../assembly/loaded.ts';
@@ -31,5 +31,5 @@ function listFiles(id: string): readonly (() => Promise<CaptionsFile>)[] {
       () => import(`../protocols/${pack.definition.id}/scenarios/more-captions.ts`),
     ];
   const feature = loaded.labs.find(({ scenarios }) => scenarios?.some(hasId));
-  return feature === undefined ? [] : [() => import(`../features/${feature.id}/scenarios/captions.ts`)];
+  return feature?.captions === undefined ? [] : [feature.captions];
 }

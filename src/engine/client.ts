@@ -12,7 +12,7 @@ export function createEngineClient(name: 'engine' | 'alone' = 'engine'): EngineA
   return connect<EngineApi>({
     name: 'the engine',
     startWorker: () => new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module', name }),
-    loadHere: async () => (await import('./serve.ts')).serveEngine,
+    loadHere: () => import('./serve.ts').then((module) => module.serveEngine),
     deserialize: (message) => ({ ...message, r: join(message.r) }),
   }).calls;
 }

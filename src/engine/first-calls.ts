@@ -27,7 +27,7 @@ export function createSession(
     keeping,
     async (plan) =>
       listModules(plan).length === 0 ? [] : (await import('./narrators.ts')).loadNarrators(plan),
-    async (id) => (await import('./captions.ts')).loadCommentary(id),
+    (id) => import('./captions.ts').then((module) => module.loadCommentary(id)),
   );
 }
 

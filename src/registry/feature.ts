@@ -6,6 +6,8 @@
  */
 
 import type { LedgerModule } from '../core/ledger/module.ts';
+import type { Proof } from '../core/proof/proof.ts';
+import type { Commentaries } from '../core/scenario/captions.ts';
 import type { Questions } from '../core/scenario/questions.ts';
 import type { ScenarioSource } from '../core/scenario/schema.ts';
 
@@ -22,12 +24,16 @@ export interface Feature {
   readonly scenarios?: readonly ScenarioSource[];
   /** Loads the questions that these scenarios answer. */
   readonly questions?: () => Promise<{ readonly questions: Questions }>;
+  /** Loads the captions and conclusions of these scenarios. */
+  readonly captions?: () => Promise<{ readonly captions: Commentaries }>;
+  /** The id that it gives to the scenarios that it generates, and what is special about them. */
+  readonly generates?: GeneratedScenario;
   /** The ids of the few scenarios whose questions are the first to fill the list of common ones. */
   readonly featured?: readonly string[];
   /** Where the help lists the `commands` that its `cli/commands.ts` exports. Absent: it has none. */
   readonly commands?: 'checking' | 'teaching' | 'labs';
-  /** The protocols for which it has a proof, each in its `protocols/PROTOCOL/proof.ts`. */
-  readonly proves?: readonly string[];
+  /** Loads the proof of a protocol, if it has one. One feature at most holds the proofs. */
+  readonly loadProof?: (protocol: string) => Promise<Proof | undefined>;
   /** What it adds to the ledger. The module has the feature's id. */
   readonly ledger?: LedgerModule;
   /** True if its `narrator.ts` explains the runs that use its ledger module (src/session/run/narrator.ts). */
@@ -36,4 +42,11 @@ export interface Feature {
   readonly hasPhrases?: true;
   /** The names of the figures that it lends to lessons and challenges. Its `ui/index.ts` has the figures. */
   readonly figures?: readonly string[];
+}
+
+/** No user wrote its texts, so they get no warnings about names. */
+export interface GeneratedScenario {
+  readonly id: string;
+  /** True if every rival of a value gets a letter, also a no-op or an empty block. */
+  readonly namesEmptyRivals?: true;
 }

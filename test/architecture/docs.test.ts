@@ -96,10 +96,11 @@ describe('the documents', () => {
   test('a folder imports only those above it in the map', () => {
     const layerOf = (path: string) => layers.indexOf(path.split(/[/ ]/)[0]);
     // The composition root stands above all layers.
-    const downwards = IMPORT_TABLE.filter(({ files }) => files !== 'main.tsx').flatMap(({ files, imports }) =>
-      imports
-        .filter((to) => !to.startsWith('features') && layerOf(to) > layerOf(files))
-        .map((to) => `${files} → ${to}`),
+    const downwards = IMPORT_TABLE.filter(({ files }) => !/^[^/]+\.tsx?$/.test(files)).flatMap(
+      ({ files, imports }) =>
+        imports
+          .filter((to) => !to.startsWith('features') && layerOf(to) > layerOf(files))
+          .map((to) => `${files} → ${to}`),
     );
     expect(downwards).toEqual([]);
   });

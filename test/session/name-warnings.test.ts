@@ -1,10 +1,11 @@
 /** Doubtful names get the same warnings on the page and in a report, and the scenario still runs. */
 import { expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
-import { listNameWarnings, SITUATION_RUN } from '../../src/assembly/name-warnings.ts';
+import { listNameWarnings } from '../../src/assembly/name-warnings.ts';
 import { loadedSources } from '../../src/assembly/on-demand/catalogue.ts';
 import { runScenario } from '../../src/assembly/run.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
+import { SITUATION_RUN } from '../../src/features/situations/index.ts';
 import { sandbox } from '../support/app/sandbox.ts';
 
 const BASE = { version: 1, id: 'mine', protocol: { id: 'pbft', replicas: 4 }, until: { ms: 1 } };

@@ -13,7 +13,10 @@ const [first, second] = ['1', '2'].map((version) => ({
     page: ['./', ''],
     files: [[`./assets/large-${version}.js`, '']],
     archives: [{ file: ['./offline/a.bin', ''], type: 'text/css', parts: [[`./assets/${version}.css`, 1]] }],
-    extra: { name: 'workshop', files: ['compiler', 'judge'].map((name) => [`./assets/workshop.${name}-${version}.js`, '']) },
+    extra: {
+      name: 'workshop',
+      files: ['compiler', 'judge'].map((name) => [`./assets/workshop.${name}-${version}.js`, '']),
+    },
   },
 }));
 

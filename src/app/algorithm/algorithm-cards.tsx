@@ -7,6 +7,7 @@ import type { Algorithm } from '../../session/algorithm/service.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import type { RestartWith } from '../../session/run/sources.ts';
 import { NoticeFor } from '../parts/notice-for.tsx';
+import { extensions } from '../routes/extensions.ts';
 import { hasProof } from '../routes/protocols.ts';
 import { useAsk } from '../store/hooks/use-ask.ts';
 import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
@@ -16,7 +17,6 @@ import { CloseButton } from '../widgets/close-button.tsx';
 import { Loading } from '../widgets/loading.tsx';
 import { ALGORITHM_BUTTON, selectHasChangedRules } from './algorithm-button.tsx';
 import { Answer } from './answer/answer.tsx';
-import { proofLinks } from './answer/proof-links.ts';
 import { RunningListing } from './running-listing.tsx';
 import { useAlgorithm } from './use-algorithm.ts';
 import './algorithm-cards.css';
@@ -79,10 +79,10 @@ export function AlgorithmCards({ isAlone }: { readonly isAlone: boolean }): Reac
                 </LinkButton>
               )}{' '}
               {whyFixed ?? (!isChanged && suggestChange(info, algorithm))}{' '}
-              {!isChanged && proofLinks && hasProof(info.protocol.id) && (
-                <a href={proofLinks.hashOfProof({ protocol: info.protocol.id, without: [] })}>
+              {!isChanged && extensions.ProofLink && hasProof(info.protocol.id) && (
+                <extensions.ProofLink question={{ protocol: info.protocol.id, without: [] }}>
                   Why is it safe?
-                </a>
+                </extensions.ProofLink>
               )}
             </p>
           )}

@@ -1,5 +1,6 @@
 /** Fetches the files of the manual, which scripts/page/manual/site.mjs writes as compressed JSON. */
 import { useEffect, useState } from 'react';
+import { extensions } from '../routes/extensions.ts';
 
 export interface Contents {
   /** The title of every page, by its id. */
@@ -56,9 +57,9 @@ interface Fetched<Value> {
 const TIMEOUT_MS = 60_000;
 const loaded: Files = {};
 
-/** SCORM packages leave the manual out. */
+/** A page with a Help of its own leaves the manual out. */
 export function hasManual(): boolean {
-  return document.documentElement.dataset.scorm === undefined;
+  return extensions.Help === undefined;
 }
 
 /** @param name null while no file is needed */

@@ -6,9 +6,9 @@
 
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { EngineApi } from '../../engine/engine.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 
+/** Write it as `import(…).then((module) => module.NAME)`. With `await`, Vite adds a wrapper to each. */
 type LazyPart = () => Promise<() => ReactNode>;
 
 export interface FeatureUi {
@@ -29,8 +29,6 @@ export interface FeatureUi {
    * run at the playhead, fills its box, and has no controls.
    */
   readonly figures?: Readonly<Record<string, LazyPart>>;
-  /** Starts the page of a SCORM package, and returns what stands in place of the bar's links. */
-  readonly loadPackage?: () => Promise<(course: string, engine: EngineApi) => Promise<ReactNode>>;
 }
 
 export interface ScreenFacts {
@@ -44,6 +42,8 @@ export interface ScreenFacts {
   readonly help?: string;
   /** True if "R0" here means a replica of the run that was opened last. */
   readonly namesReplicas?: true;
+  /** True if people mail its addresses. These hold no punctuation, so what a mail adds can be removed. */
+  readonly isMailed?: true;
   readonly saves?: SavedWork;
   /** The address that most visitors open next. Its files come before the offline copy. */
   readonly next?: string;
@@ -73,7 +73,7 @@ const files = import.meta.glob<FeatureUi>('../../features/*/ui/index.ts', { eage
 
 /** By the id of the feature. */
 export const featureUis: ReadonlyMap<string, FeatureUi> = new Map(
-  Object.entries(files).map(([file, ui]) => [idFromPath(file), ui]),
+  Object.entries(files).map(([file, ui]) => [file.split('/').at(-3) ?? '', ui]),
 );
 
 export const featureScreens: ReadonlyMap<string, FeatureScreen> = new Map(
@@ -88,8 +88,8 @@ export const labPages: ReadonlyMap<string, LazyPart> = new Map(
 );
 
 /** Each with the id of its lab. */
-export const labOverlays: readonly (LabOverlay & { readonly id: string })[] = Object.entries(files).flatMap(
-  ([file, { cover }]) => (cover === undefined ? [] : [{ ...cover, id: idFromPath(file) }]),
+export const labOverlays: readonly (LabOverlay & { readonly id: string })[] = [...featureUis].flatMap(
+  ([id, { cover }]) => (cover === undefined ? [] : [{ ...cover, id }]),
 );
 
 /** The path of the lab's page that an address names; null for any other address. */
@@ -98,11 +98,11 @@ export function parseLabId(hash: string): string | null {
   return labPages.has(first) ? first : null;
 }
 
+export function isMailed(screen: string): boolean {
+  return featureScreens.get(screen)?.isMailed === true;
+}
+
 /** The overlays that a run can show. */
 export function availableOverlays(info: Pick<RunInfo, 'ledgerModules'> | null): typeof labOverlays {
   return labOverlays.filter(({ id }) => info?.ledgerModules?.includes(id));
-}
-
-function idFromPath(file: string): string {
-  return file.split('/').at(-3) ?? '';
 }

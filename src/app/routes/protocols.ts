@@ -1,5 +1,6 @@
 /** The protocols that have a page. The page finds each `about.ts` by its folder, and loads no protocol. */
 import type { About } from '../../protocols/about.ts';
+import { extensions } from './extensions.ts';
 
 const files = import.meta.glob<About>('../../protocols/*/about.ts', { eager: true, import: 'about' });
 
@@ -13,19 +14,13 @@ export const abouts: ReadonlyMap<string, About> = new Map(
 /** The heading of the protocols without a log. */
 export const CLASSICS = 'The classics: one value, and no log';
 
-const tables = import.meta.glob<readonly string[]>('../../features/*/protocols/served.ts', {
-  eager: true,
-  import: 'served',
-});
-
-/** The protocols that a feature serves. Without the feature there are none. */
-export function protocolsServedBy(
-  feature: string,
+/** Those of these protocols that have a page, in the order of the packs. */
+export function listProtocols(
+  ids: readonly string[],
 ): readonly { readonly id: string; readonly title: string }[] {
-  const served = tables[`../../features/${feature}/protocols/served.ts`] ?? [];
-  return [...abouts].flatMap(([id, { title }]) => (served.includes(id) ? { id, title } : []));
+  return [...abouts].flatMap(([id, { title }]) => (ids.includes(id) ? { id, title } : []));
 }
 
 export function hasProof(protocol: string): boolean {
-  return protocolsServedBy('proofs').some(({ id }) => id === protocol);
+  return extensions.provedProtocols?.includes(protocol) === true;
 }

@@ -6,6 +6,7 @@
 import { type ComponentType, type ReactNode, useEffect } from 'react';
 import { SiteNoticeSlot } from '../parts/site-notice-slot.ts';
 import { WithNames } from '../parts/with-names.tsx';
+import { extensions } from '../routes/extensions.ts';
 import { featureScreens } from '../routes/features.ts';
 import { SCREEN_FACTS, type Screen, useScreen } from '../routes/screens.ts';
 import { LabScreen } from '../screens/labs/lab-screen.tsx';
@@ -35,7 +36,7 @@ const SCREENS: Readonly<Record<Screen, ComponentType>> = {
   ),
 };
 
-export function App({ start, ...pages }: Pages & { readonly start?: ReactNode }) {
+export function App(pages: Pages) {
   const screen = useScreen();
   const page = screen === 'sandbox' ? pages.sandbox : pages.player;
   const hasNotice = useOffline(({ update, hasMoved }) => update === 'ready' || hasMoved);
@@ -48,7 +49,7 @@ export function App({ start, ...pages }: Pages & { readonly start?: ReactNode })
   );
   return (
     <PageContext.Provider value={page}>
-      <Bar screen={screen} pages={pages} start={start} notice={hasNotice && <SiteNotice />} />
+      <Bar screen={screen} pages={pages} notice={hasNotice && <SiteNotice />} />
       <SiteNoticeSlot.Provider value={hasNotice && <SiteNotice isShort />}>
         <Shown key={screen} screen={screen} above={<ScreenNotices screen={screen} />} />
       </SiteNoticeSlot.Provider>
@@ -65,7 +66,7 @@ interface ShownProps {
 
 export function Shown({ screen, instead, above }: ShownProps) {
   const { store } = usePage();
-  const Content = instead ?? SCREENS[screen] ?? NotLoaded;
+  const Content = instead ?? extensions.screens?.[screen] ?? SCREENS[screen] ?? NotLoaded;
   useApplyTheme();
   useEffect(() => () => store.getState().actions.pause(), [store]);
   return (

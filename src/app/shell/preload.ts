@@ -37,9 +37,10 @@ export function listsFor(hash: string, lists: FileLists): readonly Files[] {
 
 /** True if the address alone says which screen to prepare. */
 export function isOrdinaryVisit(): boolean {
-  // A frame without an origin would be refused the files. A SCORM package and `try` choose their own screen.
-  const { scorm, own } = document.documentElement.dataset;
-  if (origin === 'null' || location.protocol === 'file:' || (scorm ?? own) !== undefined) return false;
+  // A frame without an origin would be refused the files. The server of `try` chooses its own screen.
+  const { preload, own } = document.documentElement.dataset;
+  if (origin === 'null' || location.protocol === 'file:' || preload === 'off' || own !== undefined)
+    return false;
   // An embed loads nothing until it is seen.
   return !/[?&;]embed\b/.test(location.href);
 }

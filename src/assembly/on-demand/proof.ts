@@ -5,7 +5,6 @@ import { loaded } from '../loaded.ts';
 
 /** A user's protocol has no proof, even under the name of a built-in one. */
 export async function loadProof(protocol: string): Promise<Proof | undefined> {
-  const feature = features.find(({ proves }) => proves?.includes(protocol));
-  if (feature === undefined || loaded.customIds.includes(protocol)) return undefined;
-  return (await import(`../../features/${feature.id}/protocols/${protocol}/proof.ts`)).proof;
+  if (loaded.customIds.includes(protocol)) return undefined;
+  return features.find((feature) => feature.loadProof)?.loadProof?.(protocol);
 }

@@ -16,5 +16,6 @@ export const market: Feature = {
   figures: ['prices', 'books', 'debt', 'margin', 'waterfall', 'fund', 'proofs', 'totals', 'path'],
   featured: ['trading-day'],
   scenarios: [tradingDay, haltedMarket, lyingOracles, ...applicationBugs, twoBrowsers],
+  captions: () => import('./scenarios/captions.ts'),
   questions: () => import('./scenarios/questions.ts'),
 };

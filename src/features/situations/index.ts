@@ -1,4 +1,12 @@
 /** Questions about a state that the user sets up. */
 import type { Feature } from '../../registry/feature.ts';
 
-export const situations: Feature = { id: 'situations', order: 4, commands: 'checking' };
+/** The id of the run behind a situation. */
+export const SITUATION_RUN = 'situation';
+
+export const situations: Feature = {
+  id: 'situations',
+  order: 4,
+  commands: 'checking',
+  generates: { id: SITUATION_RUN },
+};

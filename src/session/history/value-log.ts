@@ -49,12 +49,6 @@ interface Page {
   last: number;
 }
 
-/**
- * The id of the scenario of a practice round. Stored answers hold the letters of their round, so its run
- * gives every rival a letter, also a no-op or an empty block.
- */
-export const PRACTICE_SCENARIO = 'practice';
-
 export class ValueLog {
   /** Identifies the pages that this log may change in place. */
   private owner: object = {};
@@ -65,7 +59,7 @@ export class ValueLog {
   byView = false;
   private byAuthor = false;
   names: ValueNames;
-  /** True in a practice round. */
+  /** True if every rival gets a letter, also a no-op or an empty block. */
   namesEmptyRivals = false;
   private readonly inputs: readonly string[];
 

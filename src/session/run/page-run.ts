@@ -4,6 +4,7 @@
  */
 
 import { type Assembly, assemble, assembleAgain, canExecute, loadSigning } from '../../assembly/assemble.ts';
+import { loaded } from '../../assembly/loaded.ts';
 import type { EffectKind } from '../../core/kernel/effect.ts';
 import type { ClientId, Digest, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import type { DescribeContext } from '../../core/kernel/present.ts';
@@ -28,7 +29,6 @@ import type { Checkpoint } from '../history/recorded-range.ts';
 import type { Recording } from '../history/recording.ts';
 import { createCheckpoint } from '../history/simulate-again.ts';
 import type { FirstView } from '../history/timeline-mark.ts';
-import { PRACTICE_SCENARIO } from '../history/value-log.ts';
 import { versionAfter } from '../history/versions.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
 import { createWording, isScripted } from './command-words.ts';
@@ -131,7 +131,8 @@ export class PageRun {
       run.first = after?.run.first ?? null;
     } else {
       const recording = firstRecording(assembly, remaking, scenario.workload.names);
-      recording.log.values.namesEmptyRivals = scenario.id === PRACTICE_SCENARIO;
+      const generated = loaded.generated.find(({ id }) => id === scenario.id);
+      recording.log.values.namesEmptyRivals = generated?.namesEmptyRivals === true;
       run = new PageRun(session, assembly, recording, workers);
     }
     run.pacer = from?.run.pacer ?? null;

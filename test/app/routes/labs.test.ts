@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { featureUis, labPages, parseLabId } from '../../../src/app/routes/features.ts';
 import { labEntries } from '../../../src/app/routes/lab-entries.ts';
-import { shownNames } from '../../../src/assembly/figures.ts';
+import { shownNames } from '../../../src/features/course/script/service/shown-names.ts';
 import { labs, pathsOf } from '../../../src/registry/features.ts';
 
 const paths = labs.flatMap(pathsOf);

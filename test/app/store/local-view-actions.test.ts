@@ -1,9 +1,14 @@
 /** Where a seat cannot be left or taken: what is said, and what is offered. */
 
-import { expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { setExtensions } from '../../../src/app/routes/extensions.ts';
 import { createLocalViewActions } from '../../../src/app/store/actions/local-view-actions.ts';
 import type { UiStore } from '../../../src/app/store/state/state.ts';
 import type { EngineApi } from '../../../src/engine/engine.ts';
+import { extensions } from '../../../src/extensions.ts';
+
+beforeAll(() => setExtensions(extensions));
+afterAll(() => setExtensions({}));
 
 /** What was said by a page that stands in this scenario and is refused the seat. */
 async function collectRefusals(scenario: string, viewer: number | null): Promise<readonly object[]> {

@@ -1,4 +1,4 @@
-/** A copy of the project without `src/features`, and with an empty registry, is a whole product. */
+/** A copy without `src/features`, with an empty registry and no extensions, is a whole product. */
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,12 +9,17 @@ import { fromRoot } from '../../../scripts/run.mjs';
 import { serve } from '../../../scripts/static-server.mjs';
 
 const SOURCES = /^(docs|public|scripts|src|LICENSE|index\.html|.*\.(json|md|ts))$/;
+const OF_FEATURES = [fromRoot('src/features'), fromRoot('src/sandbox-screen.tsx')];
+const NO_EXTENSIONS = `import type { Extensions } from './app/routes/extensions.ts';
+export const extensions: Extensions = {};
+`;
 
 function copyBase(folder: string): void {
-  const filter = (path: string) => path !== fromRoot('src/features');
+  const filter = (path: string) => !OF_FEATURES.includes(path);
   for (const name of readdirSync(fromRoot('.')).filter((name) => SOURCES.test(name)))
     cpSync(fromRoot(name), join(folder, name), { recursive: true, filter });
   writeFileSync(join(folder, 'src/registry/registry.ts'), 'export {};\n');
+  writeFileSync(join(folder, 'src/extensions.ts'), NO_EXTENSIONS);
   // The copy shares the packages, but not the caches among them.
   mkdirSync(join(folder, 'node_modules'));
   for (const name of readdirSync(fromRoot('node_modules')).filter((name) => !name.startsWith('.')))

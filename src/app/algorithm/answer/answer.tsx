@@ -11,6 +11,7 @@ import { valueColour } from '../../format/value-colours.ts';
 import { AttackTableView } from '../../lab/attack/table.tsx';
 import type { AttackSearch } from '../../lab/attack/use-search.ts';
 import { GroupsDrawing } from '../../parts/groups-drawing.tsx';
+import { extensions } from '../../routes/extensions.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
@@ -21,7 +22,6 @@ import { NotLoaded } from '../../widgets/lazy-part.tsx';
 import { Loading } from '../../widgets/loading.tsx';
 import { useNamed } from '../../widgets/names.ts';
 import { ConditionList } from './condition-list.tsx';
-import { proofLinks } from './proof-links.ts';
 import {
   createQuestion,
   findCover,
@@ -115,10 +115,10 @@ function Card({ answer, topic, onShowStage }: CardProps): ReactNode {
           </Button>
         )}
         <Button onClick={tryIt}>Try it yourself</Button>
-        {proofLinks && isCoveredByProof(answer) && (
-          <a className="button quiet" href={proofLinks.hashOfProof(listChanges(answer))}>
+        {extensions.ProofLink && isCoveredByProof(answer) && (
+          <extensions.ProofLink className="button quiet" question={listChanges(answer)}>
             The whole proof
-          </a>
+          </extensions.ProofLink>
         )}
         {run && (run.outcome === 'lemma' || !isOver) && (
           <Button look="quiet" onClick={isOver ? search.start : search.cancel}>

@@ -1,7 +1,7 @@
 /** The panels below the header's buttons. They load with their forms when the first one is opened. */
 
 import type { ComponentProps, ReactNode } from 'react';
-import type { ButtonLinks } from '../../routes/links.ts';
+import { extensions } from '../../routes/extensions.ts';
 import { useRuns } from '../../store/hooks/use-catalogue.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { DropDownPanel } from '../../widgets/drop-down-panel.tsx';
@@ -10,11 +10,6 @@ import { PayForms } from '../operations/pay-forms.tsx';
 import { SettingsForm } from '../settings/settings-form.tsx';
 import type { QuestionEntry } from './question-list.ts';
 import { ScenarioList } from './scenario-list.tsx';
-
-const buttons = import.meta.glob<ButtonLinks>('../../../features/*/ui/links/scenarios.tsx', {
-  eager: true,
-  import: 'links',
-});
 
 type PanelProps = ComponentProps<typeof DropDownPanel>;
 
@@ -38,9 +33,7 @@ export function ScenarioPanel(props: PanelProps): ReactNode {
         current={{ id: info?.scenario.id, index: shown?.index ?? 0 }}
         onChoose={choose}
       >
-        {Object.entries(buttons).map(([file, { Button }]) => (
-          <Button key={file} />
-        ))}
+        {extensions.BelowScenarios && <extensions.BelowScenarios />}
       </ScenarioList>
     </DropDownPanel>
   );

@@ -1,8 +1,8 @@
 /** The manual: a side bar, and beside it the page that the address names. */
 import type { ReactNode } from 'react';
 import { parseManualHash } from '../../manual/address.ts';
-import { hasManual, useManualFile } from '../../manual/files.ts';
-import { PackageHelp } from '../../manual/package-help.tsx';
+import { useManualFile } from '../../manual/files.ts';
+import { extensions } from '../../routes/extensions.ts';
 import { UnknownAddress } from '../../routes/unknown-address.ts';
 import { useHash, usePath } from '../../routes/use-route.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -14,11 +14,12 @@ import { SideBar } from './side-bar.tsx';
 import './manual.css';
 
 export function ManualScreen(): ReactNode {
-  if (hasManual()) return <Manual />;
+  const { Help } = extensions;
+  if (Help === undefined) return <Manual />;
   return (
     <main className="reading">
       <h1>Help</h1>
-      <PackageHelp />
+      <Help />
     </main>
   );
 }

@@ -10,11 +10,10 @@ import { selectPlaying, type UiState, type UiStore } from '../../store/state/sta
 import { selectSubjectReplica } from '../../store/state/subject.ts';
 import { copyText } from '../../widgets/copy.ts';
 import { describeCopiedLink } from '../../widgets/copy-link.ts';
-import { sandboxLinks } from './feature-links.ts';
 
 type Act = (store: UiStore, page: PageServices) => void;
 
-const FEATURE_KEYS = sandboxLinks.flatMap(([, { keys }]) => Object.entries(keys));
+export type LetterKeys = Readonly<Record<string, Act>>;
 
 const move =
   (kind: 'step' | 'round' | 'commit' | 'view-change' | 'turn', back = false): Act =>
@@ -44,7 +43,7 @@ const CONTROL_KEYS: Readonly<Record<string, Act>> = {
   Delete: dropSelected,
 };
 
-const LETTER_KEYS: Readonly<Record<string, Act>> = {
+const LETTER_KEYS: LetterKeys = {
   c: move('commit'),
   'Shift+c': move('commit', true),
   v: move('view-change'),
@@ -71,18 +70,17 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   e: toggleSide('search'),
   '?': (store) => store.getState().actions.setPanel('keys', !store.getState().panels.keys),
   Escape: closeOpen,
-  ...Object.fromEntries(FEATURE_KEYS.map(([key, act]): [string, Act] => [key, (_, page) => act(page)])),
 };
 
 /** Listens on the window. Returns a function that stops it. */
-export function listenForKeys(page: PageServices): () => void {
+export function listenForKeys(page: PageServices, moreKeys?: LetterKeys): () => void {
   const { store } = page;
   const onKey = (event: KeyboardEvent) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     // When a panel's focused button disappears, the focus falls back to the page although the panel is still
     // open.
     if (event.target === document.body && document.querySelector(OPEN_OVER_PAGE) !== null) return;
-    const act = actionForKey(event, store.getState());
+    const act = actionForKey(event, store.getState(), moreKeys);
     if (act === null) return;
     event.preventDefault();
     act(store, page);
@@ -101,6 +99,7 @@ const FIELDS = [TEXT_INPUT, 'textarea', 'select', '[contenteditable=true]'].join
 export function actionForKey(
   event: Pick<KeyboardEvent, 'key' | 'shiftKey' | 'target'>,
   state: Pick<UiState, 'letterKeys'> & Partial<Pick<UiState, 'isPresenting' | 'progress' | 'panels'>>,
+  moreKeys: LetterKeys = {},
 ): Act | null {
   const place = classifyTarget(event.target);
   if (place === 'field') return null;
@@ -113,7 +112,7 @@ export function actionForKey(
   if (control !== undefined) return takesKey(place, key) ? null : control;
   if (!state.letterKeys && key !== 'Escape') return null;
   if (/^[0-9]$/.test(key)) return (store) => selectReplica(store, Number(key));
-  return LETTER_KEYS[key] ?? null;
+  return LETTER_KEYS[key] ?? moreKeys[key] ?? null;
 }
 
 /** Some remote controls send arrows. Escape returns to the slide, unless it has something to stop first. */

@@ -3,7 +3,7 @@
  * first drawn.
  */
 
-import { useEffect, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { HeldContext } from '../../board/grid/held-context.ts';
 import { useHeldDisplay } from '../../board/held/use-held-display.ts';
 import { HeldSummaryContext } from '../../board/parts/held-summary.ts';
@@ -23,8 +23,7 @@ import { SandboxCards } from './cards/cards.tsx';
 
 import { selectHasSide, selectListsBelowDiagram } from './cards/layout.ts';
 import { closePastMessage } from './close-past-message.ts';
-import { sandboxLinks } from './feature-links.ts';
-import { listenForKeys } from './keys.ts';
+import { type LetterKeys, listenForKeys } from './keys.ts';
 import { usePinnedSlot } from './pinned-slot.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
@@ -33,10 +32,17 @@ import './sandbox.css';
 const PLAYING = 'quorumscope playing';
 
 const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');
-const FeatureButtons = lazyPart(() => import('./cards/controls.ts'), 'FeatureButtons');
 const AlgorithmButton = lazyPart(() => import('./cards/controls.ts'), 'AlgorithmButton');
 
-export function Sandbox() {
+interface SandboxProps {
+  /** Further buttons for the header. */
+  readonly buttons?: ReactNode;
+  /** Stands below the transport. */
+  readonly footer?: ReactNode;
+  readonly moreKeys?: LetterKeys;
+}
+
+export function Sandbox({ buttons, footer, moreKeys }: SandboxProps) {
   const page = usePage();
   const isBoardEnlarged = useUi(({ enlarged }) => enlarged === 'board');
   const description = useMemo(
@@ -53,7 +59,7 @@ export function Sandbox() {
   // These calls must start before the URL's session opens, because the engine handles requests in order.
   useEffect(() => runQueuedCalls(page.engine), [page]);
   useEffect(() => syncWithUrl(page), [page]);
-  useEffect(() => listenForKeys(page), [page]);
+  useEffect(() => listenForKeys(page, moreKeys), [page, moreKeys]);
   useEffect(() => pauseDownloadWhilePlaying(page.store), [page]);
   useEffect(() => closePastMessage(page.store), [page]);
   useEffect(() => noteFirstTouch(page.store), [page]);
@@ -62,14 +68,14 @@ export function Sandbox() {
     <DescriptionContext.Provider value={description}>
       <HeldContext.Provider value={heldDisplay}>
         <HeldSummaryContext.Provider value={heldDisplay?.summarise}>
-          <Laboratory />
+          <Laboratory buttons={buttons} footer={footer} />
         </HeldSummaryContext.Provider>
       </HeldContext.Provider>
     </DescriptionContext.Provider>
   );
 }
 
-function Laboratory() {
+function Laboratory({ buttons, footer }: SandboxProps) {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
   const isPresenting = useUi((state) => state.isPresenting);
   const hidesTools = useUi((state) => state.hidesTools);
@@ -97,16 +103,14 @@ function Laboratory() {
           <SkipToStage />
           <div className="sandbox-head">
             <HeaderBar rules={<AlgorithmButton />} listsFaults={!showsFaults}>
-              <FeatureButtons />
+              {buttons}
             </HeaderBar>
           </div>
           <SandboxCards />
           <Transport />
         </>
       )}
-      {sandboxLinks.map(([file, { Footer }]) => (
-        <Footer key={file} />
-      ))}
+      {footer}
     </main>
   );
 }

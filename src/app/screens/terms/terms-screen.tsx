@@ -1,7 +1,6 @@
 /** The glossary. An address such as `#/terms/quorum` marks one term and brings it into view. */
 
 import * as v from 'valibot';
-import type { GlossaryLinks } from '../../routes/links.ts';
 import { navPageOf } from '../../routes/screens.ts';
 import { UnknownAddress } from '../../routes/unknown-address.ts';
 import { EmptyState } from '../../widgets/empty-state.tsx';
@@ -15,16 +14,19 @@ import { abouts } from '../../routes/protocols.ts';
 import { usePath } from '../../routes/use-route.ts';
 import './terms.css';
 
-const [examples] = Object.values(
-  import.meta.glob<GlossaryLinks>('../../../features/*/ui/links/glossary.ts', {
-    eager: true,
-    import: 'links',
-  }),
-);
+/** A link to where a term can be seen. */
+export interface TermExample {
+  readonly hash: string;
+  readonly text: string;
+}
+
+interface TermsProps {
+  readonly findExample?: (term: GlossaryTerm) => TermExample | null;
+}
 
 const filterSchema = v.object({ hash: v.string(), typed: v.string() });
 
-export function TermsScreen() {
+export function TermsScreen({ findExample }: TermsProps) {
   const hash = usePath();
   const asked = hash.replace(/^#\/terms\/?/, '');
   const marked = titleForHash(hash);
@@ -45,7 +47,9 @@ export function TermsScreen() {
         <div>
           <Breadcrumbs navPage={navPageOf('terms')} here="Glossary" />
           <h1>Glossary</h1>
-          {examples && <p className="lead">Each term links to a run in which you can see what it means.</p>}
+          {findExample && (
+            <p className="lead">Each term links to a run in which you can see what it means.</p>
+          )}
         </div>
         <input
           className="input"
@@ -69,7 +73,7 @@ export function TermsScreen() {
           >
             <dt>{title}</dt>
             {senses.map((term) => (
-              <Sense key={term.owner} term={term} />
+              <Sense key={term.owner} term={term} moment={findExample?.(term) ?? null} />
             ))}
           </div>
         ))}
@@ -78,9 +82,8 @@ export function TermsScreen() {
   );
 }
 
-function Sense({ term }: { readonly term: GlossaryTerm }) {
+function Sense({ term, moment }: { readonly term: GlossaryTerm; readonly moment: TermExample | null }) {
   const protocol = abouts.get(term.owner ?? '')?.title;
-  const moment = examples?.findExample(term) ?? null;
   return (
     <dd className="flex-column">
       <p className="muted">

@@ -1,6 +1,7 @@
 /** The bar of every screen: the way home, five labelled links, one search and one menu. */
 import { Ellipsis, Search as SearchIcon } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
+import { extensions } from '../../routes/extensions.ts';
 import { NAV_PAGES, navPageOf, type Screen } from '../../routes/screens.ts';
 import { type Pages, useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -15,16 +16,14 @@ const Menu = lazyPart(() => import('./menu.tsx'), 'Menu');
 interface BarProps {
   readonly screen: Screen;
   readonly pages: Pages;
-  /** In a package for a course site, it stands in place of the links and the search. */
-  readonly start?: ReactNode;
   /** Stands in the spare room after the links. */
   readonly notice?: ReactNode;
 }
 
-export function Bar({ screen, pages, start, notice }: BarProps) {
+export function Bar({ screen, pages, notice }: BarProps) {
   return (
     <header className="top-bar">
-      {start ?? <Links screen={screen} notice={notice} />}
+      {extensions.barStart ?? <Links screen={screen} notice={notice} />}
       <MenuButton pages={pages} />
     </header>
   );

@@ -33,6 +33,6 @@ export function FilePicker({ ref, pages }: { readonly ref: Ref<HTMLInputElement>
 function take(pages: Pages, files: FileList | null): void {
   const all = Array.from(files ?? []);
   const attempt = (): void =>
-    void import('./open-files.ts').then(({ openFiles }) => openFiles(pages, all)).catch(retryLater(attempt));
+    void import('./open-files.ts').then((module) => module.openFiles(pages, all)).catch(retryLater(attempt));
   attempt();
 }

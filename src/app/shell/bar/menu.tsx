@@ -8,9 +8,8 @@ import { type RefObject, useRef, useState } from 'react';
 import { manualHash } from '../../manual/address.ts';
 import { hasManual } from '../../manual/files.ts';
 import { findHelpPage } from '../../manual/help.ts';
-import { PackageHelp } from '../../manual/package-help.tsx';
 import { saveSession } from '../../parts/save-session.ts';
-import type { MenuLinks } from '../../routes/links.ts';
+import { extensions } from '../../routes/extensions.ts';
 import { screenForHash } from '../../routes/screens.ts';
 import { toSessionFile } from '../../routes/session-link.ts';
 import { RecentList } from '../../storage/recent.tsx';
@@ -20,17 +19,14 @@ import { Button } from '../../widgets/button.tsx';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
 import { OfflineStatus } from '../offline/status.tsx';
+import { type KeyRow, KeyRows } from './key-rows.tsx';
 import { toSandbox } from './open-files.ts';
 import { Share } from './share.tsx';
 import '../../widgets/controls.css';
 import './menu.css';
 
-const savers = Object.values(
-  import.meta.glob<MenuLinks>('../../../features/*/ui/links/menu.ts', { eager: true, import: 'links' }),
-);
-
 /** Labels of the keys and what they do; keys.ts handles them. */
-const keys: readonly (readonly [readonly string[], string])[] = [
+const keys: readonly KeyRow[] = [
   [['Space'], 'play or pause'],
   [['→', '←'], 'step one event forward or back'],
   [['Shift →', 'Shift ←'], 'deliver the messages in flight, or go back'],
@@ -38,7 +34,7 @@ const keys: readonly (readonly [readonly string[], string])[] = [
   [['c', 'v'], 'go to the next commit or view change (with Shift: back)'],
   [['u'], 'run to the chosen goal (with Shift: back to it)'],
   [['n'], 'go to the next difference or search result (with Shift: back)'],
-  [['w'], 'show a replica that waits, and what for; on a slide, bring the tools'],
+  [['w'], 'show a replica that waits, and what for'],
   [['b'], 'show the branches'],
   [['Shift k'], 'compare the true state with what one replica knows'],
   [['h'], 'change the order in which messages arrive'],
@@ -51,15 +47,10 @@ const keys: readonly (readonly [readonly string[], string])[] = [
   [['z', 'Shift z'], 'undo or redo'],
   [['t'], 'show the picture as a table'],
   [['d'], 'show the diagram instead of the picture'],
-  [['m'], 'add this moment as a slide'],
-  [['l'], 'start or stop presenting'],
-  [['PageDown', 'PageUp'], 'go to the next or previous slide'],
-  [['r', '.'], 'reveal what a slide hides'],
-  [['q'], 'show a QR code of this moment, while presenting'],
   [['s'], 'copy the link to this moment'],
   [['Delete'], 'drop the selected message'],
   [['F2'], 'show the next tooltip, on any screen (with Shift: back)'],
-  [['Esc'], 'close what is open, or return to the slide'],
+  [['Esc'], 'close what is open'],
   [['?'], 'show this list'],
 ];
 
@@ -108,9 +99,9 @@ export function Menu({ button, picker, sandbox, first, onClose }: MenuProps) {
       {view === 'list' && <List show={show} onOpenFile={() => picker.current?.click()} onClose={onClose} />}
       {view === 'share' && <Share />}
       {view === 'keys' && <Keys />}
-      {view === 'help' && (
+      {view === 'help' && extensions.Help && (
         <div className="menu-part">
-          <PackageHelp onLeave={onClose} />
+          <extensions.Help onLeave={onClose} />
         </div>
       )}
       {view === 'recent' && (
@@ -132,6 +123,7 @@ function List({ show, onOpenFile, onClose }: ListProps) {
   const info = useUi((state) => (screenForHash(location.hash) === 'sandbox' ? state.info : null));
   const cursor = useUi(selectCursor);
   const engine = useEngine();
+  const { saveItem } = extensions;
   const last = (act: () => void) => () => {
     act();
     onClose();
@@ -148,9 +140,9 @@ function List({ show, onOpenFile, onClose }: ListProps) {
           },
         ]
       : []),
-    ...savers
-      .filter(({ screen }) => screen === screenForHash(location.hash))
-      .map(({ title, save }) => ({ title, Icon: Download, act: last(() => void save(engine)) })),
+    ...(saveItem?.screen === screenForHash(location.hash)
+      ? [{ title: saveItem.title, Icon: Download, act: last(() => void saveItem.save(engine)) }]
+      : []),
     { title: NAMES.recent, Icon: History, act: () => show('recent') },
     { title: NAMES.keys, Icon: CircleQuestionMark, act: () => show('keys') },
     ...(hasManual() ? [] : [{ title: NAMES.help, Icon: BookOpen, act: () => show('help') }]),
@@ -206,12 +198,8 @@ function Keys() {
     <>
       <h2 className="pop-title">Keyboard shortcuts in the sandbox</h2>
       <dl className="name-values">
-        {keys.map(([caps, meaning]) => (
-          <div key={meaning}>
-            <dt className="actions">{caps.map((cap) => (cap === '…' ? '…' : <kbd key={cap}>{cap}</kbd>))}</dt>
-            <dd>{meaning}</dd>
-          </div>
-        ))}
+        <KeyRows rows={keys} />
+        {extensions.MoreKeys && <extensions.MoreKeys />}
       </dl>
       <Checkbox label="Use letters and digits as shortcuts" checked={letterKeys} onChange={setLetterKeys} />
     </>

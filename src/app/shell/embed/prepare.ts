@@ -1,6 +1,8 @@
 /** What must happen before the page's first part reads the address or the storage. */
+
 import { repairHash } from '../../../core/scenario/links/repair.ts';
 import { isEmbedded, withWordMoved } from '../../routes/embed.ts';
+import { isMailed } from '../../routes/features.ts';
 
 /** Returns true if the address asks for an embed. */
 export function prepareEmbed(): boolean {
@@ -17,7 +19,7 @@ export function prepareEmbed(): boolean {
 
 /** Undoes what a mail did to the address, and moves the word `embed`. */
 function tidyAddress(): void {
-  const repaired = new URL(location.href.replace(/#.*/, repairHash)).href;
+  const repaired = new URL(location.href.replace(/#.*/, (hash) => repairHash(hash, isMailed))).href;
   const moved = withWordMoved(repaired) ?? repaired;
   if (moved === location.href) return;
   try {

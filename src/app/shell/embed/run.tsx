@@ -1,7 +1,7 @@
 /** A scenario or a session in an embed: caption, picture and the player's buttons. */
 
-import { NoteStrip } from '../../lecture/note-strip.tsx';
 import { Announcer } from '../../picture/announcer/announcer.tsx';
+import { NoteStrip } from '../../picture/caption/note-strip.tsx';
 import { Caption } from '../../picture/caption.tsx';
 import { RunControls } from '../../player/player.tsx';
 import { isBareSandbox } from '../../routes/screens.ts';

@@ -4,9 +4,8 @@
  */
 
 import { CircleAlert } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
-import type { MovedLinks } from '../../routes/links.ts';
-import { usePage } from '../../store/hooks/use-store.ts';
+import { Fragment, type ReactNode, useState } from 'react';
+import { extensions } from '../../routes/extensions.ts';
 import { useOffline } from '../../store/state/offline.ts';
 import { Button } from '../../widgets/button.tsx';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
@@ -14,10 +13,6 @@ import { useMedia } from '../../widgets/use-media.ts';
 import { askWorker } from './ask-worker.ts';
 import '../../widgets/controls.css';
 import './site-notice.css';
-
-const [kept] = Object.values(
-  import.meta.glob<MovedLinks>('../../../features/*/ui/links/moved.ts', { eager: true, import: 'links' }),
-);
 
 const UPDATE = { word: 'Update', title: 'A newer version of this page is ready' };
 const MOVE = { word: 'Moved', title: 'This site may have moved' };
@@ -68,7 +63,7 @@ export function SiteNotice({ isShort = false }: { readonly isShort?: boolean }):
 }
 
 function MoveActions(): ReactNode {
-  const page = usePage();
+  const { MovedAdvice = Fragment } = extensions;
   const leave = async (): Promise<void> => {
     await askWorker('skip the copy once');
     location.reload();
@@ -79,15 +74,9 @@ function MoveActions(): ReactNode {
         You are using the copy in your browser, because this address leads to another page. That can also be
         your network’s login page.
       </p>
-      {kept && <p>{kept.says}</p>}
-      <div className="actions">
-        {kept && (
-          <Button look="primary" onClick={() => void kept.save(page)}>
-            {kept.action}
-          </Button>
-        )}
+      <MovedAdvice>
         <Button onClick={() => void leave()}>Go to the other page</Button>
-      </div>
+      </MovedAdvice>
     </>
   );
 }

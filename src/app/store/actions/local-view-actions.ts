@@ -1,23 +1,11 @@
 /** Store actions that narrow the view: to what one replica knows, or to a replica or payment to follow. */
 
 import type { EngineApi } from '../../../engine/engine.ts';
-import type { RunInfo } from '../../../session/open/run-info.ts';
 import { followedName } from '../../format/followed.ts';
 import { sentenceCase } from '../../format/names.ts';
+import { extensions } from '../../routes/extensions.ts';
 import { selectCursor, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
-
-/** A feature's `ui/links/hidden-liar.ts`: a way to find out who the run's hidden liar is. */
-export interface HiddenLiarLinks {
-  readonly findOffer: (run: RunInfo) => { readonly text: string; readonly hash: string } | null;
-}
-
-const [liarLinks] = Object.values(
-  import.meta.glob<HiddenLiarLinks>('../../../features/*/ui/links/hidden-liar.ts', {
-    eager: true,
-    import: 'links',
-  }),
-);
 
 /** Resolves when no move is under way. A move that arrives later would show the state from before. */
 export function untilArrived({ getState, subscribe }: UiStore): Promise<void> {
@@ -59,7 +47,7 @@ export function createLocalViewActions(
       if ('problem' in seen) {
         const text = `${sentenceCase(seen.problem)}.`;
         const { info } = get();
-        const offer = viewer === null && info !== null ? liarLinks?.findOffer(info) : null;
+        const offer = viewer === null && info !== null ? extensions.findLiarOffer?.(info) : null;
         get().actions.notify('page', { tone: 'info', text, ...(offer && { offer }) });
         return;
       }

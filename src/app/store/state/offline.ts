@@ -1,7 +1,7 @@
 /** What the page knows about its offline copy. */
 import { create } from 'zustand';
 
-/** There is `none` without service workers, in a SCORM package, and while developing. */
+/** There is `none` without service workers, in another site's page, and while developing. */
 export type CopyStatus = 'none' | 'checking' | 'saving' | 'ready' | 'failed';
 
 interface OfflineState {

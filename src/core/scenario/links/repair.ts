@@ -3,11 +3,10 @@
 /** No parameter of ours has one of these names, or an underscore as in `utm_source`. */
 const TRACKER = /[?&](?:amp;)*(?:[a-z]{0,9}_\w*|[a-z]{0,4}clid|igshid|ref|si|source|trk|usp)=[^?&]*/gi;
 
-/** The addresses that teachers send. None of their parts holds punctuation. */
-const SENT = /^#(?:\/|%2F)(?:lesson|challenges?|course|learn|assign)(?:$|[^a-z-])/i;
-
-export function repairHash(hash: string): string {
-  const isSent = SENT.test(hash);
+/** @param isMailed true for a screen whose addresses are sent by mail, and hold no punctuation of their own */
+export function repairHash(hash: string, isMailed?: (screen: string) => boolean): string {
+  const [, screen = ''] = /^#(?:\/|%2f)([a-z-]+)/.exec(hash.toLowerCase()) ?? [];
+  const isSent = isMailed?.(screen);
   const plain = (isSent ? unescapeLink(hash) : hash).replace(TRACKER, '');
   if (!isSent && plain === hash) return hash;
   // A tracker that was removed may have held the question mark.

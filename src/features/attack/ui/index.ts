@@ -2,7 +2,7 @@
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./attack-page.tsx')).AttackPage,
+  page: () => import('./attack-page.tsx').then((module) => module.AttackPage),
   besideVerdicts: ({ protocol, bugs }) => ({
     text: 'Find an attack',
     hash: `#/attack?protocol=${protocol}&bug=${bugs.join() || 'none'}`,

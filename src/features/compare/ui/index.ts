@@ -2,14 +2,14 @@
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./compare-page.tsx')).ComparePage,
+  page: () => import('./compare-page.tsx').then((module) => module.ComparePage),
   furtherPages: {
-    throughput: async () => (await import('./steady/steady-page.tsx')).SteadyPage,
-    choose: async () => (await import('./choose/choose-page.tsx')).ChoosePage,
+    throughput: () => import('./steady/steady-page.tsx').then((module) => module.SteadyPage),
+    choose: () => import('./choose/choose-page.tsx').then((module) => module.ChoosePage),
   },
   figures: {
-    protocols: async () => (await import('./choose/table.tsx')).TableFigure,
-    throughput: async () => (await import('./steady/figures.tsx')).ThroughputFigure,
-    connections: async () => (await import('./steady/figures.tsx')).ConnectionsFigure,
+    protocols: () => import('./choose/table.tsx').then((module) => module.TableFigure),
+    throughput: () => import('./steady/figures.tsx').then((module) => module.ThroughputFigure),
+    connections: () => import('./steady/figures.tsx').then((module) => module.ConnectionsFigure),
   },
 };

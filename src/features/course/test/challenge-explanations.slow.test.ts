@@ -5,7 +5,6 @@ import { coursePage, good } from '../../../../test/support/app/course.ts';
 import { challenge, solutionOf } from '../../../../test/support/challenges.ts';
 import { goldenWords } from '../../../../test/support/golden-words.ts';
 import { column, gridAt } from '../../../../test/support/runs/grids.ts';
-import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { readChallenge } from '../challenges/model/challenge.ts';
 import { rulesId } from '../challenges/model/versions.ts';
@@ -14,6 +13,7 @@ import { playTurns } from '../challenges/service/search.ts';
 import { afterTurn } from '../challenges/service/turns.ts';
 import { challengeCalls } from '../challenges/ui/calls.ts';
 import { playOn, replaceTurns, showGame, takeTurn } from '../challenges/ui/game.ts';
+import { getClipPlayer } from '../picture/ui/clip-player.ts';
 
 const says = goldenWords();
 const engine = createEngine();

@@ -5,11 +5,11 @@ import { beforeEach, expect, it } from 'vitest';
 import { coursePage, good } from '../../../../test/support/app/course.ts';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { playLessonText } from '../../../../test/support/course.ts';
-import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import type { LessonPlace } from '../frame/ui/lesson-place.ts';
 import { cueAfter, cueBefore, mainBeat, shotAt as shotOfStep, startOfBeat } from '../lessons/model/cues.ts';
 import { type OpenStep, openStep } from '../lessons/ui/lesson-actions.ts';
 import { type Cue, orderLessons, parseOutline } from '../path/model/path.ts';
+import { getClipPlayer } from '../picture/ui/clip-player.ts';
 
 beforeEach(() => void newStorage());
 

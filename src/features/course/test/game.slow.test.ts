@@ -3,7 +3,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { coursePage, good } from '../../../../test/support/app/course.ts';
 import { challenge, challenges, gradeFile, solutionOf } from '../../../../test/support/challenges.ts';
-import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import { hiddenLiar } from '../../../core/scenario/hidden.ts';
 import { rulesId } from '../challenges/model/versions.ts';
 import {
@@ -27,6 +26,7 @@ import {
   withoutLastOutcome,
   withPrediction,
 } from '../challenges/ui/game.ts';
+import { getClipPlayer } from '../picture/ui/clip-player.ts';
 
 const releasedFork = (await loadEarlierTexts(challenge('fork-with-two'))).at(-1);
 const stored = new Map<string, string>();

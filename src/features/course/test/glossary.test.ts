@@ -8,8 +8,8 @@ import { screenForHash } from '../../../app/routes/screens.ts';
 import { openAddress } from '../../../app/screens/sandbox/open-address.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { parseLessonPlace } from '../frame/ui/lesson-place.ts';
+import { findMoment } from '../pages/ui/term-examples.ts';
 import { path } from '../path/ui/built-in.ts';
-import { findMoment } from '../ui/links/glossary.ts';
 
 it.each(GLOSSARY)('"$title" of $owner has a meaning, and a moment that shows it', async (term) => {
   expect(term.says).toMatch(/^\p{Lu}.*\.$/u);

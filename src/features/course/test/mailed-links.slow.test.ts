@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
 import { QUIET } from '../../../../test/support/custom-challenge.ts';
+import { isMailed } from '../../../app/routes/features.ts';
 import { repairHash } from '../../../core/scenario/links/repair.ts';
 import { hashOfFile, textInLink } from '../path/model/file-link.ts';
 import { routes } from '../path/ui/routes.ts';
@@ -25,7 +26,7 @@ const inLines = (end: string) => OWN.replace(/.{70}/g, `$&${end}`);
 describe.each(Object.entries(CHANGES))('with %s', (_, change) => {
   it.each([OWN, '#/challenge/stop-progress', '#/lesson/election/2?n=5&seed=7', '#/challenges'])(
     '%#',
-    (hash) => expect(repairHash(change(hash))).toBe(hash),
+    (hash) => expect(repairHash(change(hash), isMailed)).toBe(hash),
   );
 });
 
@@ -35,13 +36,13 @@ it.each([
   ['as quoted-printable', inLines('=%0A').replace('file=', 'file=3D')],
   ['run into the next word', `${OWN}%20Regards`],
 ])('a link that is %s gives its file', (_, hash) => {
-  const { file } = routes.challenge.read(repairHash(hash)).value;
+  const { file } = routes.challenge.read(repairHash(hash, isMailed)).value;
   expect(textInLink(file)).toEqual({ ok: true, value: QUIET });
 });
 
 it('other addresses lose only their trackers, and a mistyped word stays', () => {
   for (const hash of ['#/terms?q=f%2B1.', '#3.a_b-?at=4', '#/lesson/a?sead=7', ''])
-    expect([repairHash(hash), repairHash(`${hash}&utm_source=x`)]).toEqual([hash, hash]);
+    expect([repairHash(hash, isMailed), repairHash(`${hash}&utm_source=x`, isMailed)]).toEqual([hash, hash]);
 });
 
 it('play takes a link, also inside that of a mail filter, and a course', async () => {

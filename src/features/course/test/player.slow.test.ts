@@ -4,12 +4,12 @@ import { beforeEach, expect, it } from 'vitest';
 import { good, movingPage, placeOf, runAnswer } from '../../../../test/support/app/course.ts';
 import { newStorage } from '../../../../test/support/app/storage.ts';
 import { playLessonText } from '../../../../test/support/course.ts';
-import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import { pauseWhenHidden } from '../../../app/shell/embed/start.ts';
 import { flightProgress } from '../../../app/stage/messages/message-path.ts';
 import { markedAt } from '../lessons/model/cues.ts';
 import { openStep } from '../lessons/ui/lesson-actions.ts';
 import { parseOutline } from '../path/model/path.ts';
+import { getClipPlayer } from '../picture/ui/clip-player.ts';
 
 beforeEach(() => void newStorage());
 

@@ -2,5 +2,5 @@
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./cut-page.tsx')).CutPage,
+  page: () => import('./cut-page.tsx').then((module) => module.CutPage),
 };

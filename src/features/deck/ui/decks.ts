@@ -4,8 +4,8 @@
  */
 import * as v from 'valibot';
 import { create } from 'zustand';
-import { createSharedEntries, type SharedEntries } from '../../../app/storage/shared-entries.ts';
 import { readJson, tabStorage, tryWrite } from '../../../app/store/state/web-storage.ts';
+import { createSharedEntries, type SharedEntries } from '../../course/path/ui/shared-entries.ts';
 import { type Deck, type ReadDeck, readDeck, type Slide, toDeckFile } from '../model/deck.ts';
 import { NO_DECK, useTab } from './tab.ts';
 

@@ -6,8 +6,6 @@ import { BoardPicture, Picture } from '../../../app/picture/picture.tsx';
 import { SANDBOX } from '../../../app/routes/screens.ts';
 import type { PageServices } from '../../../app/store/hooks/use-store.ts';
 import type { UiState } from '../../../app/store/state/state.ts';
-import { createPrint } from '../../../app/studio/print.ts';
-import { PrintedFigure } from '../../../app/studio/printed-figure.tsx';
 import { openStudio, type Studio } from '../../../app/studio/studio.tsx';
 import { DiagramFigure } from '../../../app/timeline/lazy-figure.ts';
 import { Button } from '../../../app/widgets/button.tsx';
@@ -15,6 +13,8 @@ import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
 import type { Size } from '../../../app/widgets/use-size.ts';
 import { useTitle } from '../../../app/widgets/use-title.ts';
 import { usePlay } from '../../course/frame/ui/use-play.ts';
+import { createPrint } from '../../course/handout/ui/print.ts';
+import { PrintedFigure } from '../../course/handout/ui/printed-figure.tsx';
 import { type Deck, PREDICTION_QUESTION, type Slide } from '../model/deck.ts';
 import { openSlide } from './actions.ts';
 import { ownHeadline, readCaption } from './moment.ts';
@@ -50,7 +50,7 @@ export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
   useTitle(deck.title);
   const progress = problem ?? `Drawing slide ${drawn.length + 1} of ${deck.slides.length} …`;
   return (
-    <main className="handout" data-busy={slides === null}>
+    <main className="handout has-cards" data-busy={slides === null}>
       <div className="handout-tools index-head">
         <a className="button" href={SANDBOX}>
           Back to the sandbox

@@ -6,7 +6,7 @@ export const ui: FeatureUi = {
     deck: {
       under: 'teach',
       help: 'teach/lectures',
-      load: async () => (await import('./deck-screen.tsx')).DeckScreen,
+      load: () => import('./deck-screen.tsx').then((module) => module.DeckScreen),
     },
   },
 };

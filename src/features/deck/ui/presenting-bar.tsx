@@ -1,14 +1,14 @@
 /** The controls and keys of a presentation. The class sees neither notes nor later slides. */
 import { ChevronLeft, ChevronRight, Copy, Eye, QrCode, Send, Undo2, X } from 'lucide-react';
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
-import { type Cues, Presenter } from '../../../app/lecture/presenter.tsx';
-import { remoteKeys } from '../../../app/player/use-keys.ts';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { selectOpenChoice } from '../../../app/store/state/choosing.ts';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { LIVE_TEXT } from '../../../app/widgets/live-text.ts';
+import { type Cues, Presenter } from '../../course/lecture/ui/presenter.tsx';
 import { routes, SANDBOX_LECTURE } from '../../course/path/ui/routes.ts';
+import { remoteKeys } from '../../course/picture/ui/use-keys.ts';
 import type { Deck } from '../model/deck.ts';
 import { playOn, revealFuture, showSlide, togglePresenting, useIsOpening, walk } from './actions.ts';
 import { keepDeck } from './decks.ts';

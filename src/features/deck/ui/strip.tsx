@@ -7,7 +7,6 @@ import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
 import { Select } from '../../../app/widgets/fields/select.tsx';
-import { useSharedText } from '../../../app/widgets/fields/use-shared-text.ts';
 import { useSize } from '../../../app/widgets/use-size.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import {
@@ -24,6 +23,7 @@ import { deckRoute } from './route.ts';
 import { ShareDeck } from './share.tsx';
 import { addStorySlides } from './story-slides.ts';
 import { NO_DECK, useTab } from './tab.ts';
+import { useSharedText } from './use-shared-text.ts';
 
 const DRAGGED_SLIDE = 'application/x-slide';
 const MAX_MISTAKES = 3;

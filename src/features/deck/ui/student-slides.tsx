@@ -4,17 +4,15 @@
  */
 import { type ReactNode, useEffect, useState } from 'react';
 import { WithNames } from '../../../app/parts/with-names.tsx';
+import { extensions } from '../../../app/routes/extensions.ts';
 import { replaceAddress } from '../../../app/routes/history.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { initialState, type UiStore } from '../../../app/store/state/state.ts';
-import { lazyScreen } from '../../../app/widgets/lazy-part.tsx';
 import type { Deck } from '../model/deck.ts';
 import { showSlide } from './actions.ts';
 import { lendDeck } from './decks.ts';
 import { deckRoute } from './route.ts';
 import { useTab } from './tab.ts';
-
-const Sandbox = lazyScreen(() => import('../../../app/screens/sandbox/sandbox.tsx'), 'Sandbox');
 
 interface StudentSlidesProps {
   readonly deck: Deck;
@@ -43,8 +41,11 @@ export function StudentSlides({ file, ...asked }: StudentSlidesProps): ReactNode
   useEffect(() => {
     if (isOpen) replaceAddress(deckRoute.hash({ file, slide: index === 0 ? undefined : index + 1 }));
   }, [isOpen, file, index]);
+  // The base's own sandbox would lack the deck.
+  const Sandbox = extensions.screens?.sandbox;
   return (
-    isOpen && (
+    isOpen &&
+    Sandbox && (
       <WithNames>
         <Sandbox />
       </WithNames>

@@ -3,9 +3,9 @@
  * clicked keeps the focus, and the remote control must work all the same.
  */
 import { useRef } from 'react';
-import type { Keys } from '../../../app/player/use-keys.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { useWindowEvent } from '../../../app/widgets/use-window-event.ts';
+import type { Keys } from '../../course/picture/ui/use-keys.ts';
 
 const TEXT_FIELDS = 'input:not([type=range], [type=checkbox], [type=radio]), textarea';
 const POPUPS = '[role=dialog], [role=menu], [role=listbox]';

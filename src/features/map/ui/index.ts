@@ -2,5 +2,5 @@
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./map-page.tsx')).MapPage,
+  page: () => import('./map-page.tsx').then((module) => module.MapPage),
 };

@@ -33,7 +33,7 @@ export const marketModule: LedgerModule = {
   accounts: oracles,
   payerKeys,
   workloads: { 'trading-day': builtinTradingDay, 'one-trade': () => oneTrade(100_000) },
-  bugs: { list: bugs, load: () => import('./bugs/flaws.ts').then(({ plantBugs }) => plantBugs) },
-  loadRules: () => import('./clearing/market.ts').then(({ addMarket }) => addMarket),
-  loadAudit: () => import('./audit.ts').then(({ audit }) => audit),
+  bugs: { list: bugs, load: () => import('./bugs/flaws.ts').then((module) => module.plantBugs) },
+  loadRules: () => import('./clearing/market.ts').then((module) => module.addMarket),
+  loadAudit: () => import('./audit.ts').then((module) => module.audit),
 };

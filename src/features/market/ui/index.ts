@@ -3,25 +3,25 @@ import { Scale } from 'lucide-react';
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./lab/market-page.tsx')).MarketPage,
+  page: () => import('./lab/market-page.tsx').then((module) => module.MarketPage),
   furtherPages: {
-    contracts: async () => (await import('./contracts/contracts-page.tsx')).ContractsPage,
-    collateral: async () => (await import('./collateral/collateral-page.tsx')).CollateralPage,
+    contracts: () => import('./contracts/contracts-page.tsx').then((module) => module.ContractsPage),
+    collateral: () => import('./collateral/collateral-page.tsx').then((module) => module.CollateralPage),
   },
   cover: {
     title: 'Market',
     icon: Scale,
-    panel: async () => (await import('./panel/market-panel.tsx')).MarketPanel,
+    panel: () => import('./panel/market-panel.tsx').then((module) => module.MarketPanel),
   },
   figures: {
-    prices: async () => (await import('./figures/prices.tsx')).PricesFigure,
-    books: async () => (await import('./figures/books.tsx')).BooksFigure,
-    debt: async () => (await import('./figures/seller.tsx')).DebtFigure,
-    margin: async () => (await import('./figures/seller.tsx')).MarginFigure,
-    waterfall: async () => (await import('./figures/books.tsx')).WaterfallFigure,
-    fund: async () => (await import('./figures/fund.tsx')).FundFigure,
-    proofs: async () => (await import('./figures/proofs.tsx')).ProofsFigure,
-    totals: async () => (await import('./figures/proofs.tsx')).TotalsFigure,
-    path: async () => (await import('./figures/proofs.tsx')).PathFigure,
+    prices: () => import('./figures/prices.tsx').then((module) => module.PricesFigure),
+    books: () => import('./figures/books.tsx').then((module) => module.BooksFigure),
+    debt: () => import('./figures/seller.tsx').then((module) => module.DebtFigure),
+    margin: () => import('./figures/seller.tsx').then((module) => module.MarginFigure),
+    waterfall: () => import('./figures/books.tsx').then((module) => module.WaterfallFigure),
+    fund: () => import('./figures/fund.tsx').then((module) => module.FundFigure),
+    proofs: () => import('./figures/proofs.tsx').then((module) => module.ProofsFigure),
+    totals: () => import('./figures/proofs.tsx').then((module) => module.TotalsFigure),
+    path: () => import('./figures/proofs.tsx').then((module) => module.PathFigure),
   },
 };

@@ -2,5 +2,5 @@
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./mining-page.tsx')).MiningPage,
+  page: () => import('./mining-page.tsx').then((module) => module.MiningPage),
 };

@@ -17,7 +17,7 @@ import { awaitsElection } from '../../../core/sim/elections.ts';
 import type { Engine } from '../../../core/sim/engine.ts';
 import { isCatchingUp, isIdle } from '../../../core/sim/quiet.ts';
 import type { Rng } from '../../../explore/swarm/draw/rng.ts';
-import { PRACTICE_SCENARIO } from '../../../session/history/value-log.ts';
+import { PRACTICE_SCENARIO } from '../index.ts';
 import { type DrawnRun, drawFault, drawFaults, drawRun } from '../model/draw-run.ts';
 import { limits } from '../model/limits.ts';
 import { distinct } from '../model/pack/parts.ts';

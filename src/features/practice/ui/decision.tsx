@@ -2,10 +2,10 @@
 
 import { Play } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
-import { useKeys } from '../../../app/player/use-keys.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { AnswerButton, Feedback } from '../../course/frame/ui/answers.tsx';
 import { Frame, type Press } from '../../course/frame/ui/frame.tsx';
+import { useKeys } from '../../course/picture/ui/use-keys.ts';
 import type { PracticeDecision, PracticeRule } from '../model/round.ts';
 import { type RoundFrame, RoundHead } from './parts.tsx';
 import { Seat } from './seat.tsx';

@@ -9,7 +9,7 @@ export const ui: FeatureUi = {
       under: 'learn',
       help: 'learn/practice',
       saves: SAVED_PROGRESS,
-      load: async () => (await import('./practice-screen.tsx')).PracticeScreen,
+      load: () => import('./practice-screen.tsx').then((module) => module.PracticeScreen),
     },
   },
 };

@@ -1,12 +1,13 @@
 /** The addresses of practice, and the protocols that have it. Neither loads a protocol. */
 
 import * as v from 'valibot';
-import { protocolsServedBy } from '../../../app/routes/protocols.ts';
+import { listProtocols } from '../../../app/routes/protocols.ts';
 import { defineRoute, matching, wholeNumber } from '../../../app/routes/route.ts';
 import { ROUND_VERSIONS } from '../migrations/model/round-versions.ts';
 import { listAssignedRounds } from '../model/assigned-list.ts';
+import { served } from '../protocols/served.ts';
 
-export const practiceProtocols = protocolsServedBy('practice');
+export const practiceProtocols = listProtocols(served);
 
 export const assignedRounds = listAssignedRounds(practiceProtocols);
 

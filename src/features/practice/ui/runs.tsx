@@ -2,14 +2,14 @@
 
 import { useMemo } from 'react';
 import { Picture } from '../../../app/picture/picture.tsx';
-import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import { Player } from '../../../app/player/player.tsx';
-import { useKeys } from '../../../app/player/use-keys.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { Loading } from '../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
 import { Frame, type Press } from '../../course/frame/ui/frame.tsx';
 import { usePlay } from '../../course/frame/ui/use-play.ts';
+import { getClipPlayer } from '../../course/picture/ui/clip-player.ts';
+import { useKeys } from '../../course/picture/ui/use-keys.ts';
 import { countRight } from '../model/assigned.ts';
 import type { PracticeRound, RefutingRun } from '../model/round.ts';
 import { AnswerMark, type RoundFrame, RoundHead } from './parts.tsx';

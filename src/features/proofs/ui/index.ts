@@ -6,7 +6,7 @@ export const ui: FeatureUi = {
     proof: {
       under: 'learn',
       help: 'learn/proofs',
-      load: async () => (await import('./proof-screen.tsx')).ProofScreen,
+      load: () => import('./proof-screen.tsx').then((module) => module.ProofScreen),
     },
   },
 };

@@ -1,4 +1,5 @@
 /** The protocols that have a model with a proof of agreement. */
-import { protocolsServedBy } from '../../../app/routes/protocols.ts';
+import { listProtocols } from '../../../app/routes/protocols.ts';
+import { served } from '../protocols/served.ts';
 
-export const proofProtocols = protocolsServedBy('proofs');
+export const proofProtocols = listProtocols(served);

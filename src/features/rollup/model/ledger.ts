@@ -37,6 +37,6 @@ export const rollupModule: LedgerModule = {
     rollup: () => startFromNothing('current'),
     'rollup-old-judge': () => startFromNothing('outdated'),
   },
-  loadRules: () => import('./bridge/rollup.ts').then(({ addRollup }) => addRollup),
-  loadAudit: () => import('./audit.ts').then(({ audit }) => audit),
+  loadRules: () => import('./bridge/rollup.ts').then((module) => module.addRollup),
+  loadAudit: () => import('./audit.ts').then((module) => module.audit),
 };

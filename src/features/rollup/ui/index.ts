@@ -2,9 +2,9 @@
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./rollup-page.tsx')).RollupPage,
+  page: () => import('./rollup-page.tsx').then((module) => module.RollupPage),
   figures: {
-    dispute: async () => (await import('./dispute-figure.tsx')).DisputeFigure,
-    unwatched: async () => (await import('./dispute-figure.tsx')).UnwatchedFigure,
+    dispute: () => import('./dispute-figure.tsx').then((module) => module.DisputeFigure),
+    unwatched: () => import('./dispute-figure.tsx').then((module) => module.UnwatchedFigure),
   },
 };

@@ -1,11 +1,11 @@
 /** Turns a solver's claim into an answer. A "yes" counts only if a run of the real replicas confirms it. */
 
-import { SITUATION_RUN } from '../../../assembly/name-warnings.ts';
 import { known } from '../../../assembly/on-demand/known.ts';
 import { EDITION } from '../../../core/scenario/edition.ts';
 import { limits } from '../../../core/scenario/limits.ts';
 import type { Scenario } from '../../../core/scenario/types.ts';
 import { validateScenario } from '../../../core/scenario/validate.ts';
+import { SITUATION_RUN } from '../index.ts';
 import { listOutcomes } from '../model/outcomes.ts';
 import type { Situation, SituationAnswer, SituationForm, SituationRun } from '../model/situation.ts';
 import { type Claim, ROUND_MS, type RunScript } from '../model/solver.ts';

@@ -5,6 +5,7 @@ import { screenForHash } from '../../../app/routes/screens.ts';
 import { served } from '../protocols/served.ts';
 import { situationProtocols } from '../ui/protocols.ts';
 import '../../../assembly/protocols.ts';
+import { isMailed } from '../../../app/routes/features.ts';
 import { repairHash } from '../../../core/scenario/links/repair.ts';
 import { writeSituationHash } from '../model/link.ts';
 import { findProtocol } from '../model/reader/lines.ts';
@@ -37,7 +38,7 @@ describe('the address', () => {
     const { situationForm, printSituation, readSituation } = service();
     for (const example of (await situationForm.full(id)).examples) {
       const hash = writeSituationHash(example);
-      expect([screenForHash(hash), repairHash(hash)]).toEqual(['situation', hash]);
+      expect([screenForHash(hash), repairHash(hash, isMailed)]).toEqual(['situation', hash]);
       const { situation } = readAddress(hash).value;
       const saved = await printSituation.full(situation);
       expect(saved).toBe(await printSituation.full(example));

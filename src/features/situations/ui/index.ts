@@ -6,7 +6,7 @@ export const ui: FeatureUi = {
     situation: {
       under: 'learn',
       help: 'experiment/situations',
-      load: async () => (await import('./situation-screen.tsx')).SituationScreen,
+      load: () => import('./situation-screen.tsx').then((module) => module.SituationScreen),
     },
   },
 };

@@ -1,4 +1,5 @@
 /** The protocols whose state the user can set up. */
-import { protocolsServedBy } from '../../../app/routes/protocols.ts';
+import { listProtocols } from '../../../app/routes/protocols.ts';
+import { served } from '../protocols/served.ts';
 
-export const situationProtocols = protocolsServedBy('situations');
+export const situationProtocols = listProtocols(served);

@@ -96,7 +96,7 @@ function Workspace({ situation, asked, answer, form, examples }: Inquiry & Loade
     else replaceAddress(writeSituationHash(situation, asked, kind));
   };
   return (
-    <main className="situation" aria-busy={draft === null && status === 'searching'}>
+    <main className="situation has-cards" aria-busy={draft === null && status === 'searching'}>
       <h1 className="visually-hidden">Your own situation</h1>
       <Header form={form} situation={situation} draft={draft} onOpen={onOpen} onChange={onChange} />
       {draft === null ? (

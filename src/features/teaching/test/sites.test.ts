@@ -56,7 +56,8 @@ describe('the commands', () => {
       ...(text && { [file]: text }),
     });
     const zip = files.has('x.zip') ? unzipSync(files.get('x.zip')) : {};
-    const [, link = ''] = /data-scorm="(.*?)"/.exec(strFromU8(zip['index.html'] ?? new Uint8Array())) ?? [];
+    const [, link = ''] =
+      /data-scorm="(.*?)" data-preload="off"/.exec(strFromU8(zip['index.html'] ?? new Uint8Array())) ?? [];
     return { zip, out, err, course: textInLink(link).value };
   };
 

@@ -3,7 +3,6 @@
  * kept as an earlier draft when it is attacked, replaced, or loses a large part in one edit.
  */
 import * as v from 'valibot';
-import { createSharedEntries } from '../../../app/storage/shared-entries.ts';
 import { customId, isCustomId } from '../../course/path/model/custom-file.ts';
 import {
   isLargeDeletion,
@@ -11,6 +10,7 @@ import {
   type StageDraft,
   stageDraftSchema,
 } from '../../course/path/model/progress.ts';
+import { createSharedEntries } from '../../course/path/ui/shared-entries.ts';
 
 const EMPTY: StageDraft = { code: '', isTyped: false, passed: null, earlier: [] };
 

@@ -2,7 +2,6 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { KeptWhere } from '../../../app/storage/kept-where.tsx';
 import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button } from '../../../app/widgets/button.tsx';
 import { download, fileName } from '../../../app/widgets/download.ts';
@@ -11,6 +10,7 @@ import { useFileDrop } from '../../../app/widgets/use-window-event.ts';
 import { refuse } from '../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import { isStageFile } from '../../course/path/model/stage-file.ts';
+import { KeptWhere } from '../../course/path/ui/kept-where.tsx';
 import { PickFile, readPicked } from '../../course/path/ui/pick-file.tsx';
 import { replaceCode, useDrafts } from './drafts.ts';
 import { EarlierDrafts } from './earlier-drafts.tsx';

@@ -8,7 +8,7 @@ export const ui: FeatureUi = {
       under: 'learn',
       help: 'learn/workshop',
       saves: SAVED_DRAFTS,
-      load: async () => (await import('./workshop-screen.tsx')).WorkshopScreen,
+      load: () => import('./workshop-screen.tsx').then((module) => module.WorkshopScreen),
     },
   },
 };

@@ -65,7 +65,12 @@ export function StageScreen({ opened }: { readonly opened: OpenedStage }): React
   }
   const showsStep = debug.isStepping || recent[0] === 'Step';
   return (
-    <main className="workshop" data-status={status} data-busy={status === 'running'} data-view={view}>
+    <main
+      className="workshop has-cards"
+      data-status={status}
+      data-busy={status === 'running'}
+      data-view={view}
+    >
       <Head {...{ opened, code, hasPassed }} />
       <div className="workshop-actions flex-row">
         <nav aria-label="Views">

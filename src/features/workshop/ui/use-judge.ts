@@ -68,7 +68,10 @@ export function useJudge({ stage, draftKey, start, source }: OpenedStage) {
   });
   useEffect(() => {
     // `judgeDraft` tries again, and reports a failure.
-    warmUp().then(() => keepExtraFiles('workshop'), () => undefined);
+    warmUp().then(
+      () => keepExtraFiles('workshop'),
+      () => undefined,
+    );
     open();
     return () => latest.current.controller.abort();
   }, []);

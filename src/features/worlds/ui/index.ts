@@ -2,9 +2,9 @@
 import type { FeatureUi } from '../../../app/routes/features.ts';
 
 export const ui: FeatureUi = {
-  page: async () => (await import('./worlds-page.tsx')).WorldsPage,
+  page: () => import('./worlds-page.tsx').then((module) => module.WorldsPage),
   figures: {
-    worlds: async () => (await import('./worlds.tsx')).WorldsFigure,
-    vectors: async () => (await import('./vectors.tsx')).VectorsFigure,
+    worlds: () => import('./worlds.tsx').then((module) => module.WorldsFigure),
+    vectors: () => import('./vectors.tsx').then((module) => module.VectorsFigure),
   },
 };

@@ -57,7 +57,7 @@ const ChoiceQuestion = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceQu
 const ChoiceButtons = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceButtons');
 const ReplyButton = lazyPart(() => import('./reply-choice.tsx'), 'ReplyButton');
 const AlgorithmCards = lazyPart(() => import('../../../algorithm/algorithm-cards.tsx'), 'AlgorithmCards');
-const NoteStrip = lazyPart(() => import('../../../lecture/note-strip.tsx'), 'NoteStrip');
+const NoteStrip = lazyPart(() => import('../../../picture/caption/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
 const WholeRunView = lazyPart(() => import('../../../timeline/whole-run/whole-run.tsx'), 'WholeRunView');
 const LoopPanel = lazyPart(() => import('../../../loop/loop-panel.tsx'), 'LoopPanel');

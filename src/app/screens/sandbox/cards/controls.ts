@@ -5,5 +5,4 @@
 export { AlgorithmButton } from '../../../algorithm/algorithm-button.tsx';
 export { FaultToolbar } from '../../../controls/fault-tools/toolbar.tsx';
 export { HeaderBar } from '../../../controls/header/header.tsx';
-export { FeatureButtons } from './feature-buttons.tsx';
 export { SidePanel } from './side-panel.tsx';

@@ -2,7 +2,6 @@
 
 import { Lightbulb, RotateCcw, Undo2 } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { isEmbedded } from '../../../../app/routes/embed.ts';
 import { UnknownAddress } from '../../../../app/routes/unknown-address.ts';
 import { useHash, useReadRoute } from '../../../../app/routes/use-route.ts';
@@ -26,6 +25,7 @@ import { isPreview } from '../../path/ui/preview.ts';
 import { routes } from '../../path/ui/routes.ts';
 import { useText } from '../../path/ui/texts.ts';
 import { useHasSeen } from '../../picture/ui/clip-controls.tsx';
+import { getClipPlayer } from '../../picture/ui/clip-player.ts';
 import { type Challenge, readChallenge } from '../model/challenge.ts';
 import { DELIVER, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
 import { asksWhy } from '../model/explanation.ts';

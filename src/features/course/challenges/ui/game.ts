@@ -3,7 +3,6 @@
  * is saved, so a game outlasts the browser.
  */
 
-import { type Clip, getClipPlayer } from '../../../../app/player/clip-player.ts';
 import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { wholeSentence } from '../../../../core/text/names.ts';
@@ -11,6 +10,7 @@ import type { EngineApi } from '../../../../engine/engine.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { isCustomId } from '../../path/model/custom-file.ts';
 import { isPreview, notifyEditor } from '../../path/ui/preview.ts';
+import { type Clip, getClipPlayer } from '../../picture/ui/clip-player.ts';
 import type { Challenge } from '../model/challenge.ts';
 import { type ChallengeState, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
 import { asksWhy } from '../model/explanation.ts';

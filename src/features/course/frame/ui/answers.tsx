@@ -1,8 +1,8 @@
 /** The numbered answers of a question, and the box that says whether the chosen one was right. */
 import { CircleCheck, CircleX } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
-import { useKeys } from '../../../../app/player/use-keys.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
+import { useKeys } from '../../picture/ui/use-keys.ts';
 import './answers.css';
 
 interface AnswerButtonProps extends ComponentProps<typeof Button> {

@@ -2,12 +2,12 @@
 
 import { ChevronLeft, Presentation, X } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
-import { useKeys } from '../../../../app/player/use-keys.ts';
 import { useActions } from '../../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { Select } from '../../../../app/widgets/fields/select.tsx';
 import { describePosition, listedPositions, pathPositions } from '../../path/model/step-path.ts';
 import { FocusStatus } from '../../picture/ui/named.tsx';
+import { useKeys } from '../../picture/ui/use-keys.ts';
 import { Frame, type FrameProps, type Press, Progress } from './frame.tsx';
 import { type LessonPlace, progressShares, replacePlace } from './lesson-place.ts';
 

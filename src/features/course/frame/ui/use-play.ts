@@ -3,13 +3,13 @@
  * is kept, so that the browser's Back leads from the sandbox to the same moment.
  */
 import { useEffect, useRef, useState } from 'react';
-import { type Clip, getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { usePreparedWorkers } from '../../../../app/store/hooks/use-prepared.ts';
 import { type PageServices, usePage } from '../../../../app/store/hooks/use-store.ts';
 import { useReducedMotion } from '../../../../app/store/hooks/use-theme.ts';
 import { onRetry } from '../../../../app/widgets/load-failure.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { useClip } from '../../picture/ui/clip-controls.tsx';
+import { type Clip, getClipPlayer } from '../../picture/ui/clip-player.ts';
 
 /** `left` aborts when the visitor goes elsewhere. A change with several moves must end then. */
 type Change<From, To> = (page: PageServices, from: From, left: AbortSignal) => Promise<To | Problem>;

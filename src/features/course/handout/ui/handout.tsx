@@ -5,10 +5,7 @@
 import { Printer } from 'lucide-react';
 import { createElement, Fragment, type ReactNode, useState } from 'react';
 import { PRINT_COLOURS } from '../../../../app/parts/export/print-palette.ts';
-import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { type PageServices, usePage } from '../../../../app/store/hooks/use-store.ts';
-import { createPrint } from '../../../../app/studio/print.ts';
-import { PrintedFigure } from '../../../../app/studio/printed-figure.tsx';
 import { openStudio } from '../../../../app/studio/studio.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../../app/widgets/fields/checkbox.tsx';
@@ -24,8 +21,11 @@ import { playedStep } from '../../lessons/ui/lesson-actions.ts';
 import { StepPicture } from '../../lessons/ui/step-picture.tsx';
 import { studentsLink } from '../../path/model/file-link.ts';
 import { firstPosition, pathPositions } from '../../path/model/step-path.ts';
+import { getClipPlayer } from '../../picture/ui/clip-player.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
 import { type Row, rowsOf, type StepRows } from '../model/rows.ts';
+import { createPrint } from './print.ts';
+import { PrintedFigure } from './printed-figure.tsx';
 import './handout.css';
 
 /** In px. handout.css reduces it to the width of the paper. */
@@ -55,7 +55,7 @@ export function Handout({ place }: { readonly place: LessonPlace }) {
   useTitle(title, language);
   if (problem !== null) return <NotOpen navPage="teach" what="handout" problem={problem} />;
   return (
-    <main className="handout" data-busy={steps === null}>
+    <main className="handout has-cards" data-busy={steps === null}>
       <div className="handout-tools index-head">
         <a className="button" href={lesson}>
           Open the lesson

@@ -3,9 +3,6 @@
  * plays, and a reload loses nothing.
  */
 
-import { inBothWindows, sendToPlayer } from '../../../../app/lecture/channel.ts';
-import type { Cues } from '../../../../app/lecture/presenter.tsx';
-import { END, getClipPlayer } from '../../../../app/player/clip-player.ts';
 import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import {
   hashOfPlace,
@@ -19,6 +16,9 @@ import { playedSteps } from '../../lessons/ui/lesson-actions.ts';
 import { readOnIfMore } from '../../lessons/ui/use-reading.ts';
 import type { Cue } from '../../path/model/path.ts';
 import { findLecturerFile } from '../../path/ui/lecturer-files.ts';
+import { END, getClipPlayer } from '../../picture/ui/clip-player.ts';
+import { inBothWindows, sendToPlayer } from './channel.ts';
+import type { Cues } from './presenter.tsx';
 
 let walking: Promise<unknown> = Promise.resolve();
 

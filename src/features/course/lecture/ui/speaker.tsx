@@ -4,10 +4,7 @@
  */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { inBothWindows, type NoteCue, sendToPlayer, useChannel } from '../../../../app/lecture/channel.ts';
 import { WithNames } from '../../../../app/parts/with-names.tsx';
-import { getClipPlayer } from '../../../../app/player/clip-player.ts';
-import { remoteKeys, useKeys } from '../../../../app/player/use-keys.ts';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
 import { readJson, tabStorage, tryWrite } from '../../../../app/store/state/web-storage.ts';
@@ -22,8 +19,11 @@ import { StepPicture } from '../../lessons/ui/step-picture.tsx';
 import { useStep } from '../../lessons/ui/use-step.ts';
 import { describePosition } from '../../path/model/step-path.ts';
 import { ClipControls } from '../../picture/ui/clip-controls.tsx';
+import { getClipPlayer } from '../../picture/ui/clip-player.ts';
 import { Shown } from '../../picture/ui/shown.tsx';
 import { StillRun } from '../../picture/ui/still-run.tsx';
+import { remoteKeys, useKeys } from '../../picture/ui/use-keys.ts';
+import { inBothWindows, type NoteCue, sendToPlayer, useChannel } from './channel.ts';
 import './speaker.css';
 
 const KEY = 'quorumscope.lecture.began';
@@ -132,7 +132,7 @@ interface SpeakerProps {
 function Speaker(props: SpeakerProps) {
   const { hall, title, language, notes, rightAnswers = [], next, controls, busy, children } = props;
   return (
-    <main className="speaker flex-fill" data-busy={busy ?? false}>
+    <main className="speaker flex-fill has-cards" data-busy={busy ?? false}>
       <header className="actions" data-in-view>
         <h1 className="flex-fill">{title}</h1>
         <SpeakerClock />

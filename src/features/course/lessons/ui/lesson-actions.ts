@@ -1,11 +1,11 @@
 /** Opens the cue of a lesson's address: plays its part of the run, and notes the learner's progress. */
 
-import { type Clip, END, getClipPlayer } from '../../../../app/player/clip-player.ts';
 import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
 import { isSameData } from '../../../../core/kernel/crypto/canonical.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { type LessonPlace, parseLessonPlace, replacePlace, stepId } from '../../frame/ui/lesson-place.ts';
 import { noteOutcome, notePlayed } from '../../path/ui/lesson-progress.ts';
+import { type Clip, END, getClipPlayer } from '../../picture/ui/clip-player.ts';
 import { type Delivery, formatDeliveries, parseDeliveries } from '../model/accounts.ts';
 import {
   type AnswerState,

@@ -2,7 +2,6 @@
 
 import { Play } from 'lucide-react';
 import { type ReactNode, useMemo, useRef } from 'react';
-import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import type { PicturePart } from '../../../../app/store/hooks/use-description.ts';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
 import { lazyPart } from '../../../../app/widgets/lazy-part.tsx';
@@ -14,6 +13,7 @@ import { type LessonPlace, lastButton, replacePlace } from '../../frame/ui/lesso
 import type { Cue } from '../../path/model/path.ts';
 import { firstPosition } from '../../path/model/step-path.ts';
 import { wasRevised } from '../../path/ui/lesson-progress.ts';
+import { getClipPlayer } from '../../picture/ui/clip-player.ts';
 import { withSetting } from '../../script/model/figures/names.ts';
 import {
   answeredAt,

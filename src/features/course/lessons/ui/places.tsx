@@ -5,10 +5,10 @@
 
 import { MousePointerClick } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useLayoutEffect, useState } from 'react';
-import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { useCursor, usePage } from '../../../../app/store/hooks/use-store.ts';
 import { LinkButton } from '../../../../app/widgets/button.tsx';
 import { useNamed } from '../../../../app/widgets/names.ts';
+import { getClipPlayer } from '../../picture/ui/clip-player.ts';
 import type { PlayedAnswer } from '../model/played.ts';
 import './places.css';
 

@@ -3,10 +3,10 @@
  * another line lights its part for a moment, if it is about the same picture.
  */
 
-import { remoteKeys, useKeys } from '../../../../app/player/use-keys.ts';
 import { useActions } from '../../../../app/store/hooks/use-store.ts';
 import { useNamed } from '../../../../app/widgets/names.ts';
 import { isSameData } from '../../../../core/kernel/crypto/canonical.ts';
+import { remoteKeys, useKeys } from '../../picture/ui/use-keys.ts';
 import type { Shot } from '../model/played.ts';
 import { currentShot, type OpenStep } from './lesson-actions.ts';
 import { Prose } from './prose.tsx';

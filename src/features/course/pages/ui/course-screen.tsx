@@ -2,7 +2,6 @@
 
 import { Flag } from 'lucide-react';
 import { useReadRoute } from '../../../../app/routes/use-route.ts';
-import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
 import { useTitle } from '../../../../app/widgets/use-title.ts';
 import { formatCount } from '../../../../core/text/names.ts';
 import type { Problem } from '../../../../session/open/call.ts';
@@ -16,6 +15,7 @@ import { isSequel, SEQUEL, summaryHash } from '../../path/model/curriculum.ts';
 import { textInLink } from '../../path/model/file-link.ts';
 import { parseOutline } from '../../path/model/path.ts';
 import { stepsOnPath } from '../../path/model/step-path.ts';
+import { KeptWhere } from '../../path/ui/kept-where.tsx';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
 import { routes } from '../../path/ui/routes.ts';
 import '../../path/ui/built-in.ts';

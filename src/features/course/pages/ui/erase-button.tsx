@@ -35,7 +35,7 @@ export function EraseButton(): ReactNode {
 
 async function erase(): Promise<void> {
   if (!confirm(QUESTION)) return;
-  const { eraseAll } = await import('../../../../app/storage/erase.ts');
+  const { eraseAll } = await import('./erase.ts');
   // The history's state outlasts the reload, and leaves nothing in the storage.
   const isErased = await eraseAll();
   tryWrite(() => history.replaceState({ isErased }, ''));

@@ -10,13 +10,13 @@ import { IndexScreen } from '../../../../app/parts/index-screen.tsx';
 import { ProtocolCards, protocolEntries } from '../../../../app/parts/protocol-entries.tsx';
 import { UnknownAddress } from '../../../../app/routes/unknown-address.ts';
 import { usePath } from '../../../../app/routes/use-route.ts';
-import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { lazyScreen } from '../../../../app/widgets/lazy-part.tsx';
 import { challengeProgress, solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
 import { BANKS, CORE_ENDING, SEQUEL, summaryHash } from '../../path/model/curriculum.ts';
+import { KeptWhere } from '../../path/ui/kept-where.tsx';
 import { hasNewerProgress, lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { chapterFigures } from './chapter-figures.tsx';
 import {

@@ -1,6 +1,5 @@
 /** Reads the address of a lesson, and shows the lesson, the speaker's window or the handout. */
 
-import { Presenter } from '../../../../app/lecture/presenter.tsx';
 import { UnknownAddress } from '../../../../app/routes/unknown-address.ts';
 import { useHash, useReadRoute } from '../../../../app/routes/use-route.ts';
 import { usePage } from '../../../../app/store/hooks/use-store.ts';
@@ -8,6 +7,7 @@ import { lazyPart, NotLoaded } from '../../../../app/widgets/lazy-part.tsx';
 import { NotOpen } from '../../frame/ui/frame.tsx';
 import { parseLessonPlace } from '../../frame/ui/lesson-place.ts';
 import { cuesFromLesson } from '../../lecture/ui/lesson-cues.ts';
+import { Presenter } from '../../lecture/ui/presenter.tsx';
 import { Lesson } from '../../lessons/ui/lesson.tsx';
 import { NOT_BUILT_IN } from '../../path/ui/linked.ts';
 import { routes, SANDBOX_LECTURE } from '../../path/ui/routes.ts';

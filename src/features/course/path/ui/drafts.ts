@@ -1,12 +1,12 @@
 /** The editor's drafts in this browser. Every edit is saved at once, and other tabs follow it. */
 
 import { removeLocal, saveLocal, wasRefused } from '../../../../app/storage/local.ts';
-import { createSharedEntries } from '../../../../app/storage/shared-entries.ts';
 import { tryRead } from '../../../../app/store/state/web-storage.ts';
 import { splitLines } from '../model/custom-file.ts';
 import type { CourseFile } from '../model/path.ts';
 import { isLargeDeletion } from '../model/progress.ts';
 import { routes } from './routes.ts';
+import { createSharedEntries } from './shared-entries.ts';
 
 const PREFIX = 'quorumscope.draft.';
 const BACKUP_PREFIX = 'quorumscope.draft-backup.';

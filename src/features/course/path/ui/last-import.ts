@@ -2,7 +2,7 @@
  * Tells every tab that progress was imported. A game that is open, or waits for Back, must then be read
  * again, or its next move would overwrite the imported one.
  */
-import { createSharedEntries } from '../../../../app/storage/shared-entries.ts';
+import { createSharedEntries } from './shared-entries.ts';
 
 const imports = createSharedEntries<number>({ prefix: 'quorumscope.import.', parse: Number, print: String });
 

@@ -39,7 +39,7 @@ export function loadedText(kind: ItemKind, id: string): string | undefined {
 let linkReader: ((link: string) => Checked<string>) | undefined;
 
 export async function loadLinkReader(): Promise<void> {
-  linkReader = (await import('../model/file-link.ts')).textInLink;
+  linkReader = await import('../model/file-link.ts').then((module) => module.textInLink);
 }
 
 export function linkedText(file: string): Checked<string> {

@@ -1,9 +1,9 @@
 /** Connects components with the page's clip player. */
 import { useStore } from 'zustand';
 import { inMs } from '../../../../app/format/names.ts';
-import { type Clip, type ClipState, getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { PlaybackBar, type PlaybackBarProps } from '../../../../app/player/playback-bar.tsx';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
+import { type Clip, type ClipState, getClipPlayer } from './clip-player.ts';
 
 export function useClip<T>(selector: (state: ClipState) => T): T {
   return useStore(getClipPlayer(usePage()).state, selector);

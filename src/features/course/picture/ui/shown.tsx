@@ -21,7 +21,7 @@ import { Votes } from './votes.tsx';
 import './shown.css';
 
 interface ShownProps extends Omit<PictureProps, 'board'> {
-  /** One of `shownNames` in src/assembly/figures.ts. */
+  /** One of `shownNames` in src/features/course/script/service/shown-names.ts. */
   readonly name: string;
   /** The simulated time at which a diagram begins. */
   readonly since?: number | undefined;

@@ -1,6 +1,5 @@
 /** Plays the lines of a file that make and move a run. A scene is a value, so that answers can branch off. */
 
-import { shownNames } from '../../../../assembly/figures.ts';
 import type { ReplicaId, TimeUs } from '../../../../core/kernel/ids.ts';
 import { type Envelope, envelopeId } from '../../../../core/kernel/trace.ts';
 import { normaliseId } from '../../../../core/scenario/ids.ts';
@@ -28,6 +27,7 @@ import { afterCommands, findCursorWhere, type RunPosition } from './moves.ts';
 import { matchPhrase, type Phrase, parseReplica, unknownPhraseError } from './phrase.ts';
 import type { EventRange } from './reading.ts';
 import { loadScenarioSession, type Variation } from './scenario.ts';
+import { shownNames } from './shown-names.ts';
 
 export interface ScriptState extends RunPosition, ExpressionContext {
   /** Where claims about events begin to look. */

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { coursePage, good, placeOf } from '../../../../../test/support/app/course.ts';
 import { newStorage } from '../../../../../test/support/app/storage.ts';
 import { oneOfEach } from '../../../../../test/support/suite.ts';
-import { getClipPlayer } from '../../../../app/player/clip-player.ts';
 import { currentShot, openStep } from '../../lessons/ui/lesson-actions.ts';
 import { path } from '../../path/ui/built-in.ts';
 import { progressOf } from '../../path/ui/lesson-progress.ts';
+import { getClipPlayer } from '../../picture/ui/clip-player.ts';
 import { readScript } from '../../script/model/lines.ts';
 
 const tasks = path.flatMap((outline) =>

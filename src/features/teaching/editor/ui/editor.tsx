@@ -93,7 +93,7 @@ export function Editor({ draft }: { readonly draft: CourseFile }) {
   const language = parseLanguage(writing.text);
   const byName = hasMistake || isBusy ? null : challengeByName(writing);
   return (
-    <main className="write" data-busy={isBusy}>
+    <main className="write has-cards" data-busy={isBusy}>
       <h1 className="visually-hidden">
         Write: <span lang={language}>{parseTitle(writing.text)}</span>
       </h1>

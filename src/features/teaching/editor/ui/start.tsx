@@ -2,12 +2,12 @@
 
 import { Trash2 } from 'lucide-react';
 import { SANDBOX } from '../../../../app/routes/screens.ts';
-import { KeptWhere } from '../../../../app/storage/kept-where.tsx';
 import { Alert } from '../../../../app/widgets/alert.tsx';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { EmptyState } from '../../../../app/widgets/empty-state.tsx';
 import { sentenceCase, wholeSentence } from '../../../../core/text/names.ts';
 import { deleteDraft, draftHash, useAllDrafts } from '../../../course/path/ui/drafts.ts';
+import { KeptWhere } from '../../../course/path/ui/kept-where.tsx';
 import { PickFile } from '../../../course/path/ui/pick-file.tsx';
 import { routes } from '../../../course/path/ui/routes.ts';
 import { decks, useSavedDecks } from '../../../deck/ui/decks.ts';

@@ -3,8 +3,8 @@
  * lines, the keys, and the lines that have a finding.
  */
 import { memo, type RefObject } from 'react';
-import { useSharedText } from '../../../../app/widgets/fields/use-shared-text.ts';
 import { limits } from '../../../course/script/model/limits.ts';
+import { useSharedText } from '../../../deck/ui/use-shared-text.ts';
 import type { Edit, Writing } from '../model/edits.ts';
 import { linePrefix, parseLanguage } from '../model/places.ts';
 import type { ReviewFinding } from '../model/review.ts';

@@ -1,9 +1,10 @@
 /** Reads an Excel workbook. The library believes what the file states, so its sizes are checked before. */
-import { writeZip } from '../../../../core/scenario/formats/write-zip.ts';
-import { isZip, readZip } from '../../../../core/scenario/formats/zip.ts';
+
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../../core/text/names.ts';
+import { writeZip } from '../../sites/model/write-zip.ts';
 import { limits, sizeLimit } from '../model/limits.ts';
+import { isZip, readZip } from '../model/sources/zip.ts';
 
 const DAMAGED = 'expected a whole workbook, found one that is damaged';
 const UNPACKED = sizeLimit('an unpacked workbook', 2 * limits.tableBytes);

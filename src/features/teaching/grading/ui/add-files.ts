@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
 import { decodeText } from '../../../../core/scenario/formats/text-of.ts';
-import { isZip } from '../../../../core/scenario/formats/zip.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { challenges } from '../../../course/challenges/ui/built-in.ts';
@@ -18,6 +17,7 @@ import { parseItems, type Workbook } from '../model/sources/files.ts';
 import { hasLink } from '../model/sources/links.ts';
 import { clutterReason, senderOfPath } from '../model/sources/sender.ts';
 import { ignoredAt, type Submission } from '../model/sources/submission.ts';
+import { isZip } from '../model/sources/zip.ts';
 import { collectHandIns } from '../service/collect.ts';
 import { isWorkbook, readWorkbook } from '../service/workbook.ts';
 import type { DroppedFile } from './drop.ts';

@@ -1,9 +1,9 @@
 /** What the class found hard: a bar for each rule, and a run in which the lecturer can show it. */
 
 import { useState } from 'react';
-import { sandboxLinks } from '../../../../app/screens/sandbox/feature-links.ts';
 import { Button } from '../../../../app/widgets/button.tsx';
 import { type CopiedLink, copyLink } from '../../../../app/widgets/copy-link.ts';
+import { NO_DECK, useTab } from '../../../deck/ui/tab.ts';
 import { compareRules, formatTally, type RuleReport } from '../model/hard-rules.ts';
 import { useFirst } from './table.tsx';
 
@@ -61,8 +61,9 @@ function Report({ report: { title, rules, failure, review } }: { readonly report
   );
 }
 
+/** Makes the sandbox show its next run in large type. */
 function present(): void {
-  for (const [, links] of sandboxLinks) links.present?.();
+  useTab.setState({ ...NO_DECK, isPresenting: true });
 }
 
 function ReviewLink({ hash }: { readonly hash: string }) {

@@ -1,4 +1,6 @@
 /** What the screen "Embed a run" makes of a pasted link. */
+
+import { isMailed } from '../../../../app/routes/features.ts';
 import { linkForSharing } from '../../../../app/routes/for-sharing.ts';
 import { screenForHash } from '../../../../app/routes/screens.ts';
 import { repairHash, unescapeLink } from '../../../../core/scenario/links/repair.ts';
@@ -11,7 +13,7 @@ export function readEmbeddedHash(pasted: string): Checked<string> {
   const [given] = /#.+/.exec(pasted.trim()) ?? [];
   if (given === undefined)
     return refuse('expected a link that contains “#”. You can copy one from “Share” in the menu');
-  const hash = repairHash(given);
+  const hash = repairHash(given, isMailed);
   if (screenForHash(hash) === 'deck') return refuse(NO_EMBED);
   if (/[?&;]key=/.test(unescapeLink(hash)))
     return refuse('expected the students’ link, found the teacher’s link, which shows the answers');

@@ -2,7 +2,7 @@
  * A quiz as a package of IMS QTI 1.2, in the form that Canvas imports. Canvas reads the title and the
  * settings from a file of its own, and finds that file by the identifier of the assessment.
  */
-import { writeZip } from '../../../../core/scenario/formats/write-zip.ts';
+
 import {
   type Markup,
   type MarkupElement,
@@ -10,6 +10,7 @@ import {
   tag,
   xmlDocument,
 } from '../../../../core/text/markup.ts';
+import { writeZip } from '../../sites/model/write-zip.ts';
 import type { QuizSheet, SheetItem, SheetOption } from './sheet.ts';
 
 const RESPONSE = 'response1';

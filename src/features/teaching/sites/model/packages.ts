@@ -2,11 +2,12 @@
  * The built page as a zip: plain for any web server, or as a content package of SCORM 1.2 (ADL, The SCORM
  * Content Aggregation Model, 2001, section 2.3).
  */
-import { writeZip } from '../../../../core/scenario/formats/write-zip.ts';
+
 import { encodeLink } from '../../../../core/scenario/links/encoding.ts';
 import { accept, type Checked, refuse } from '../../../../core/scenario/problem.ts';
 import { escapeXml } from '../../../../core/text/markup.ts';
 import { asCourse, type Material } from './material.ts';
+import { writeZip } from './write-zip.ts';
 
 /** The files of the built page, by path. */
 export type PageFiles = ReadonlyMap<string, Uint8Array>;
@@ -44,7 +45,8 @@ export function scormZip(page: PageFiles, material: Material): Checked<Uint8Arra
   if (course === null) return refuse('expected a file that fits into a link, found a longer one');
   const files = new Map<string, Uint8Array | string>([...page].filter(([path]) => isInScorm(path)));
   const index = new TextDecoder('utf-8').decode(page.get('index.html') ?? new Uint8Array());
-  files.set('index.html', index.replace('<html', `<html data-scorm="${course}"`));
+  // The package chooses its own screen, so the address says nothing about the files that it needs.
+  files.set('index.html', index.replace('<html', `<html data-scorm="${course}" data-preload="off"`));
   return accept(
     writeZip(new Map([['imsmanifest.xml', buildManifest(material, [...files.keys()])], ...files])),
   );

@@ -1,6 +1,7 @@
 /** Starts the page inside a SCORM package: it opens the package's course, and reports to the course site. */
 
 import type { ReactNode } from 'react';
+import type { SiteParts } from '../../../../app/routes/extensions.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { readChallenge } from '../../../course/challenges/model/challenge.ts';
 import { challengeCalls } from '../../../course/challenges/ui/calls.ts';
@@ -20,14 +21,17 @@ import { useReported } from '../../../course/path/ui/course-site.ts';
 import { readItem } from '../../../course/path/ui/linked.ts';
 import { type PackagePart, stepsWithQuestions, type Work } from '../model/work.ts';
 import { connect } from './api.ts';
+import { PackageHelp } from './package-help.tsx';
 import { reportTo } from './report.ts';
 import { SiteBar } from './site-bar.tsx';
 
-/**
- * @param file the course, the personal homework or the address of a round, as a link carries it
- * @returns what stands in the bar in place of its links
- */
-export async function startPackage(file: string, engine: EngineApi): Promise<ReactNode> {
+/** @param file the course, the personal homework or the address of a round, as a link carries it */
+export async function startPackage(file: string, engine: EngineApi): Promise<SiteParts> {
+  return { barStart: await openMaterial(file, engine), Help: PackageHelp };
+}
+
+/** Returns what stands in the bar in place of its links. */
+async function openMaterial(file: string, engine: EngineApi): Promise<ReactNode> {
   const text = textInLink(file);
   if (!text.ok) return void location.replace(routes.course.hash({ file }));
   const link = text.value.startsWith('#/practice/') ? readPersonalLink(text.value, assignedRounds) : null;

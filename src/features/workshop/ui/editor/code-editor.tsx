@@ -15,7 +15,7 @@ import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useSize } from '../../../../app/widgets/use-size.ts';
-import { findChange } from '../../../../core/text/text-change.ts';
+import { findChange } from '../../../course/path/model/text-change.ts';
 import { completeApi } from './completion.ts';
 import { type MarkedLine, markedLines, setMarks } from './marks.ts';
 import './editor.css';

@@ -1,7 +1,6 @@
 /** Finds the hand-ins in a file: JSON, a zip, a form's table with links, or any text with a link. */
 import { isJson } from '../../../../../core/scenario/formats/json.ts';
 import { decodeText } from '../../../../../core/scenario/formats/text-of.ts';
-import { isZip, readZip, type ZipEntry } from '../../../../../core/scenario/formats/zip.ts';
 import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
 import { type HandInFile, parseHandIn } from '../../../../course/challenges/model/hand-in.ts';
 import { limits, sizeLimit, sizeLimitOf } from '../limits.ts';
@@ -10,6 +9,7 @@ import { foundInTable, namesSenders, parseTable } from './forms.ts';
 import { findLinks, handInsOfStudent, hasLink, withDecodedParts } from './links.ts';
 import { clutterFolder, clutterReason, isReceipt, senderOfPath } from './sender.ts';
 import { ignoredAt, NO_HAND_IN, type Submission } from './submission.ts';
+import { isZip, readZip, type ZipEntry } from './zip.ts';
 
 /** An Excel workbook. Its reader loads on demand, so the caller opens it. */
 export interface Workbook {

@@ -4,8 +4,8 @@
  */
 import { NotebookText } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { remoteKeys, useKeys } from '../player/use-keys.ts';
-import { Button } from '../widgets/button.tsx';
+import { Button } from '../../../../app/widgets/button.tsx';
+import { remoteKeys, useKeys } from '../../picture/ui/use-keys.ts';
 import {
   hallWindowName,
   type NoteCue,

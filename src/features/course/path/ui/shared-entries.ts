@@ -3,8 +3,8 @@
  * tabs follow it, so that none of them writes an outdated text back.
  */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import { tryRead } from '../store/state/web-storage.ts';
-import { removeLocal, saveLocal, wasRefused } from './local.ts';
+import { removeLocal, saveLocal, wasRefused } from '../../../../app/storage/local.ts';
+import { tryRead } from '../../../../app/store/state/web-storage.ts';
 
 interface EntryFormat<T> {
   /** The key of an entry is this prefix and its id. */

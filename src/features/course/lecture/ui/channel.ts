@@ -4,9 +4,9 @@
  */
 
 import { useEffect, useEffectEvent, useRef } from 'react';
-import type { Frame } from '../../session/frames/frame.ts';
-import type { RunInfo } from '../../session/open/run-info.ts';
-import type { PlayerActions } from '../player/playback-bar.tsx';
+import type { PlayerActions } from '../../../../app/player/playback-bar.tsx';
+import type { Frame } from '../../../../session/frames/frame.ts';
+import type { RunInfo } from '../../../../session/open/run-info.ts';
 
 /** Where a lecture in the sandbox is. */
 export interface NoteCue {

@@ -3,7 +3,7 @@
  * React would replace the whole text and move the caret to its end.
  */
 import { type RefObject, useLayoutEffect } from 'react';
-import { findChange } from '../../../core/text/text-change.ts';
+import { findChange } from '../../course/path/model/text-change.ts';
 
 export function useSharedText(field: RefObject<HTMLTextAreaElement | null>, text: string): void {
   useLayoutEffect(() => {

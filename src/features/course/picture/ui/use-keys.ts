@@ -1,7 +1,7 @@
 /** The keys of a lesson. A field, a dialog, or a picture that has the focus keeps its own. */
 
 import { useLayoutEffect } from 'react';
-import { usePage } from '../store/hooks/use-store.ts';
+import { usePage } from '../../../../app/store/hooks/use-store.ts';
 import { getClipPlayer } from './clip-player.ts';
 
 const TAKERS = 'input:not([type=range]), textarea, dialog, [role=dialog], [role=menu]';

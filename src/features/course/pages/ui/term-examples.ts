@@ -1,20 +1,13 @@
 /** The moment that shows a word of the glossary: the first step of a lesson that names it in `terms:`. */
 
 import type { GlossaryTerm } from '../../../../app/format/glossary-file.ts';
-import type { GlossaryLinks } from '../../../../app/routes/links.ts';
 import { abouts } from '../../../../app/routes/protocols.ts';
 import { scenarioHash } from '../../../../app/routes/scenario-hash.ts';
-import { OUTSIDE_LESSONS } from '../../pages/model/example.ts';
+import type { TermExample } from '../../../../app/screens/terms/terms-screen.tsx';
 import { offeredSteps } from '../../path/model/step-path.ts';
 import { listedLessons } from '../../path/ui/contents.ts';
 import { routes } from '../../path/ui/routes.ts';
-
-export const links: GlossaryLinks = { findExample: findMoment };
-
-interface TermExample {
-  readonly hash: string;
-  readonly text: string;
-}
+import { OUTSIDE_LESSONS } from '../model/example.ts';
 
 /** A protocol's own sense of a word needs a lesson on that protocol. */
 export function findMoment(term: GlossaryTerm): TermExample | null {

@@ -2,8 +2,9 @@
  * Lists the files of a zip from its central directory (PKWARE's APPNOTE, section 4.3), and unpacks one at a
  * time, in memory. The library's own reader believes the sizes that a zip states, and would not stop at them.
  */
-import { accept, type Checked, refuse, show } from '../problem.ts';
-import { inflateUpTo } from './inflate.ts';
+
+import { inflateUpTo } from '../../../../../core/scenario/formats/inflate.ts';
+import { accept, type Checked, refuse, show } from '../../../../../core/scenario/problem.ts';
 
 export interface ZipEntry {
   readonly path: string;

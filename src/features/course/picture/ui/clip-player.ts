@@ -4,13 +4,13 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
-import type { Frame } from '../../session/frames/frame.ts';
-import type { Problem } from '../../session/open/call.ts';
-import type { Pace, PaceRequest } from '../../session/playback/pace.ts';
-import type { PageServices } from '../store/hooks/use-store.ts';
-import { clipLength, momentAt, playClip, withDeliveries } from '../store/playback/play-clip.ts';
-import { sessionKey } from '../store/state/teaching.ts';
+import type { PageServices } from '../../../../app/store/hooks/use-store.ts';
+import { clipLength, momentAt, playClip, withDeliveries } from '../../../../app/store/playback/play-clip.ts';
+import { sessionKey } from '../../../../app/store/state/teaching.ts';
+import { getOrInsert } from '../../../../core/kernel/maps/remembered.ts';
+import type { Frame } from '../../../../session/frames/frame.ts';
+import type { Problem } from '../../../../session/open/call.ts';
+import type { Pace, PaceRequest } from '../../../../session/playback/pace.ts';
 
 export interface Clip extends PaceRequest {
   /** A session file. */

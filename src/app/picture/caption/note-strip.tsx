@@ -1,8 +1,8 @@
 /** The note at the playhead, above the stage, where readers of a link see it first. */
 
 import { MessageCircleQuestionMark } from 'lucide-react';
-import { useUi } from '../store/hooks/use-store.ts';
-import { selectPinnedText } from '../store/state/state.ts';
+import { useUi } from '../../store/hooks/use-store.ts';
+import { selectPinnedText } from '../../store/state/state.ts';
 import './note-strip.css';
 
 export function NoteStrip() {

@@ -1,7 +1,7 @@
 /** Erases all that a visitor has left in this browser. The offline copy stays, because it holds no work. */
-import { stopSavingEntries } from '../routes/kept.ts';
-import { tryWrite } from '../store/state/web-storage.ts';
-import { createSessions } from './database.ts';
+import { stopSavingEntries } from '../../../../app/routes/kept.ts';
+import { createSessions } from '../../../../app/storage/database.ts';
+import { tryWrite } from '../../../../app/store/state/web-storage.ts';
 
 /** Other pages on the same host share the storage, and keep their keys. */
 const PREFIX = 'quorumscope.';

@@ -1,7 +1,7 @@
 /** Says where the visitor's work is kept, and for how long. */
-import { KeepButton } from './keep-button.tsx';
-import { useLocalTrouble } from './local.ts';
-import { useMayBeDeleted, WHEN_DELETED } from './persistence.ts';
+import { KeepButton } from '../../../../app/storage/keep-button.tsx';
+import { useLocalTrouble } from '../../../../app/storage/local.ts';
+import { useMayBeDeleted, WHEN_DELETED } from '../../../../app/storage/persistence.ts';
 
 interface KeptWhereProps {
   /** The subject of the sentence: "Your progress". */

@@ -1,6 +1,6 @@
 /** The edit that turns one text into another. */
 import { expect, it } from 'vitest';
-import { findChange } from '../../../src/core/text/text-change.ts';
+import { findChange } from '../path/model/text-change.ts';
 
 it.each([
   ['one three', 'one two three', { from: 5, to: 5, insert: 'wo t' }],

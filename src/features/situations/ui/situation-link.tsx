@@ -1,13 +1,11 @@
 /** The way to a situation from the sandbox's list of scenarios. */
 
 import { PencilLine } from 'lucide-react';
-import type { ButtonLinks } from '../../../../app/routes/links.ts';
-import { useUi } from '../../../../app/store/hooks/use-store.ts';
-import { situationProtocols } from '../protocols.ts';
+import type { ReactNode } from 'react';
+import { useUi } from '../../../app/store/hooks/use-store.ts';
+import { situationProtocols } from './protocols.ts';
 
-export const links: ButtonLinks = { Button: SituationLink };
-
-function SituationLink() {
+export function SituationLink(): ReactNode {
   const info = useUi((state) => state.info);
   const protocol = situationProtocols.find(({ id }) => id === info?.protocol.id) ?? situationProtocols[0];
   return (

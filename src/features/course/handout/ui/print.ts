@@ -1,6 +1,6 @@
 /** A copy of the studio's picture that no longer follows the run. It stays a vector drawing on paper. */
-import { canvasSvg } from '../parts/export/figure.ts';
-import type { Studio } from './studio.tsx';
+import { canvasSvg } from '../../../../app/parts/export/figure.ts';
+import type { Studio } from '../../../../app/studio/studio.tsx';
 
 export function createPrint({ root }: Studio): HTMLElement {
   const print = Object.assign(document.createElement('div'), { className: 'studio-print', inert: true });
