@@ -156,13 +156,13 @@ async function* stream(pair: Pair<Checkout>, isQuick: boolean, protocol: string)
   const streamed = isQuick ? 200 : 2_000;
   const name = `${protocol}, ${streamed} payments`;
   const [here, there] = await both<Stream>(pair, { id: `${protocol}-log`, streamed });
-  if (here.link.traceHash !== there.link.traceHash) throw new Error(`expected one trace hash, at ${name}`);
   const compare = (what: string, values: Pair<number>, aim = ''): Figure =>
     figureOf(`${name}: ${what}`, values, values[1] / values[0], aim);
   const growth = [here.lateMs / here.earlyMs, there.lateMs / there.earlyMs] as const;
   yield compare('ms for an early payment', [here.earlyMs, there.earlyMs]);
   yield compare('ms for a late payment', [here.lateMs, there.lateMs]);
   yield figureOf(`${name}: late by early`, growth, growth[0], '<= 1.3');
+  // Deliver may stop elsewhere in another release, so the streams can differ. Both open the same link.
   const [own, other] = await both<Opening>(pair, there.link);
   yield compare('seconds to open the link', [own.seconds, other.seconds], '>= 2');
   yield compare('ms for its longest part', [own.longestPartMs, other.longestPartMs]);
