@@ -1,8 +1,8 @@
 /** Downloads a version into its cache. It skips what is already there, so it resumes after a failure. */
 import type { Archive, BuiltFile, CacheManifest } from './versions.ts';
 
-/** The sandbox holds the lock of this name while a run plays. */
-const PLAYING = 'quorumscope playing';
+/** A page holds the lock of this name while it works (src/session/threads/postpone-copy.ts). */
+const WORKING = 'quorumscope playing';
 /** Browsers give an installation five minutes. */
 const MAX_WAIT_MS = 120_000;
 const REQUESTS_AT_ONCE = 6;
@@ -10,15 +10,14 @@ const RETRY_DELAYS_MS = [200, 1000, 3000];
 
 /** The page itself comes last, so a cache without it holds an unfinished download. */
 export async function downloadVersion(cache: Cache, { page, files, archives }: CacheManifest): Promise<void> {
+  const signal = AbortSignal.timeout(MAX_WAIT_MS);
   const queue = [
-    ...archives.map((archive) => () => keepArchive(cache, archive)),
+    ...archives.map((archive) => () => keepArchive(cache, archive, signal)),
     ...files.map((file) => () => keepFile(cache, file)),
   ];
-  const signal = AbortSignal.timeout(MAX_WAIT_MS);
   const work = async (): Promise<void> => {
     for (let keep = queue.shift(); keep !== undefined; keep = queue.shift()) {
-      // Fetching would cost a playing run some of its frames.
-      await navigator.locks.request(PLAYING, { signal }, () => {}).catch(() => undefined);
+      await giveWay(signal);
       await keep();
     }
   };
@@ -35,6 +34,11 @@ export async function downloadFiles(cache: Cache, files: readonly BuiltFile[]): 
   for (const file of files) await keepFile(cache, file);
 }
 
+/** Saving takes the processor from whatever the visitor waits for. After the signal, it no longer waits. */
+async function giveWay(signal: AbortSignal): Promise<void> {
+  await navigator.locks.request(WORKING, { signal }, () => {}).catch(() => undefined);
+}
+
 async function keepFile(cache: Cache, file: BuiltFile): Promise<void> {
   const [path] = file;
   if (await cache.match(path)) return;
@@ -42,9 +46,8 @@ async function keepFile(cache: Cache, file: BuiltFile): Promise<void> {
   await cache.put(path, ofEarlierVersion ?? (await fetchWithRetries(file)));
 }
 
-async function keepArchive(cache: Cache, { file, type, parts }: Archive): Promise<void> {
-  const kept = await Promise.all(parts.map(([path]) => cache.match(path)));
-  if (!kept.includes(undefined)) return;
+async function keepArchive(cache: Cache, { file, type, parts }: Archive, signal: AbortSignal): Promise<void> {
+  if (await hasAll(cache, parts)) return;
   const response = await fetchWithRetries(file);
   const unpacked = response.body?.pipeThrough(new DecompressionStream('gzip'));
   const content = await new Response(unpacked).arrayBuffer();
@@ -55,9 +58,15 @@ async function keepArchive(cache: Cache, { file, type, parts }: Archive): Promis
   headers.delete('Content-Encoding');
   let offset = 0;
   for (const [path, bytes] of parts) {
+    await giveWay(signal);
     await cache.put(path, new Response(content.slice(offset, offset + bytes), { headers }));
     offset += bytes;
   }
+}
+
+async function hasAll(cache: Cache, parts: Archive['parts']): Promise<boolean> {
+  for (const [path] of parts) if (!(await cache.match(path))) return false;
+  return true;
 }
 
 /** A host's error page has another digest, so it fails like a lost connection. */

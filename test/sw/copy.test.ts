@@ -149,3 +149,12 @@ it('finds no copy where storage is forbidden', async () => {
   await expect(repairCopy(first, false)).rejects.toThrow();
   expect((await inspectCopy(first)).hasPage).toBe(false);
 });
+
+it('gives way to the page before each part of an archive', async () => {
+  const parts = ['a', 'b', 'c'].map((name) => [`./assets/${name}.css`, 0]);
+  const archives = [{ file: ['./offline/a.bin', ''], type: 'text/css', parts }];
+  const savedAtWaits: number[] = [];
+  vi.stubGlobal('navigator', { locks: { request: async () => savedAtWaits.push(countFiles()) } });
+  await installCopy({ home, manifest: { ...first.manifest, files: [], archives } });
+  expect(savedAtWaits).toEqual([0, 0, 1, 2]);
+});

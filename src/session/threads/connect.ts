@@ -3,6 +3,7 @@
  * program runs on the page's thread, which is then blocked while it computes.
  */
 import { type BirpcReturn, createBirpc } from 'birpc';
+import { createCopyPostponer } from './postpone-copy.ts';
 
 /** A message of birpc. In an answer, `r` is the result. */
 export interface RpcMessage {
@@ -49,6 +50,7 @@ export function connect<Calls extends object>(program: Program): Connection<Call
   const { name, startWorker, loadHere, callbacks = {}, deserialize = (message) => message } = program;
   const fail = (problem: string) =>
     void calls.$rejectPendingCalls(({ reject }) => reject(new Error(`${name} stopped: ${problem}`)));
+  const postponeCopy = createCopyPostponer();
   let receive: Listener | null = null;
   let line: Line | null = null;
   // A program that could not be loaded has no state yet, so the next call starts it again.
@@ -59,6 +61,7 @@ export function connect<Calls extends object>(program: Program): Connection<Call
     });
   const port: Port = {
     post(message) {
+      postponeCopy();
       // The first call starts the program.
       line ??= openLine(startWorker, loadOrForget, (answer) => receive?.(answer), fail);
       line.post(message);

@@ -14,7 +14,7 @@ import { DescriptionContext, SANDBOX_PICTURE } from '../../store/hooks/use-descr
 import { usePreparedWorkers } from '../../store/hooks/use-prepared.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { runQueuedCalls } from '../../store/state/sandbox-queue.ts';
-import { selectPlaying, type UiState, type UiStore } from '../../store/state/state.ts';
+import type { UiState, UiStore } from '../../store/state/state.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { SMALL_WINDOW } from '../../widgets/small-window.ts';
 import { useMedia } from '../../widgets/use-media.ts';
@@ -27,9 +27,6 @@ import { type LetterKeys, listenForKeys } from './keys.ts';
 import { usePinnedSlot } from './pinned-slot.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
-
-/** The service worker waits for the lock of this name (src/sw/download.ts). */
-const PLAYING = 'quorumscope playing';
 
 const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');
 const AlgorithmButton = lazyPart(() => import('./cards/controls.ts'), 'AlgorithmButton');
@@ -60,7 +57,6 @@ export function Sandbox({ buttons, footer, moreKeys }: SandboxProps) {
   useEffect(() => runQueuedCalls(page.engine), [page]);
   useEffect(() => syncWithUrl(page), [page]);
   useEffect(() => listenForKeys(page, moreKeys), [page, moreKeys]);
-  useEffect(() => pauseDownloadWhilePlaying(page.store), [page]);
   useEffect(() => closePastMessage(page.store), [page]);
   useEffect(() => noteFirstTouch(page.store), [page]);
   useEffect(() => notifyOfProtocol(page.store), [page]);
@@ -134,26 +130,4 @@ function notifyOfProtocol(store: UiStore): () => void {
     const text = `The protocol is now ${info.protocol.title}. Before, it was ${before.protocol.title}.`;
     actions.notify('scenario', { tone: 'info', text });
   });
-}
-
-/**
- * Makes the download of the offline copy wait while a run plays, because it would cost frames. Returns a
- * function that stops it.
- */
-export function pauseDownloadWhilePlaying(store: UiStore): () => void {
-  let release = (): void => {};
-  const stop = store.subscribe((state, before) => {
-    const playing = selectPlaying(state);
-    if (playing === selectPlaying(before)) return;
-    if (!playing) return release();
-    const paused = new Promise<void>((resolve) => {
-      release = resolve;
-    });
-    // Plain HTTP has no locks, and no service worker either.
-    navigator.locks?.request(PLAYING, { mode: 'shared' }, () => paused).catch(() => undefined);
-  });
-  return () => {
-    stop();
-    release();
-  };
 }
