@@ -18,6 +18,8 @@ const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--features NAME
     --browser            measures the built page too
     --growth             only the growth of each protocol with a log, from one to ten times the size
     --features NAME      only what a user waits for: outcome, long-outcome, log, story, commands or page
+                         With page, --beside times that checkout's built page too, and --only chooses among
+                         lies, handout, slides, import, exports, video, search, labs, grading and scorm
     --beside DIR         in place of all that: compares speed with another checkout, after npm ci there
     --only NAME          one comparison: decisions, large-runs, memory, swarm, easy-bugs, outcome,
                          drag, stream, start or commands
@@ -41,7 +43,8 @@ const { values } = readFlags(HELP, {
   },
 });
 
-if (values.beside !== undefined) await beside(values.beside);
+if (values.features === 'page') await pageFeatures();
+else if (values.beside !== undefined) await beside(values.beside);
 else if (values['first-visits'] !== undefined) await firstVisits(values['first-visits']);
 else if (values.features !== undefined) report(featureFigures(values.features));
 else if (values.growth) report(growthFigures());
@@ -60,8 +63,6 @@ async function part(name: string): Promise<unknown> {
       return collect((await import('./features/sandbox.ts')).timeOutcome(values.protocol, 1));
     case 'long-outcome':
       return collect((await import('./features/sandbox.ts')).timeOutcome(values.protocol, 100));
-    case 'page':
-      return collect((await import('./features/page.ts')).timePage());
     case 'log':
       return collect((await import('./features/sandbox.ts')).timeLog(values.protocol));
     case 'story':
@@ -103,7 +104,6 @@ function whole(): void {
         'test/bench/long-chain.json',
       ]),
       ...browserFigures('browser-stream', values.quick ? ['--payments', '100'] : []),
-      ...browserFigures('browser-lies', []),
     );
   report(figures);
 }
@@ -124,6 +124,11 @@ async function beside(other: string): Promise<void> {
 async function firstVisits(other: string): Promise<void> {
   const { compareFirstVisits } = await import('./first-visits.ts');
   report(await compareFirstVisits(other, values.quick));
+}
+
+async function pageFeatures(): Promise<void> {
+  const { timePage } = await import('./features/page/parts.ts');
+  report(await timePage(values));
 }
 
 function report(figures: readonly Figure[]): void {
