@@ -53,6 +53,7 @@ export function openStudio(page: PageServices, { width, height }: Size): Studio 
   // What a picture says about itself, such as that it has a caption, must not reach the page.
   const actions = { ...page.store.getState().actions, ...createViewActions(store) };
   const own = { ...page, store, clock, engine: trackCalls(page.engine, asked) };
+  let isClosed = false;
   return {
     root,
     clock,
@@ -62,30 +63,37 @@ export function openStudio(page: PageServices, { width, height }: Size): Studio 
       const moment = { landed: frame, displayTime: frame?.at ?? 0 };
       store.setState({ ...page.store.getState(), ...CALM, ...moment, ...state, actions });
       clock.set(moment.displayTime);
-      flushSync(() =>
-        react.render(
-          <PageContext.Provider value={own}>
-            <WithNames>{picture}</WithNames>
-          </PageContext.Provider>,
-        ),
+      const tree = (
+        <PageContext.Provider value={own}>
+          <WithNames>{picture}</WithNames>
+        </PageContext.Provider>
       );
-      await waitUntilStill(root, asked);
+      const render = (): void => {
+        if (!isClosed) flushSync(() => react.render(tree));
+      };
+      render();
+      await waitUntilStill(root, asked, render);
     },
     change: (state) => flushSync(() => store.setState(state)),
     close() {
+      isClosed = true;
       react.unmount();
       root.remove();
     },
   };
 }
 
-async function waitUntilStill(root: HTMLElement, asked: Set<unknown>): Promise<void> {
+/** @param render renders this picture's pending updates, which might else wait behind another studio's */
+async function waitUntilStill(root: HTMLElement, asked: Set<unknown>, render: () => void): Promise<void> {
   for (let [frames, still] = [0, 0]; frames < MAX_FRAMES && still < STILL_FRAMES; frames += 1) {
     const [before, answers] = [root.innerHTML, [...asked]];
     asked.clear();
     await Promise.allSettled([partsLoaded(), ...answers]);
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
-    for (let task = 0; task < TASKS_PER_FRAME; task += 1) await nextTask();
+    for (let task = 0; task < TASKS_PER_FRAME; task += 1) {
+      await nextTask();
+      render();
+    }
     still = root.innerHTML === before && answers.length + asked.size === 0 ? still + 1 : 0;
   }
 }

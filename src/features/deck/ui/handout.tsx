@@ -1,24 +1,15 @@
 /** A deck on paper: each slide with its caption and its picture. */
 import { type ReactNode, useState } from 'react';
 import { PRINT_COLOURS } from '../../../app/parts/export/print-palette.ts';
-import type { CaptionWords } from '../../../app/picture/caption/words.ts';
-import { BoardPicture, Picture } from '../../../app/picture/picture.tsx';
 import { SANDBOX } from '../../../app/routes/screens.ts';
-import type { PageServices } from '../../../app/store/hooks/use-store.ts';
-import type { UiState } from '../../../app/store/state/state.ts';
-import { openStudio, type Studio } from '../../../app/studio/studio.tsx';
-import { DiagramFigure } from '../../../app/timeline/lazy-figure.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
 import type { Size } from '../../../app/widgets/use-size.ts';
 import { useTitle } from '../../../app/widgets/use-title.ts';
 import { usePlay } from '../../course/frame/ui/use-play.ts';
-import { createPrint } from '../../course/handout/ui/print.ts';
 import { PrintedFigure } from '../../course/handout/ui/printed-figure.tsx';
-import { type Deck, PREDICTION_QUESTION, type Slide } from '../model/deck.ts';
-import { openSlide } from './actions.ts';
-import { ownHeadline, readCaption } from './moment.ts';
-import { chooseView } from './slide-view.ts';
+import { type Deck, PREDICTION_QUESTION } from '../model/deck.ts';
+import { type PrintedSlide, printSlides } from './print-slides.tsx';
 import '../../course/handout/ui/handout.css';
 import './deck.css';
 
@@ -30,20 +21,13 @@ function chooseFigureSize(): Size {
   return innerWidth > 590 ? FIGURE : { width: Math.floor(0.9 * innerWidth), height: 560 };
 }
 
-interface PrintedSlide extends CaptionWords {
-  readonly slide: Slide;
-  /** Absent if the slide is broken. */
-  readonly figure?: HTMLElement;
-  readonly protocol?: string | undefined;
-}
-
 export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
   const [hasNotes, setHasNotes] = useState(false);
   const [size] = useState(chooseFigureSize);
   const [drawn, setDrawn] = useState<readonly PrintedSlide[]>([]);
   const { state: slides, problem } = usePlay<readonly PrintedSlide[]>(
     JSON.stringify(deck),
-    (page, _from, left) => printSlides(page, deck, size, left, setDrawn),
+    (page, _from, left) => printSlides(page, deck.slides, size, left, setDrawn),
     'deck',
     { isStill: true },
   );
@@ -88,48 +72,4 @@ export function Handout({ deck }: { readonly deck: Deck }): ReactNode {
       </article>
     </main>
   );
-}
-
-async function printSlides(
-  page: PageServices,
-  { slides }: Deck,
-  size: Size,
-  left: AbortSignal,
-  onProgress: (drawn: readonly PrintedSlide[]) => void,
-): Promise<readonly PrintedSlide[]> {
-  const studio = openStudio(page, size);
-  const printed: PrintedSlide[] = [];
-  left.addEventListener('abort', page.store.getState().actions.stopSearch);
-  try {
-    for (const slide of slides) {
-      if (left.aborted) break;
-      onProgress([...printed]);
-      printed.push(await printSlide(page, studio, slide));
-    }
-    return printed;
-  } finally {
-    studio.close();
-    // Lessons share this store, and must not inherit the view of a slide.
-    page.store.setState({ side: null, swapped: false, enlarged: null, cover: null, notices: {} });
-  }
-}
-
-async function printSlide(page: PageServices, studio: Studio, slide: Slide): Promise<PrintedSlide> {
-  const problem = await openSlide(page, slide);
-  if (problem !== null) return { slide, headline: 'This slide is broken.', rest: problem };
-  const state = { ...page.store.getState(), offersChoices: true };
-  const { selection, reasonChoice, offersChoices, info } = state;
-  const view = { selection, reasonChoice, offersChoices, hidesFuture: !!slide.hide, captioned: true };
-  await studio.show(<div className="deck-figure">{pictureFor(state, slide)}</div>, view);
-  const caption = readCaption(state);
-  const headline = ownHeadline(slide, caption);
-  const words = headline === '' ? caption : { headline, rest: `${caption.headline} ${caption.rest}` };
-  return { slide, protocol: info?.protocol.title, ...words, figure: createPrint(studio) };
-}
-
-/** On paper, the ring and the log stand in for a panel, a tool or a comparison. */
-function pictureFor(state: UiState, { picture }: Slide): ReactNode {
-  const view = chooseView(state, picture);
-  if (view === 'diagram' || view === 'whole-run') return <DiagramFigure />;
-  return view === 'log' ? <BoardPicture /> : <Picture board={view !== 'ring'} />;
 }
