@@ -19,6 +19,7 @@ import {
   textOf,
   useTool,
 } from '../../../../../test/e2e/support/page.ts';
+import { deckHash } from '../../ui/link.ts';
 
 const NOTE = '<b>Who</b> leads now?';
 const HEADLINE = '<i>Is</i> Alice paid?';
@@ -342,6 +343,24 @@ test(
       await expect(replica(page, 1)).toHaveAccessibleName(/candidate/);
       await expect(page.locator('.board text', { hasText: /^term 1$/ })).toHaveCount(6);
       await button(page, 'Stop').click();
+    },
+    'a handout draws several slides at once, and a diagram from its own run': async (page) => {
+      const diagram = { link: '#/pbft/first-light?at=20', picture: 'diagram' };
+      const rings = [5, 22].map((at) => ({ link: `#/raft/raft-first?at=${at}` }));
+      await openPage(page);
+      const counts = await page.evaluateHandle(() => {
+        const seen = [];
+        const count = () => seen.push(document.querySelectorAll('.studio').length);
+        new MutationObserver(count).observe(document.body, { childList: true });
+        return seen;
+      });
+      await page.goto(`./${deckHash({ title: 'Three', slides: [diagram, ...rings] })}&handout=1`);
+      const figures = page.getByRole('img', { name: /^The run at slide/ });
+      await expect(figures).toHaveCount(3);
+      await expect(figures.first().locator('img').first()).toHaveAttribute('src', /prepare/i);
+      await expect(figures.last().locator('.board')).toContainText('term 1');
+      await expect(page.locator('.studio')).toHaveCount(0);
+      expect(Math.max(...(await counts.jsonValue()))).toBeGreaterThan(1);
     },
     'Present needs no slide, and a presented lesson has large text too': async (page) => {
       await openPage(page);
