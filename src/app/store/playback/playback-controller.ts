@@ -142,6 +142,7 @@ export class PlaybackController {
     this.stopAsked = true;
     this.isActGivenUp = true;
     this.opening = null;
+    this.store.setState({ progress: null });
   }
 
   private interrupt(task: () => Promise<boolean>): Promise<boolean> {

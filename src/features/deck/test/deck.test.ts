@@ -196,6 +196,25 @@ it('a story adds a slide for each turning point up to its end, and one Undo take
   expect(page.store.getState().notices.share.tone).toBe('problem');
 });
 
+it('a long story shows its progress, and Stop makes no slide', async () => {
+  const page = sandboxPage();
+  viewDeck({ deck, mistakes: [] });
+  await page.actions.open({ kind: 'catalogue', id: 'first-light' });
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const shown = [];
+  const answerPart = async () => {
+    now += 1000;
+    shown.push(page.store.getState().progress?.events);
+    if (shown.length === 3) page.actions.stopSearch();
+    return shown.length > 3 ? page.engine.outcome() : { simulated: now };
+  };
+  await addStorySlides({ ...page, engine: { answerPart } });
+  expect(shown).toEqual([undefined, 1000, 2000]);
+  expect(page.store.getState().progress).toBeNull();
+  expect(getOpenDeck()).toEqual(deck);
+});
+
 it('students get the slides, which they can neither edit nor store by a key', async () => {
   const opensSlides = (sent, reader) => isForStudents(throughLink(sent, reader).value);
   expect([opensSlides(deck, 'students'), opensSlides(withoutNotes(deck), 'lecturer')]).toEqual([true, false]);

@@ -40,16 +40,21 @@ export async function addStorySlides(page: Sandbox): Promise<void> {
   actions.announce(`The story has become ${count}.`);
 }
 
-/** Plays a copy of the run to its end. Null if the user has opened or changed a run meanwhile. */
+/** Plays a copy of the run to its end. Null if the user has stopped that, or has gone on with something else. */
 async function listAllPoints({ store, engine }: Sandbox): Promise<readonly TurningPoint[] | null> {
   const key = selectOutcomeKey(store.getState());
-  const isChanged = (): boolean => selectOutcomeKey(store.getState()) !== key;
-  const { notify } = store.getState().actions;
-  const progress = (events: number): void =>
-    notify('share', { tone: 'info', text: `Playing the run to its end: ${formatCount(events, 'event')}` });
-  const report = await inParts(engine, { progress, isStopped: isChanged }).outcome();
-  notify('share', null);
-  return isChanged() ? null : (report?.points ?? null);
+  let shown: UiState['progress'] = null;
+  const progress = (events: number): void => {
+    shown = { words: 'Playing the run to its end', events };
+    store.setState({ progress: shown });
+  };
+  // Stop removes the progress, and so does any other move or act.
+  const hasLostProgress = (): boolean => shown !== null && store.getState().progress !== shown;
+  const isStopped = (): boolean => hasLostProgress() || selectOutcomeKey(store.getState()) !== key;
+  const report = await inParts(engine, { progress, isStopped }).outcome();
+  const points = isStopped() ? null : (report?.points ?? null);
+  if (store.getState().progress === shown) store.setState({ progress: null });
+  return points;
 }
 
 /** The story's line is the headline. The link is empty if the run is too large for one. */
