@@ -41,8 +41,8 @@ export function createEngine(
 }
 
 export function engineForSession(session: OpenSession): EngineApi {
-  const calls = collectCalls(session, services);
+  const calls = { ...featureCaller(session), ...collectCalls(session, services) };
   const parts = partCaller(session, (name, asked) => makeCall(calls, name, asked));
   // The type of the engine follows from the same list.
-  return { ...featureCaller(session), ...parts, ...calls } as unknown as EngineApi;
+  return { ...parts, ...calls } as unknown as EngineApi;
 }

@@ -1,5 +1,8 @@
 /** Runs one script under one protocol, for the page and for the command line. */
 
+import type { EngineTurn } from '../../core/sim/engine.ts';
+import type { OpenSession } from '../../session/open/open-session.ts';
+import type { Pacer } from '../../session/run/page-run.ts';
 import '../../assembly/known.ts';
 import type { Assembly } from '../../assembly/assemble.ts';
 import { logPacks } from '../../assembly/logs.ts';
@@ -36,17 +39,19 @@ export interface RunBudget {
   readonly replays: boolean;
   /** Further runs show how much each difference matters. */
   readonly probes: boolean;
+  /** Divides the page's call into parts. */
+  readonly pacer?: Pacer;
 }
 
-export type RunExtras = Omit<RunBudget, 'maxEvents'>;
+export type RunExtras = Pick<RunBudget, 'replays' | 'probes'>;
 
 export const offer = { all: logPacks.map(toContender), usual: usualContenders(logPacks) };
 
-export const service = () => ({
+export const service = ({ longCalls: pacer }: OpenSession) => ({
   offer: defineCall({ full: () => offer, local: 'same' }),
   run: defineCall({
     full: (id: string, script: CompareScript, wanted: RunExtras) =>
-      compareProtocol(id, script, { ...wanted, maxEvents: pageEvents }),
+      compareProtocol(id, script, { ...wanted, maxEvents: pageEvents, pacer }),
     local: 'same',
   }),
   rows: defineCall({
@@ -134,13 +139,14 @@ async function measure(
   const proposals = new Proposals(pack.definition);
   const recorder = effort.replays ? new ReplayRecorder(pack.definition, replicas, start) : null;
   const run = await begin(fit.scenario(victim), effort.maxEvents, (event) => {
+    effort.pacer?.countEvents(1);
     if (event.at < start) return;
     for (const observer of [meter, proposals, recorder]) observer?.observe(event);
   });
   if ('problem' in run) return run;
-  const { engine, host } = run.assembly;
+  const { engine } = run.assembly;
   const witness = ((victim ?? 0) + replicas - 1) % replicas;
-  await drive(engine, host, ({ kind }) => {
+  await driveInParts(run.assembly, effort.pacer, ({ kind }) => {
     if (kind === 'rest' && engine.state.now >= start)
       recorder?.see(engine.state.now, leaderAt(run.assembly, witness));
     return !meter.isAnswered;
@@ -151,6 +157,24 @@ async function measure(
     run: { ...found, ending: classifyEnding(run.assembly, meter), session: run.session, replay },
     proposals,
   };
+}
+
+/** A call that the page has given up never returns from its pause. */
+async function driveInParts(
+  { engine, host }: Assembly,
+  pacer: Pacer | undefined,
+  shouldContinue: (turn: EngineTurn) => boolean,
+): Promise<void> {
+  let isCut = false;
+  do {
+    if (isCut) await pacer?.pause();
+    isCut = false;
+    await drive(engine, host, (turn) => {
+      if (!shouldContinue(turn)) return false;
+      isCut = pacer?.isDue === true;
+      return !isCut;
+    });
+  } while (isCut);
 }
 
 function leaderAt({ manifest, host, plan }: Assembly, self: ReplicaId): ReplicaId | null {

@@ -4,6 +4,7 @@ import type { TriedLie } from '../../../session/every-lie/model/groups.ts';
 import { tableNotes } from '../../../session/every-lie/text/table.ts';
 import type { ChoiceAnswer } from '../../../session/frames/liar-choice.ts';
 import { useEngine } from '../../store/hooks/use-store.ts';
+import { inParts } from '../../store/playback/in-parts.ts';
 
 export interface Trial {
   readonly answers: readonly ChoiceAnswer[];
@@ -19,10 +20,12 @@ export function useTriedLies(cursor: number, answers: readonly ChoiceAnswer[]): 
   const [trial, setTrial] = useState<Trial | null>(null);
   useEffect(() => {
     let isStale = false;
+    // The table shows its progress in lies.
+    const engineInParts = inParts(engine, { progress() {}, isStopped: () => isStale });
     const tryAll = async (): Promise<void> => {
       let tried: readonly TriedLie[] = [];
       for (const answer of answers) {
-        const result = await engine.tryLie(cursor, answer).catch(() => ({ problem: FAILED }));
+        const result = await engineInParts.tryLie(cursor, answer).catch(() => ({ problem: FAILED }));
         if (isStale) return;
         if ('problem' in result) return setTrial({ answers, tried: [], problem: result.problem });
         tried = [...tried, { ...result, answer }];

@@ -29,6 +29,12 @@ test('more replicas need more messages, and a number opens its run', async ({ pa
   await expect(replica(page, 4)).toBeVisible();
   await page.getByRole('link', { name: 'Back to the comparison' }).click();
   await expect(race).toBeVisible();
+  await page.goto('./#/compare?protocols=pbft&n=31&clients=64&fault=crash');
+  await expect(page.getByText(/^Simulating run 1 of 1: [\d,]+ events/)).toBeVisible();
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await expect(page.getByText('You stopped the simulation.')).toBeVisible();
+  await page.getByRole('button', { name: 'Start again' }).click();
+  await expect(page.getByRole('progressbar', { name: /^Simulating/ })).toBeVisible();
   await page.goto('./#/compare?protocols=atlantis');
   await expect(page.getByRole('alert').filter({ hasText: '"atlantis"' })).toBeVisible();
   await expect(race).toHaveCount(0);

@@ -174,3 +174,14 @@ it('names the size from which one protocol stays below another', async () => {
   const said = overtakingWords([series('Mesh', [24, 84, 180]), series('Star', [24, 48, 72])], 'messages');
   expect(said).toEqual([expect.stringMatching(/n = 7\b.*Star.*Mesh/)]);
 });
+
+it('answers a long run in parts as it does at once', async () => {
+  const engine = createEngine();
+  const script = { ...small, replicas: 16, fault: 'crash' };
+  const asked = ['compare', 'run', ['pbft', script, { replays: true, probes: false }]];
+  let parts = 1;
+  let answer = await engine.answerPart(0, 'feature', asked);
+  for (; 'simulated' in answer; parts++) answer = await engine.answerPart(0, 'feature', asked);
+  expect(parts).toBeGreaterThan(1);
+  expect(answer).toEqual(await engine.feature(...asked));
+});

@@ -1,11 +1,13 @@
 /** The page at `#/compare`: one script under several protocols, with one clock for all runs. */
-import { useId } from 'react';
+import { useId, useState } from 'react';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabCard, LabPage, NoFigure, Reasons } from '../../../app/lab/lab-page.tsx';
+import { Simulating } from '../../../app/parts/simulating.tsx';
 import { Player } from '../../../app/player/player.tsx';
 import { replaceAddress } from '../../../app/routes/history.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
+import { Button } from '../../../app/widgets/button.tsx';
 import { TableHead } from '../../../app/widgets/table-head.tsx';
 import type { Contender } from '../model/contenders.ts';
 import { type ComparedRun, isRun, measureNames, runsWithLowest } from '../model/result.ts';
@@ -36,12 +38,17 @@ export function ComparePage() {
   const offer = useAsk('once', (engine) => calls(engine, 'compare').offer()).value;
   const protocols = value.protocols ?? offer?.usual ?? [];
   const shown = { protocols, script: { replicas, network, fault, clients, seed }, measure };
+  const hash = hashOfShown({ protocols, script: shown.script });
+  const [stoppedHash, setStoppedHash] = useState<string | null>(null);
+  const isStopped = stoppedHash === hash;
   // An address that cannot be read runs nothing in its place.
-  const asked = useResults(unread === null ? protocols : [], [shown.script], { replays: true, probes: true });
+  const wanted = unread === null && !isStopped ? protocols : [];
+  const asked = useResults(wanted, [shown.script], { replays: true, probes: true });
   const problem = unread ?? (asked.loading ? null : asked.problem);
   const { results } = asked;
-  const isBusy = asked.loading && problem === null;
-  const [says = problem === null ? compareWords.running : compareWords.nothing, ...more] =
+  const isBusy = asked.loading && problem === null && !isStopped;
+  const failure = isStopped ? compareWords.stopped : problem && compareWords.refused(problem);
+  const [says = failure === null ? compareWords.running : compareWords.nothing, ...more] =
     results.length > 0 ? conclusionWords(results) : [];
   const opened = results.filter(isRun).find(({ protocol }) => protocol.id === run && !isBusy);
   return (
@@ -75,6 +82,10 @@ export function ComparePage() {
           isBusy={isBusy}
           isBroken={results.some((result) => isRun(result) && result.ending === 'broken')}
         >
+          {asked.simulated !== null && (
+            <Simulating words={asked.progress} events={asked.simulated} onStop={() => setStoppedHash(hash)} />
+          )}
+          {isStopped && <Button onClick={() => setStoppedHash(null)}>{compareWords.startAgain}</Button>}
           {results[0] && (
             <p>
               {freeMessagesWords(results[0].script)} <a href={steadyEntry.hash}>{compareWords.toSteady}</a>
@@ -83,14 +94,14 @@ export function ComparePage() {
         </Conclusion>
       }
       details={
-        problem === null && (
+        failure === null && (
           <Details shown={{ ...shown, run, at }} all={offer?.all.map(({ id }) => id) ?? []} />
         )
       }
     >
       {opened && <Opened run={opened} at={at} back={hashOfShown(shown)} />}
       {!opened && results.length > 0 && <Race results={results} protocols={protocols} isBusy={isBusy} />}
-      {results.length === 0 && <NoFigure problem={problem && compareWords.refused(problem)} />}
+      {results.length === 0 && <NoFigure problem={failure} />}
     </LabPage>
   );
 }
@@ -134,8 +145,8 @@ function Details({ shown, all }: { readonly shown: CompareParams; readonly all: 
 
 /** The script under every protocol that keeps a log, with what each paper expects. */
 function AllProtocols({ protocols, script, all }: CompareParams & { readonly all: readonly string[] }) {
-  const { results, loading } = useResults(all, [script], { replays: false, probes: true });
-  if (loading) return <p aria-busy>{compareWords.running}</p>;
+  const { results, loading, progress } = useResults(all, [script], { replays: false, probes: true });
+  if (loading) return <p aria-busy>{progress} …</p>;
   return (
     <div className="table-scroll">
       <table className="table large compare-table">

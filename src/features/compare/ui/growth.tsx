@@ -21,7 +21,7 @@ const [HEIGHT, LEFT, RIGHT, BELOW, LINE] = [300, 60, 100, 42, 16];
 export function Growth(shown: CompareParams) {
   const { protocols, script, measure: name = 'messages' } = shown;
   const scripts = SIZES.map((replicas) => ({ ...script, replicas }));
-  const { results, loading } = useResults(protocols, scripts, { replays: false, probes: false });
+  const { results, loading, progress } = useResults(protocols, scripts, { replays: false, probes: false });
   const runs = loading ? [] : results.filter(isRun).filter(competes);
   const series = protocols
     .map((id) => runs.filter(({ protocol }) => protocol.id === id))
@@ -36,7 +36,7 @@ export function Growth(shown: CompareParams) {
         textOf={(measure) => measureName(measure, script)}
         onChange={(measure) => replaceAddress(hashOfShown({ ...shown, measure }))}
       />
-      <p>{loading ? compareWords.running : overtakingWords(series, name).join(' ')}</p>
+      <p>{loading ? `${progress} …` : overtakingWords(series, name).join(' ')}</p>
       <Plot series={series} name={name} protocols={protocols} />
     </div>
   );

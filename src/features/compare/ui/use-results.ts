@@ -6,16 +6,19 @@ import type { ProtocolTableRow } from '../model/rows.ts';
 import type { CompareScript } from '../model/script.ts';
 import type { FaultFreeRuns } from '../model/situation.ts';
 import type { RunExtras, service } from '../service.ts';
+import { compareWords } from '../text/compare.ts';
 
 export const calls = featureCalls<typeof service>;
 
 /** The earlier results stay until all new ones have arrived. */
 export function useResults(ids: readonly string[], scripts: readonly CompareScript[], wanted: RunExtras) {
   const runs = scripts.flatMap((script) => ids.map((id) => ({ id, script })));
-  const { complete, problem, loading } = useAskEach(JSON.stringify([runs, wanted]), runs, (engine, run) =>
+  const asked = useAskEach(JSON.stringify([runs, wanted]), runs, (engine, run) =>
     calls(engine, 'compare').run(run.id, run.script, wanted),
   );
-  return { results: complete, problem, loading: loading || ids.length === 0 };
+  const { answers, complete, problem, loading, simulated } = asked;
+  const progress = compareWords.progress(answers.length, runs.length);
+  return { results: complete, problem, loading: loading || ids.length === 0, progress, simulated };
 }
 
 export interface Table {
