@@ -10,9 +10,9 @@ export async function* timeImport(ground: Ground): AsyncIterable<Timing> {
     const { page } = opened;
     const lines = Array.from(
       { length: rows },
-      (_, row) => `Firm ${row % 37},Shop ${row % 11},${row % 90}.25`,
+      (_, row) => `${1 + (row % 37)},${40 + (row % 11)},${row % 90}.25,USD`,
     );
-    const buffer = Buffer.from(['Payer,Payee,Sum', ...lines].join('\n'));
+    const buffer = Buffer.from(['Payer,Payee,Sum,Currency', ...lines].join('\n'));
     const run = page.getByRole('button', { name: /rows in the sandbox$/ });
     yield await timeOnPage(opened, `a file of ${rows} payments: its dialog`, WAIT_MS, async () => {
       await page.locator('input[type=file]').first().setInputFiles({ name: 'day.csv', mimeType: '', buffer });

@@ -20,6 +20,7 @@ const FIGURE_7 = [
 const LABS = [
   '#/compare?protocols=pbft,hotstuff&n=4',
   '#/compare?protocols=pbft,hotstuff,tendermint,mysticeti&n=31&fault=crash',
+  '#/throughput',
   '#/cut?seconds=5',
   '#/cut?right=2,3&seconds=60',
   '#/mining',
