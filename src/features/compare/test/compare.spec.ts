@@ -62,6 +62,11 @@ test('a steady load names its bottleneck, a point opens its run, and an overflow
   await visit(page, '#/throughput?protocols=pbft&uplink=0.5');
   await point(/^PBFT with 4 replicas and 16 clients: queue overflowed$/).click();
   await expect(page.getByRole('region', { name: 'Caption' })).toHaveText(/^The uplink of R0 is full/);
+  await page.goto('./#/throughput');
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await expect(page.getByText('You stopped the simulation.')).toBeVisible();
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect(page.getByText(/^Simulating.* of \d+ runs/)).toBeVisible();
   await visit(page, '#/throughput?protocols=atlantis');
   await expect(page.getByRole('alert').filter({ hasText: '"atlantis"' })).toBeVisible();
 });

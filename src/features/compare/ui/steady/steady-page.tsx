@@ -4,6 +4,7 @@ import { Choice } from '../../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabCard, LabPage, NoFigure } from '../../../../app/lab/lab-page.tsx';
 import { replaceAddress } from '../../../../app/routes/history.ts';
 import { useRoute } from '../../../../app/routes/use-route.ts';
+import { LinkButton } from '../../../../app/widgets/button.tsx';
 import { Loading } from '../../../../app/widgets/loading.tsx';
 import { show } from '../../../../core/scenario/problem.ts';
 import { axisNames, usualSteps } from '../../model/steady/load.ts';
@@ -29,13 +30,13 @@ export function SteadyPage(): ReactNode {
   const loads = stepsOf(address).map((step) => ({ ...load, [axis]: step }));
   // An address that cannot be read runs nothing in its place.
   const measured = usePoints({ ids: address.protocols }, unread === null ? loads : []);
-  const { protocols, points, isBusy } = measured;
+  const { protocols, points, isBusy, isStopped } = measured;
   const opened = points.find((point) => point.protocol.id === run && point.load[axis] === load[axis]);
   if (opened) {
     const series = protocols.indexOf(opened.protocol.id);
     return <OpenedRun key={formatHash(value)} point={opened} series={series} back={formatHash(address)} />;
   }
-  const isMissing = run !== undefined && !isBusy;
+  const isMissing = run !== undefined && !isBusy && !isStopped;
   const missing = isMissing ? `expected a protocol of the chart, found ${show(run)}, at "run"` : null;
   const problem = unread ?? measured.problem ?? missing;
   const answer = problem === null ? answerWords(points, axis) : compareWords.nothing;
@@ -53,7 +54,12 @@ export function SteadyPage(): ReactNode {
       }
       controlParam={['by', stepParams[axis], 'run']}
       controls={<Controls address={address} measured={measured} />}
-      conclusion={<Conclusion says={isBusy ? compareWords.running : <b>{answer}</b>} isBusy={isBusy} />}
+      conclusion={
+        <Conclusion
+          says={isBusy || isStopped ? <Progress measured={measured} /> : <b>{answer}</b>}
+          isBusy={isBusy}
+        />
+      }
       details={
         <Fold title={compareWords.how}>
           {steadyWords.reasons.map((reason) => (
@@ -74,6 +80,19 @@ export function SteadyPage(): ReactNode {
 interface PartProps {
   readonly address: Address;
   readonly measured: Points;
+}
+
+/** It stays in the answer's line, so the chart does not move when it is complete. */
+function Progress({ measured }: Pick<PartProps, 'measured'>): ReactNode {
+  const { points, total, isStopped, toggle } = measured;
+  return (
+    <>
+      {isStopped ? compareWords.stopped : compareWords.running}{' '}
+      {/* A screen reader would repeat the whole answer for each point. */}
+      {total > 0 && <span aria-hidden>{`${points.length} of ${total} runs are done.`}</span>}{' '}
+      <LinkButton onClick={toggle}>{isStopped ? 'Continue' : 'Stop'}</LinkButton>
+    </>
+  );
 }
 
 function Figure({ address, measured: { protocols, points, isBusy } }: PartProps): ReactNode {
@@ -106,7 +125,7 @@ function Figure({ address, measured: { protocols, points, isBusy } }: PartProps)
         }
       >
         {pointsAt(selected).length === 0 ? (
-          <Loading />
+          isBusy && <Loading />
         ) : (
           <Connections protocols={protocols} points={pointsAt(selected)} linkTo={linkTo} />
         )}

@@ -11,8 +11,13 @@ export interface Points {
   readonly protocols: readonly string[];
   /** Those that have arrived, in the order of the loads and then of the protocols. */
   readonly points: readonly Point[];
+  /** The number of points in the complete chart. */
+  readonly total: number;
   readonly isBusy: boolean;
+  readonly isStopped: boolean;
   readonly problem: string | null;
+  /** Stops, or goes on after a stop. */
+  toggle(): void;
 }
 
 /** The same load always gives the same run, so going back to a chart costs nothing. */
@@ -31,12 +36,15 @@ export function usePoints({ ids, last }: ProtocolsWanted, loads: readonly Load[]
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const [refusal, setRefusal] = useState<{ readonly key: string; readonly problem: string } | null>(null);
   const key = JSON.stringify([ids, last, loads]);
+  const [stoppedKey, setStoppedKey] = useState<string | null>(null);
+  const isStopped = stoppedKey === key;
   const choose = ({ usual }: Offer): readonly string[] =>
     ids ?? (last && usual.includes(last) ? usual.slice(0, usual.indexOf(last) + 1) : usual);
   const listJobs = (offer: Offer): readonly Job[] =>
     loads.flatMap((load) => choose(offer).map((id) => ({ id, load })));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the jobs.
   useEffect(() => {
+    if (isStopped) return;
     const controller = new AbortController();
     const listMissing = (offer: Offer): readonly Job[] => {
       knownOffer = offer;
@@ -55,12 +63,14 @@ export function usePoints({ ids, last }: ProtocolsWanted, loads: readonly Load[]
     if (measured.size > MOST_KEPT) measured.clear();
     void attempt();
     return () => controller.abort();
-  }, [key]);
+  }, [key, isStopped]);
   const jobs = knownOffer ? listJobs(knownOffer) : [];
   const points = jobs.flatMap((job) => measured.get(keyOf(job)) ?? []);
   const problem = refusal?.key === key ? refusal.problem : null;
-  const isBusy = problem === null && (knownOffer === null || points.length < jobs.length);
-  return { offer: knownOffer, protocols: knownOffer ? choose(knownOffer) : [], points, isBusy, problem };
+  const isBusy = problem === null && !isStopped && (knownOffer === null || points.length < jobs.length);
+  const protocols = knownOffer ? choose(knownOffer) : [];
+  const toggle = (): void => setStoppedKey(isStopped ? null : key);
+  return { offer: knownOffer, protocols, points, total: jobs.length, isBusy, isStopped, problem, toggle };
 }
 
 function keyOf(job: Job): string {
