@@ -12,7 +12,7 @@ export type ThemeName = 'light' | 'dark';
 /**
  * The colours of values, in their order. Dark and light ones alternate, so that neighbours differ in grey.
  */
-export const VALUE_COLOURS = ['valueA', 'valueB', 'valueC', 'valueD'] as const;
+export const VALUE_COLOURS = ['valueA', 'valueB', 'valueC', 'valueD', 'valueE', 'valueF'] as const;
 
 /** `neutral` stands for no value. */
 export type ValueColour = (typeof VALUE_COLOURS)[number] | 'neutral';
@@ -57,6 +57,8 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     valueB: '#D9710A',
     valueC: '#004A08',
     valueD: '#CC62DC',
+    valueE: '#480058',
+    valueF: '#2898B0',
   },
   dark: {
     paper: '#0C0F17',
@@ -80,6 +82,8 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     valueB: '#FFBA58',
     valueC: '#08860C',
     valueD: '#F0BDFB',
+    valueE: '#9830F8',
+    valueF: '#50F0D8',
   },
 };
 
@@ -90,7 +94,7 @@ export const HUES: readonly Hue[] = ['neutral', 'proposal', ...ROUNDS, 'change']
 /** The colour of a letter on a value's colour. */
 export function textOn(colour: ValueColour): TokenName {
   if (colour === 'neutral' || colour === 'valueA') return 'surface';
-  return colour === 'valueC' ? 'onAccent' : 'onHue';
+  return colour === 'valueC' || colour === 'valueE' ? 'onAccent' : 'onHue';
 }
 
 /** The CSS variable of a token: `onAccent` is `--on-accent`. */

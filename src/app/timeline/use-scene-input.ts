@@ -198,6 +198,8 @@ const FORCED: Palette = {
   valueB: 'LinkText',
   valueC: 'CanvasText',
   valueD: 'LinkText',
+  valueE: 'CanvasText',
+  valueF: 'LinkText',
 };
 
 function lastStep(live: ArrowStore): number {

@@ -14,14 +14,14 @@ function coloursOf(frame: NamedValues, names: readonly (string | null)[]): reado
 }
 
 describe('the colour of a value', () => {
-  it('follows its letter, and repeats after four', () => {
-    expect(coloursOf(rivals(), [...'ABCDEF', 'A2'])).toEqual([...'ABCDABB']);
+  it('follows its letter, and repeats after six', () => {
+    expect(coloursOf(rivals(), [...'ABCDEFGH', 'A2'])).toEqual([...'ABCDEFABB']);
     for (let number = 0; number < 300; number++) expect(numberOfLetter(letterOfNumber(number))).toBe(number);
   });
 
   it('differs from that of its rivals', () => {
-    const frame = rivals(['A', 'E', 'F'], ['B', 'J'], ['C', 'D']);
-    expect(coloursOf(frame, [...'AEFBJCD'])).toEqual([...'ABCBCCD']);
+    const frame = rivals(['A', 'G', 'H'], ['B', 'N'], ['C', 'D']);
+    expect(coloursOf(frame, [...'AGHBNCD'])).toEqual([...'ABCBCCD']);
   });
 
   it('is neutral for small letters, and for what is no value', () => {
