@@ -1,4 +1,5 @@
 /** The prepared runs as places of the search and of the scenario menu. */
+import { chooseAnswer } from '../../core/scenario/questions.ts';
 import type { ListedRun } from '../../session/questions/prepared-runs.ts';
 import type { CatalogueEntry } from '../../session/run/sources.ts';
 import { questionHash, scenarioHash } from '../routes/scenario-hash.ts';
@@ -27,7 +28,7 @@ export function toRunPlace(run: IndexedRun): Searchable {
     questions: questions.map((question, index) => ({
       ...question,
       hash: questionHash(protocol, id, index),
-      answer: question.answer ?? answer ?? story.join(' '),
+      answer: chooseAnswer(question, run),
     })),
   };
 }

@@ -24,6 +24,14 @@ export interface Question {
   readonly asked?: number;
 }
 
+/** The question's own answer, or else that of its run, or else the run's story. */
+export function chooseAnswer(
+  question: Question,
+  run: Pick<RunQuestions, 'answer'> & { readonly story: readonly string[] },
+): string {
+  return question.answer ?? run.answer ?? run.story.join(' ');
+}
+
 export type Moment = CaptionName | Instant;
 
 /**

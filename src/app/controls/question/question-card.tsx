@@ -1,7 +1,7 @@
 /** The question that the open run answers, with its answer and a button to its deciding moment. */
 import { FastForward, X } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
-import type { Moment } from '../../../core/scenario/questions.ts';
+import { chooseAnswer, type Moment } from '../../../core/scenario/questions.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button, IconButton, LinkButton } from '../../widgets/button.tsx';
 import { reportLoadFailure } from '../../widgets/load-failure.ts';
@@ -29,7 +29,7 @@ export function QuestionCard({ look = '', givesWay = false }: QuestionCardProps)
   if (shown === null || run === null) return null;
   const question = run.questions[shown.index] ?? run.questions[0];
   if (question === undefined) return null;
-  const answer = question.answer ?? run.answer ?? run.story.join(' ');
+  const answer = chooseAnswer(question, run);
   const showAnswer = (): void => {
     if (isCrowded) showSide(null);
     showQuestion({ ...shown, hasAnswer: true });
