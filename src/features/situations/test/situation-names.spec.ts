@@ -48,10 +48,11 @@ test(
       await expectAnswers(page, ['yes', 'yes', 'yes']);
     },
     'a link with a fact that we cannot check is answered only without it': async (page) => {
-      await page.goto(`${page.url()}&also=The+disk+of+A+was+wiped`);
+      await page.goto(`${page.url()}&also=The+disk+of+A+was+wiped&answer=loss`);
       await expectAnswers(page, ['unknown']);
       await button(page, 'Answer without this fact').click();
       await expectAnswers(page, ['yes', 'yes', 'yes']);
+      await expect(page).toHaveURL(/answer=loss$/);
     },
   }),
 );

@@ -31,11 +31,12 @@ interface AnswersProps {
   readonly openAnswer: FateAnswer | undefined;
   readonly onOpenAnswer: (kind: FateAnswer['kind']) => void;
   readonly onAsk: (questions: readonly FollowUp[]) => void;
-  readonly onOpen: (situation: Situation) => void;
+  /** Opens a changed situation, with the same questions. */
+  readonly onAmend: (situation: Situation) => void;
 }
 
 export function Answers(props: AnswersProps): ReactNode {
-  const { table, search, marked, isAsked, openAnswer, onOpenAnswer, onAsk, onOpen } = props;
+  const { table, search, marked, isAsked, openAnswer, onOpenAnswer, onAsk, onAmend } = props;
   const { status, reply, pending } = search;
   const isSlow = useIsLasting(status === 'searching');
   const hidesOutdated = isSlow || status === 'stopped' || status === 'failed' || reply === null;
@@ -58,7 +59,7 @@ export function Answers(props: AnswersProps): ReactNode {
         </div>
       )}
       {report && isShown('report') && (
-        <FirstCard table={table} isOutdated={pending.includes('report')} report={report} onOpen={onOpen} />
+        <FirstCard table={table} isOutdated={pending.includes('report')} report={report} onAmend={onAmend} />
       )}
       {hidesOutdated && pending.length > 0 && <Unanswered {...search} />}
       {loss && isShown('loss') && (
@@ -177,11 +178,11 @@ function Unanswered({ status, pending, tried, stop, restart }: Search): ReactNod
   );
 }
 
-interface FirstCardProps extends CardProps, Pick<AnswersProps, 'onOpen'> {
+interface FirstCardProps extends CardProps, Pick<AnswersProps, 'onAmend'> {
   readonly report: SituationReport;
 }
 
-function FirstCard({ table, isOutdated, report, onOpen }: FirstCardProps): ReactNode {
+function FirstCard({ table, isOutdated, report, onAmend }: FirstCardProps): ReactNode {
   const { reachable, asWritten, leftOut = [] } = report;
   const { sentences = [] } = table.situation;
   const checkable = sentences.filter((sentence) => !leftOut.includes(sentence));
@@ -209,7 +210,7 @@ function FirstCard({ table, isOutdated, report, onOpen }: FirstCardProps): React
         {filled && (
           <Button
             aria-disabled={isOutdated}
-            onClick={() => isOutdated || onOpen({ ...table.situation, rows: filled.rows })}
+            onClick={() => isOutdated || onAmend({ ...table.situation, rows: filled.rows })}
           >
             <PencilLine size={14} /> Fill in the table
           </Button>
@@ -218,7 +219,7 @@ function FirstCard({ table, isOutdated, report, onOpen }: FirstCardProps): React
       {checkable.length < sentences.length && (
         <Button
           aria-disabled={isOutdated}
-          onClick={() => isOutdated || onOpen({ ...table.situation, sentences: checkable })}
+          onClick={() => isOutdated || onAmend({ ...table.situation, sentences: checkable })}
         >
           Answer without {sentences.length - checkable.length > 1 ? 'these facts' : 'this fact'}
         </Button>

@@ -84,6 +84,7 @@ function Workspace({ situation, asked, answer, form, examples }: Inquiry & Loade
   const marked = report?.reachable.answer !== 'yes' && askedTopic === null ? report?.reachable : followUp;
   const onChange = (next: Situation): void => replaceAddress(writeSituationHash(next, asked, answer));
   const onOpen = (next: Situation): void => location.assign(writeSituationHash(next));
+  const onAmend = (next: Situation): void => location.assign(writeSituationHash(next, asked, answer));
   const onAsk = (questions: readonly FollowUp[], kind = answer): void => {
     if (questions.length === 0) return;
     const shown = [loss, leader].flatMap((finding) => finding?.question ?? []);
@@ -131,7 +132,7 @@ function Workspace({ situation, asked, answer, form, examples }: Inquiry & Loade
             openAnswer={openAnswer}
             onOpenAnswer={onOpenAnswer}
             onAsk={onAsk}
-            onOpen={onOpen}
+            onAmend={onAmend}
           />
         </>
       ) : (
