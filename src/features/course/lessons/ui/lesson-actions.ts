@@ -103,6 +103,24 @@ export function changeDeliveries(
   replacePlace(place, { ...startOfBeat(place.step, beat), did: did || undefined });
 }
 
+let lastGesture: Promise<void> = Promise.resolve();
+
+/** A quick second click arrives before the first is on the screen, so a task's clicks form a queue. */
+export function enqueueGesture(apply: () => Promise<void> | void): Promise<void> {
+  lastGesture = lastGesture.then(apply, apply);
+  return lastGesture;
+}
+
+/** Runs the learner's attempt with all its gestures, also those that are not on the screen yet. */
+export function runAttempt({ place }: OpenStep, runShown: () => void): void {
+  void enqueueGesture(() => {
+    const current = parseLessonPlace(location.hash);
+    if ('problem' in current || current.step !== place.step) return;
+    if (current.cue.did === place.cue.did) runShown();
+    else if (current.cue.choice !== undefined) replacePlace(place, { ...current.cue, ran: true });
+  });
+}
+
 /** The cue plays. If the learner comes back to it, it shows its end. */
 export async function openStep(
   page: PageServices,

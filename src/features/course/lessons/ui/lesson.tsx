@@ -26,7 +26,14 @@ import {
 import type { PlayedAnswer } from '../model/played.ts';
 import { formatNextMoment, type OfferedRace, PUBLISH } from '../model/race.ts';
 import { backCue } from './given-answers.ts';
-import { answerNumber, changeDeliveries, currentShot, isAsking, type OpenStep } from './lesson-actions.ts';
+import {
+  answerNumber,
+  changeDeliveries,
+  currentShot,
+  isAsking,
+  type OpenStep,
+  runAttempt,
+} from './lesson-actions.ts';
 import { Question } from './question.tsx';
 import { StepPicture } from './step-picture.tsx';
 import { StepText } from './step-text.tsx';
@@ -189,11 +196,9 @@ function mainButton(open: OpenStep, go: (cue: Cue) => void, position: number | n
   if (isTask) {
     const { lie, tools } = step;
     const runPreselected = lie ? () => go({ step: place.step, ...lie.preselected, ran: true }) : null;
-    return {
-      label: tools ? 'Run it and see' : 'Do it',
-      // A presenter's remote control cannot choose.
-      act: answeredAt(step, place.cue).chosen || place.presenting ? act : runPreselected,
-    };
+    // A presenter's remote control cannot choose.
+    const runShown = answeredAt(step, place.cue).chosen || place.presenting ? act : runPreselected;
+    return { label: tools ? 'Run it and see' : 'Do it', act: runShown && (() => runAttempt(open, runShown)) };
   }
   const hasRun = step.answers.some(({ shot }) => shot.to > shot.from);
   return hasRun ? { label: 'Run it and see', icon: Play, act } : { label: 'Check', act };

@@ -176,6 +176,17 @@ test(
       await expect(feedback(page)).toHaveAttribute('data-right', 'true');
       await expect(replica(page, 1)).toBeVisible();
     },
+    'a press runs a choice that is not on the screen yet': async (page) => {
+      await page.goto('./#/lesson/one-liar/5');
+      await expect(option(page, 1, 'A')).toBeChecked();
+      await waitUntilIdle(page);
+      await option(page, 1, 'B').evaluate((choice: HTMLElement) => {
+        choice.click();
+        document.querySelector<HTMLElement>('.course-buttons > .primary')?.click();
+      });
+      await expect(page).toHaveURL(/lie:baa&ran=1$/);
+      await waitUntilIdle(page);
+    },
     'the learner also chooses the round of a lie, which stays for the next try': async (page) => {
       await page.goto('./#/lesson/last-minute/3');
       const round = (name) => page.getByRole('radiogroup', { name: 'Send in round' }).getByLabel(name);

@@ -7,7 +7,7 @@ import { usePage } from '../../../../../app/store/hooks/use-store.ts';
 import { replacePlace } from '../../../frame/ui/lesson-place.ts';
 import { startOfBeat } from '../../model/cues.ts';
 import { formatGestures, type Gesture, parseGestures } from '../../model/gestures.ts';
-import { type OpenStep, playedStep } from '../lesson-actions.ts';
+import { enqueueGesture, type OpenStep, playedStep } from '../lesson-actions.ts';
 
 type Edit = (gestures: readonly Gesture[]) => readonly Gesture[];
 
@@ -23,8 +23,7 @@ export function useAttempt({ place, step, beat }: OpenStep): Attempt {
   const page = usePage();
   const did = (step.attempt && place.cue.did) ?? '';
   const [refusal, setRefusal] = useState<string | null>(null);
-  // A quick second click arrives before the first is on the screen, so the changes form a queue.
-  const queue = useRef({ done: Promise.resolve(), did, isOpen: true });
+  const queue = useRef({ did, isOpen: true });
   useEffect(() => {
     Object.assign(queue.current, { did, isOpen: true });
     return () => {
@@ -45,8 +44,7 @@ export function useAttempt({ place, step, beat }: OpenStep): Attempt {
         choice: other ? undefined : choice,
       });
     };
-    queue.current.done = queue.current.done.then(apply, apply);
-    return queue.current.done;
+    return enqueueGesture(apply);
   };
   return {
     change,
