@@ -42,8 +42,15 @@ export function FaultRow({ sentence, isNewest, onLeave }: FaultRowProps): ReactN
       <Icon size={16} />
       <p>
         <span className="fault-sentence">
-          {parts.map((part) =>
-            typeof part === 'string' ? named(part) : <ChoiceButton key={part.name} id={id} choice={part} />,
+          {parts.map((part, index) =>
+            typeof part === 'string' ? (
+              named(part.slice(findPunctuationAfter(parts, index - 1).length))
+            ) : (
+              <span key={part.name}>
+                <ChoiceButton id={id} choice={part} />
+                {findPunctuationAfter(parts, index)}
+              </span>
+            ),
           )}
         </span>{' '}
         <FaultEffect id={id} />
@@ -64,4 +71,11 @@ export function FaultRow({ sentence, isNewest, onLeave }: FaultRowProps): ReactN
       />
     </li>
   );
+}
+
+/** The comma or stop after a choice, which must not begin a line. Empty for any other part. */
+function findPunctuationAfter(parts: FaultSentence['parts'], index: number): string {
+  const next = parts[index + 1];
+  if (typeof parts[index] !== 'object' || typeof next !== 'string') return '';
+  return /^[,.:;]/.exec(next)?.[0] ?? '';
 }

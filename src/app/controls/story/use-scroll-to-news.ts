@@ -20,13 +20,13 @@ export function useScrollToNews(lineCount: number, current?: string): RefObject<
   return body;
 }
 
-/** Tells the pinned fault how far the next line has scrolled beneath it. */
+/** Once the next line scrolls beneath the pinned fault, that shows only its first line. */
 export function shrinkPinnedFault({ currentTarget: list }: { readonly currentTarget: HTMLElement }): void {
   const fault = list.querySelector<HTMLElement>('[data-pinned]');
-  const next = fault?.nextElementSibling?.getBoundingClientRect();
-  const scrolled =
-    fault && next && !staysWhole(fault, list) ? fault.getBoundingClientRect().bottom - next.top : 0;
-  fault?.style.setProperty('--scrolled', `${Math.max(0, scrolled)}px`);
+  if (fault === null) return;
+  const nextTop = fault.nextElementSibling?.getBoundingClientRect().top ?? Infinity;
+  const coversNext = fault.getBoundingClientRect().bottom > nextTop + 1;
+  fault.toggleAttribute('data-shrunk', coversNext && !staysWhole(fault, list));
 }
 
 /** The line "Without it" ends the fault's row, so the row shrinks only if it leaves no room for another. */
