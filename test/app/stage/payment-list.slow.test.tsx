@@ -76,6 +76,22 @@ describe.each([
     expect((await readStops(page, 6)).at(-1)).toMatch(/only to R2 waiting/);
   });
 
+  it('an operation that is no payment says what it asks for, and not who signs it', async () => {
+    const page = await sandbox('primary-crash');
+    await page.play(1);
+    const [{ title }] = layOut(page).list.rows;
+    expect(title.map(({ text }) => text).join(' ')).toMatch(/^c0: deposit of 1,000 USD to account \d$/);
+  });
+
+  it('a payment that follows another in its block has no tag', async () => {
+    const page = await sandbox('pbft-log');
+    await page.play();
+    const { frame } = page.now();
+    const rows = frame.requests.rows.map(({ letter: _, ...row }) => row);
+    const { list } = layOutWithList({ ...frame, requests: { ...frame.requests, rows } }, ...size);
+    expect(new Set(list.rows.map(({ tag }) => tag))).toEqual(new Set([0]));
+  });
+
   it('a full list stays in its box, counts the rest, and moves no replica', async () => {
     const page = await sandbox('pbft-log');
     const { replicas } = layOut(page);

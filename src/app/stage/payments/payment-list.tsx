@@ -61,8 +61,6 @@ function Row({ row, frame }: { readonly row: PlacedRow; readonly frame: Frame })
   const mark = useMarks();
   const { request, box, tag, title, titleLeft, lines, seats } = row;
   const { followed } = frame;
-  // In a block, only the first payment has a letter, and a read may be answered without one.
-  const isPlaced = 'place' in request.state || request.answer !== undefined;
   const left = box.left + PADDING.x;
   const top = box.top + PADDING.y;
   const texts = [...title, ...lines];
@@ -88,7 +86,7 @@ function Row({ row, frame }: { readonly row: PlacedRow; readonly frame: Frame })
         rx={5}
       />
       <g
-        className={request.letter || isPlaced ? 'client-value' : 'payment-blank'}
+        className={request.letter ? 'client-value' : 'payment-blank'}
         data-colour={valueColour(frame, request.letter)}
       >
         <rect x={left} y={top + 1} width={tag} height={LEADING - 1} rx={3} />

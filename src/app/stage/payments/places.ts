@@ -19,7 +19,7 @@ const TAG = { width: 16, gap: 3 } as const;
 
 interface RowContent {
   readonly request: RequestRow;
-  /** The width of the tag with the letter. */
+  /** The width of the tag with the letter; 0 if it has none. */
   readonly tag: number;
   readonly title: readonly LabelRow[];
   readonly lines: readonly LabelRow[];
@@ -62,7 +62,7 @@ export function placePayments(frame: Frame, box: Box, selected: ClientId | null 
   const rows = inOrder.map((row): PlacedRow => {
     const own = { ...box, top, bottom: top + measureRow(row) - ROW_GAP };
     top = own.bottom + ROW_GAP;
-    return { ...row, box: own, titleLeft: box.left + PADDING.x + row.tag + TAG.gap };
+    return { ...row, box: own, titleLeft: box.left + PADDING.x + indentAfter(row.tag) };
   });
   const clients = frame.clients.map(({ id }) => {
     const own = rows.findLast(({ request }) => request.client === id)?.box;
@@ -100,12 +100,12 @@ function listRowForms(
   selected: ClientId | null,
 ): readonly RowContent[] {
   const inner = width - 2 * PADDING.x;
-  const tag = Math.max(TAG.width, estimateWidth(request.letter ?? '') + 6);
+  const tag = measureTag(request);
   const fitTitle = (isBrief: boolean): readonly LabelRow[] => {
     // Only the first row stands beside the tag. It may reach into the padding.
-    const besideTag = width - PADDING.x - tag - TAG.gap - 1;
-    const fitted = listTitles(request, frame, isBrief).map((form) =>
-      fitLines([{ forms: [form], tone: 'plain' }], inner, 2),
+    const besideTag = width - PADDING.x - indentAfter(tag) - 1;
+    const fitted = listTitles(request, frame, Math.min(inner, besideTag), isBrief).map((form) =>
+      fitLines([{ forms: [form], tone: 'plain' }], inner, Infinity),
     );
     return fitted.find(([first]) => first !== undefined && first.width <= besideTag) ?? [];
   };
@@ -121,6 +121,16 @@ function listRowForms(
   });
   const brief = lines.map((_, omitted) => withLines(lines.length - omitted));
   return [{ ...withLines(lines.length), title: fitTitle(false) }, ...brief, { ...withLines(1), seats: [] }];
+}
+
+/** An empty tag waits for a letter. None will come for a block's later payments, or for an answered read. */
+function measureTag({ letter, state, answer }: RequestRow): number {
+  if (letter) return Math.max(TAG.width, estimateWidth(letter) + 6);
+  return 'place' in state || answer !== undefined ? 0 : TAG.width;
+}
+
+function indentAfter(tag: number): number {
+  return tag === 0 ? 0 : tag + TAG.gap;
 }
 
 function measureRow({ title, lines, seats }: RowContent): number {

@@ -2,21 +2,30 @@
 
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
+import { splitWords } from '../../../core/text/display-names.ts';
 import { endpointNames, formatCount, sentenceCase } from '../../../core/text/names.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { RequestRow } from '../../../session/frames/requests.ts';
 import { isFooled, isPerson } from '../../../session/frames/text/clients.ts';
-import { type LabelLine, lineBreakOptions } from '../glyphs/lines.ts';
+import { fitLines, type LabelLine } from '../glyphs/lines.ts';
 import { countReplies } from './reply-seats.ts';
 
+const MAX_TITLE_ROWS = 4;
+const BRIEF_TITLE_ROWS = 2;
+
 /** Who pays whom. A brief title leaves out the amount before it takes a second row. */
-export function listTitles(row: RequestRow, frame: Frame, isBrief: boolean): readonly string[] {
+export function listTitles(
+  row: RequestRow,
+  frame: Frame,
+  width: number,
+  isBrief: boolean,
+): readonly string[] {
   const { kind, account, amount, words } = row;
   const payer = namePayer(row, frame);
   if (kind === 'read') return [`${payer}’s balance`, `${payer}\nreads the balance`, 'A read'];
   if (kind === 'other') {
     const asked = account === undefined ? sentenceCase(words) : `${payer}: ${words}`;
-    return [...lineBreakOptions(asked), payer, 'A request'];
+    return [wrapTitle(asked, width, isBrief ? BRIEF_TITLE_ROWS : MAX_TITLE_ROWS), payer, 'A request'];
   }
   const payee = `account ${row.payee}`;
   const pair = `${payer} to ${payee}`;
@@ -24,10 +33,23 @@ export function listTitles(row: RequestRow, frame: Frame, isBrief: boolean): rea
   return [`${pair}, ${amount}`, ...(isBrief ? [pair] : []), ...twoRows, payer, 'A payment'];
 }
 
+/** Breaks a title between its words. If it needs more rows than it gets, it ends with an ellipsis. */
+function wrapTitle(title: string, width: number, maxRows: number): string {
+  const fits = (text: string): boolean => fitLines([{ forms: [text], tone: 'plain' }], width, 1).length > 0;
+  const rows: string[] = [];
+  for (const word of splitWords(title)) {
+    const longer = `${rows.at(-1)} ${word}`;
+    if (rows.length > 0 && fits(longer)) rows[rows.length - 1] = longer;
+    else rows.push(word);
+  }
+  return rows.slice(0, maxRows).join('\n') + (rows.length > maxRows ? '…' : '');
+}
+
 /** Where the captions call a client by its id, its row must show that id too. */
 function namePayer({ client: id, account }: RequestRow, frame: Frame): string {
   const client = frame.clients.find((other) => other.id === id);
-  if (account === undefined) return id;
+  // Account 0 is the gateway, which only signs for others.
+  if (!account) return id;
   if (client !== undefined && isPerson(client, frame)) return `Account ${account}`;
   // The name of such a client already has its id: "Alice (c1)".
   if (frame.names?.clients?.[id] !== undefined) return frame.viewer === undefined ? id : `Account ${account}`;
