@@ -75,7 +75,10 @@ function findRivalState({ held }: Holder, { run, frame, holders }: BoardSource):
 function chooseHolding(source: BoardSource, rivals: readonly (HeldState | null)[]): Holding {
   const { run, frame, holders } = source;
   const { balance, differing } = run.assembly.application;
-  const usual = firstPayer(source);
+  const payer = firstPayer(source);
+  // Until a payment names an asset, the column shows the one that the account begins with.
+  const opening = run.session.scenario.workload.opening.find(({ account }) => account === payer.account);
+  const usual = opening ? { asset: opening.asset, ...payer } : payer;
   const index = rivals.findIndex((rival) => rival !== null);
   const blamed = frame.broken?.kind === 'always' ? frame.broken.replicas.map((id) => holders[id]?.held) : [];
   const pairs = [blamed, [holders[index]?.held, rivals[index]]].flatMap(([ours, theirs]) =>

@@ -56,6 +56,15 @@ it('leaves states that differ in view, and then has a line and the text twin', a
   expect(textOf(await markup(<BoardTable board={board} />))).toContain(describeHeld(board)[0]);
 });
 
+it('names a payer once in that line, and counts its other payments', async () => {
+  const [board] = await playCensored(1);
+  const held = board.held.map(({ overdue: [first], ...rest }) => {
+    return { ...rest, overdue: [first, { ...first, timestamp: first.timestamp + 1 }] };
+  });
+  const line = summariseHeld({ ...board, held }, PROJECTOR.width, PHONE.font);
+  expect(line).toMatch(/^[^·]* \+1, \d+ ms at R1, R2 and R3$/);
+});
+
 it.each([null, 0])('strikes out a replaced entry until the next move, in the view of %s', async (viewer) => {
   const page = await sandbox('equivocating-primary', 76);
   const countStruck = async (): Promise<number> => {

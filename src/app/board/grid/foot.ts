@@ -25,7 +25,7 @@ export function footerText(board: GridBoard, layout: GridLayout, hasDots = false
       board.kind === 'logs' &&
       cells.some(({ form, view }) => form === 'final' && view !== undefined) &&
       `A filled box is ${board.finalWord ?? 'committed'}.`,
-    hasDots && board.account === '' && 'A dot marks the last change.',
+    hasDots && 'A dot marks the last change.',
   ];
   return {
     ...(board.outlook && { outlook: board.outlook }),

@@ -242,7 +242,8 @@ function Row({ id, row, layout, y, width, height, hasEnd, compact, before, activ
 /** A dot in the corner of a box, or after a plain text. */
 function changeMark(box: CellRect, { form, text }: BoardCell, font: number, isCompact: boolean) {
   const size = (isCompact ? 0.28 : 0.36) * font;
-  const inset = isCompact ? 1.5 : 3;
+  // A compact cell has no room for it beside its letter.
+  const inset = isCompact ? 0 : 3;
   const [x, y] =
     form === 'plain'
       ? [textWidth(text, font) + 4, box.height / 2 - 0.6 * font]

@@ -24,6 +24,11 @@ function nameSender({ kind, account, client }: HeldRequest): string {
   return kind === 'read' ? `Account ${account}’s read` : `Account ${account}`;
 }
 
+/** "Account 1 +2" */
+function nameWithCount(request: HeldRequest, more: number): string {
+  return more > 0 ? `${nameSender(request)} +${more}` : nameSender(request);
+}
+
 /** "200 ms", "1.2 s", "14 s". It stays short, so that its column need not grow. */
 function formatDuration(duration: TimeUs): string {
   if (duration < SECOND) return `${Math.floor(duration / MS)} ms`;
@@ -35,22 +40,22 @@ function formatDuration(duration: TimeUs): string {
 export function cellWords({ overdue, others }: HeldRequests): readonly [who: string, time: string] {
   const [oldest] = overdue;
   const more = overdue.length - 1 + others;
-  return [`${nameSender(oldest)}${more > 0 ? ` +${more}` : ''}`, formatDuration(oldest.heldFor)];
+  return [nameWithCount(oldest, more), formatDuration(oldest.heldFor)];
 }
 
-/** "Not in the chain: Account 1, 200 ms at R1, R2 and R3 · and more". It names as many requests as fit. */
+/** "Not in the chain: Account 1 +1, 200 ms at R1, R2 and R3 · and more". It names as many senders as fit. */
 export function summariseHeld(board: Board, width: number, font: number): string {
   const { held = [] } = board;
   const copies = held.flatMap(({ replica, overdue }) => overdue.map((request) => ({ ...request, replica })));
   const oldestFirst = copies.toSorted((a, b) => b.heldFor - a.heldFor);
-  const byRequest = groupBy(oldestFirst, ({ client, timestamp }) => `${client} ${timestamp}`);
-  const phrases = [...byRequest.values()].flatMap((same) => {
+  const phrases = [...groupBy(oldestFirst, nameSender).values()].flatMap((same) => {
     const [oldest] = same;
     if (oldest === undefined) return [];
     const time = formatDuration(oldest.heldFor);
     const isEven = same.every(({ heldFor }) => formatDuration(heldFor) === time);
-    const replicas = same.map(({ replica }) => replica);
-    return `${nameSender(oldest)}, ${isEven ? '' : 'up to '}${time} at ${groupName(replicas)}`;
+    const replicas = [...new Set(same.map(({ replica }) => replica))];
+    const requests = new Set(same.map(({ client, timestamp }) => `${client} ${timestamp}`));
+    return `${nameWithCount(oldest, requests.size - 1)}, ${isEven ? '' : 'up to '}${time} at ${groupName(replicas)}`;
   });
   const hasOthers = held.some(({ others }) => others > 0);
   const lines = phrases.map((_, omitted) => {
