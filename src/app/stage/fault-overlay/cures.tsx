@@ -77,9 +77,10 @@ export function Cures({ frame, layout }: { readonly frame: Frame; readonly layou
 function Face({ cure, hasVerb }: { readonly cure: Cure; readonly hasVerb: boolean }): ReactNode {
   const named = useNamed();
   const Icon = CURE_ICONS[cure.label];
+  const who = hasVerb ? nameCure(cure).replace(`${cure.label} `, '') : namePatients(cure);
   return (
     <>
-      {hasVerb ? <span>{cure.label}</span> : <Icon size={14} />} <span>{named(namePatients(cure))}</span>
+      {hasVerb ? <span>{cure.label}</span> : <Icon size={14} />} <span>{named(who)}</span>
     </>
   );
 }

@@ -62,7 +62,11 @@ export function Clients(props: ClientsProps) {
         ) : (
           <Sign kind="client" x={0} y={0} />
         );
-        const isInRow = layout.clients.some((other) => other.y === y && other.x !== x);
+        // "+2" makes sense only after another figure.
+        const groupFace =
+          index === 0 ? <Sign kind="client" x={0} y={0} /> : <text y={4}>{`+${hidden + 1}`}</text>;
+        const withoutIcon = isGroup ? groupFace : <text y={4}>{client.id}</text>;
+        const isInRow = layout.clients.some((other) => isNextTo(other, { x, y }, half));
         const tag = placeTag(layout, isInRow, x, name !== null);
         const more = isGroup ? ` and ${hidden} more` : '';
         return (
@@ -89,7 +93,7 @@ export function Clients(props: ClientsProps) {
               height={2 * half}
               rx={hasPeople ? half / 2 : half}
             />
-            {hasIcon ? face : <text y={4}>{isGroup ? `+${hidden + 1}` : client.id}</text>}
+            {hasIcon ? face : withoutIcon}
             {letter && <ValueTag letter={letter} colour={valueColour(frame, letter)} {...tag} />}
           </g>
         );
@@ -119,6 +123,12 @@ export function Clients(props: ClientsProps) {
       </g>
     </>
   );
+}
+
+/** True if two figures of this radius stand in a row, and leave no room for a tag between them. */
+function isNextTo(one: Point, other: Point, radius: number): boolean {
+  const apart = Math.abs(one.x - other.x);
+  return one.y === other.y && apart > 0 && apart < 6 * radius;
 }
 
 /** A crowded side of a cut has no room for a name beside the figure. */

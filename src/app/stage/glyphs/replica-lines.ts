@@ -57,8 +57,8 @@ export function replicaLines(replica: ReplicaFrame, telling: LabelContext): Labe
 export function statusLine(replica: ReplicaFrame, telling: LabelContext): LabelLine | null {
   const { frame, yours } = telling;
   const role = roleWord(replica, frame);
-  // A lesson says only when the replica was last heard.
-  if (role === UNKNOWN) return telling.unused?.length ? null : { forms: [role, 'unknown'], tone: 'muted' };
+  // All that is known of such a replica is when it was last heard, and that has its own line.
+  if (role === UNKNOWN) return null;
   // A fence already shows that a whole group is apart.
   const isFenced = frame.groups.some((group) => group.length > 1 && group.includes(replica.id));
   const isYours = yours?.includes(replica.id) === true;
@@ -173,7 +173,8 @@ function balanceLine({ id }: ReplicaFrame, telling: LabelContext): LabelLine | n
   if (balance === null) return null;
   return {
     forms: [`${board?.account}: ${balance}`, `${board?.account}:\n${balance}`, balance],
-    tone: 'strong',
+    // Unless the beat is about it, it gives way to the count of votes.
+    tone: isAlone ? 'plain' : 'strong',
   };
 }
 

@@ -221,6 +221,9 @@ function StageContent(): ReactNode {
   const isSmall = useMedia(SMALL_WINDOW);
   const listsFaults = useUi((state) => selectListsBelowDiagram(state, isSmall) && selectHasFaults(state));
   const zoom = useLectureZoom();
+  const description = useDescription();
+  // The list of payments would take half the width of the ring beside the diagram.
+  const smallRing = useMemo(() => ({ ...description, clients: 'people' }) as const, [description]);
   if (showsRing) return <RingPicture editable isAlone={false} />;
   if (!swapped) return <PictureOrPanel />;
   if (showsEnd) return <WholeRunView>{listsFaults && <FaultList />}</WholeRunView>;
@@ -230,7 +233,9 @@ function StageContent(): ReactNode {
       <section className="sandbox-timeline" aria-label="Timeline" style={{ '--lecture-zoom': zoom }}>
         <Timeline />
       </section>
-      <RingPicture editable />
+      <DescriptionContext.Provider value={smallRing}>
+        <RingPicture editable />
+      </DescriptionContext.Provider>
     </div>
   );
 }
