@@ -85,8 +85,12 @@ export function ComparePage() {
           {asked.simulated !== null && (
             <Simulating words={asked.progress} events={asked.simulated} onStop={() => setStoppedHash(hash)} />
           )}
-          {isStopped && <Button onClick={() => setStoppedHash(null)}>{compareWords.startAgain}</Button>}
-          {results[0] && (
+          {isStopped && (
+            <Button autoFocus onClick={() => setStoppedHash(null)}>
+              {compareWords.startAgain}
+            </Button>
+          )}
+          {results[0] && asked.simulated === null && (
             <p>
               {freeMessagesWords(results[0].script)} <a href={steadyEntry.hash}>{compareWords.toSteady}</a>
             </p>
