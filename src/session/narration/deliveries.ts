@@ -112,6 +112,7 @@ class Section {
   /** It ends before the first instant that begins at this index or later. */
   readonly limit: number;
   private readonly run: PageRun;
+  private readonly actTimes: ReadonlySet<number>;
   private readonly reader: FactReader;
   /** Absent unless the user has dropped or delayed a message. */
   private readonly repairs: RepairReader | undefined;
@@ -125,6 +126,7 @@ class Section {
 
   constructor(run: PageRun, start: number, limit: number) {
     this.run = run;
+    this.actTimes = new Set(run.session.interventions.map(({ atMs }) => toMicroseconds(atMs)));
     this.reader = new FactReader(run, start);
     // A loss near the end of one section is repaired in the next.
     const before = Math.max(0, start - sectionSize(run));
@@ -212,7 +214,6 @@ class Section {
 
   /** A choice does not count, because it is part of the liar's step. */
   private isAct({ command, at }: CommandEvent): boolean {
-    const { interventions } = this.run.session;
-    return command.do !== 'choose' && interventions.some(({ atMs }) => toMicroseconds(atMs) === at);
+    return command.do !== 'choose' && this.actTimes.has(at);
   }
 }
