@@ -297,6 +297,8 @@ function RingStage({ frame, info, layout, pickers, onListPlaced, telling }: Ring
       />
       {walk.message !== null && (
         <MessageStop
+          // Orca reads a button that takes the focus, but not a new name of the focused one.
+          key={walk.message.id}
           flight={walk.message}
           layer={layer}
           layout={layout}

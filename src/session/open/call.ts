@@ -93,6 +93,8 @@ export interface Moved {
   readonly sideEffects?: string;
   /** Up to this cursor, the move passed only resends and waiting. */
   readonly routineUntil?: number;
+  /** The text of the turning point to which the move has skipped. */
+  readonly storyLine?: string | undefined;
   /** True when the move is not finished: call again with `looked: frame.cursor`. */
   readonly unfinished?: boolean;
 }

@@ -37,6 +37,8 @@ export interface Arrival {
   readonly unfinished?: boolean;
   /** Up to this cursor, the move passed only resends and waiting. */
   readonly routineUntil?: number;
+  /** The text of the turning point to which the move has skipped. */
+  readonly storyLine?: string | undefined;
 }
 
 /**

@@ -66,11 +66,12 @@ export const playbackService = (session: OpenSession) => ({
 async function movePlayhead(session: OpenSession, from: number, move: PlayheadMove): Promise<Moved> {
   if (!move.back && (move.kind === 'round' || move.kind === 'step')) await repeatOnWorkers(session, from);
   session.run.takeWorkers();
-  const { cursor, stopped, unfinished, routineUntil } = await moveToChoice(session, from, move);
+  const { cursor, stopped, unfinished, routineUntil, storyLine } = await moveToChoice(session, from, move);
   // Nobody reads the caption of an unfinished move, and narrating it would make a long run keep its events.
   if (unfinished === true) return { ...(await shownAt(session, cursor, null, false)), unfinished };
   await session.told?.settle(cursor);
   const moved = await movedTo(session, cursor, stopped);
+  if (storyLine !== undefined) return { ...moved, storyLine };
   return cursor > from && routineUntil ? { ...moved, routineUntil } : moved;
 }
 

@@ -7,7 +7,7 @@ import { alarmAt, moveFrom } from '../playback/moves.ts';
 import { isSpent, watchForEnd } from '../playback/outlook.ts';
 import { startCursor } from '../run/run-start.ts';
 import { readStory } from './reader.ts';
-import { listCursors } from './tell.ts';
+import { listCursors, listPoints } from './tell.ts';
 import { loadScript } from './written.ts';
 
 export async function skipToPoint(session: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
@@ -29,7 +29,10 @@ export async function skipToPoint(session: OpenSession, from: number, move: Play
   };
   await run.extend(() => findNext() < Infinity || isOver() || run.length >= partEnd);
   const next = findNext();
-  if (next < Infinity) return { cursor: next, stopped: alarmAt(run, next - 1) };
+  if (next < Infinity) {
+    const point = listPoints(run, script, next).at(-1);
+    return { cursor: next, stopped: alarmAt(run, next - 1), storyLine: point?.text };
+  }
   if (run.ended === null && !isOver())
     return { cursor: Math.max(from, readStory(run, run.length).read), stopped: null, unfinished: true };
   // After the last turning point comes the end of all work, if the run has one.

@@ -31,6 +31,26 @@ describe('at rest', () => {
     expect([spoken(), spoken()]).toEqual([expect.stringMatching(/^Undone.*R2/), '']);
   });
 
+  it('Pay names its payment at the start, where the caption names only the first one', async () => {
+    const { actions, spoken, store } = await page('first-light');
+    await actions.intervene({ do: 'pay' });
+    expect(spoken()).toBe(`Account 2 pays 10 USD to account 1. ${caption(store)}`);
+  });
+
+  it('Skip ahead tells the line of the story once, and then the caption', async () => {
+    const { actions, engine, spoken, store } = await page('first-light');
+    for (let count = 0; count < 3; count += 1) await actions.intervene({ do: 'pay' });
+    await actions.intervene({ do: 'crash', replica: 0 });
+    spoken();
+    for (let skips = 0; skips < 4; skips += 1) {
+      await actions.move({ kind: 'turn' });
+      const { points } = await engine.story(store.getState().frame.cursor);
+      const heard = spoken();
+      expect(heard.split(withoutMarks(points.at(-1).text))).toHaveLength(2);
+      expect(heard).toContain(caption(store));
+    }
+  });
+
   it('an undo names an act that the page had not shown yet', async () => {
     const { actions, store } = await page('first-light');
     await Promise.all([actions.intervene({ do: 'crash', replica: 2 }), actions.undo()]);

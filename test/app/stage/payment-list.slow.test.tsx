@@ -133,3 +133,18 @@ it('tells a screen reader the whole row, and in a local view only what the repli
     expect.stringMatching(/25 USD.*: held for \d+ ms$/),
   ]);
 });
+
+it('keeps the lines of a row apart for a screen reader, and counts the rest in the last row', async () => {
+  const page = await sandbox('pbft-log');
+  await page.play();
+  for (let payments = 0; payments < 7; payments++) await page.act([{ do: 'pay' }]);
+  const { frame } = page.now();
+  const { paymentList, list } = layOutWithList(frame, ...LAPTOP);
+  const html = await markup(
+    <svg aria-hidden="true">
+      <PaymentList frame={frame} box={paymentList} onPlaced={() => {}} />
+    </svg>,
+  );
+  expect(html).toMatch(/aria-label="[^"]*, on its way/);
+  expect(html.match(/And \d+ more/g)).toEqual([`And ${list.more.waiting + list.more.answered} more`]);
+});

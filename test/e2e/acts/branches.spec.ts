@@ -110,7 +110,7 @@ test(
       await expect(answer).toBeFocused();
       await expect(faults.locator('.fault-effect')).toContainText('100 ms');
       await expectNoAxeViolations(areas(page, 'stage'));
-      const next = faults.getByRole('button', { name: /Still to come/ }).first();
+      const next = faults.getByRole('button', { name: /^\d+ ?, at \d+ ms Still to come/ }).first();
       await waitForMove(page, () => next.press('Enter'));
       await expect(faults.locator('[aria-current=step]')).toBeFocused();
       await expect(page.locator('.scrubber .point-number').first()).toBeVisible();

@@ -75,6 +75,10 @@ test(
       await button(page, 'Drop').press('Enter');
       await expect(replica(page, 0)).toBeFocused();
       await page.keyboard.press('ArrowUp');
+      // Orca reads the next message only if another element takes the focus.
+      const lastMessage = await page.locator('.message-stop').elementHandle();
+      await page.keyboard.press('ArrowUp');
+      await lastMessage.waitForElementState('hidden');
       for (const left of [11, 10]) {
         await expect(page.locator('.message-stop')).toBeFocused();
         await page.keyboard.press('Enter');

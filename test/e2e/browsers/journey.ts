@@ -135,6 +135,23 @@ const JOURNEY: Readonly<Record<string, Step>> = {
     await visitor.settle();
   },
 
+  async story(visitor) {
+    await go(visitor, '#/pbft/first-light?seed=3', '.sandbox [data-replica="3"]:not([aria-label*="down"])');
+    await visitor.press('.hdr-pay');
+    await visitor.see('.payment ~ .payment');
+    await visitor.hear();
+    await visitor.press('.fault-tools button', 'Crash');
+    await visitor.press('[data-replica="0"]');
+    await visitor.press('button', 'How does it end?');
+    await visitor.see('.outcome-answer strong');
+    await visitor.press('.story-point.is-future');
+    await visitor.see('.fault-row ~ li [aria-current=step]');
+    await visitor.hear();
+    await visitor.press('.transport button', 'Skip ahead');
+    await visitor.see('.fault-row ~ li ~ li [aria-current=step]');
+    await visitor.hear();
+  },
+
   async reasons(visitor) {
     await go(visitor, '#/pbft/first-light', '.sandbox [data-replica="3"]:not([aria-label*="down"])');
     for (let count = 0; count < 3; count += 1) await deliver(visitor);

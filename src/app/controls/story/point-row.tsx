@@ -30,7 +30,9 @@ export function PointRow({ point, isCurrent, onLeave }: PointRowProps): ReactNod
         aria-current={isCurrent && 'step'}
         onClick={go}
       >
-        <PointNumber point={point} /> <span className="story-time">{time}</span>{' '}
+        <PointNumber point={point} />
+        {/* Spoken without a word between them, "5 820 ms" would be one number. */}
+        <span className="visually-hidden">, at</span> <span className="story-time">{time}</span>{' '}
         <span>
           {isFuture && <span className="visually-hidden">Still to come: </span>}
           {withChips(text)}{' '}

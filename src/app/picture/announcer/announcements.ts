@@ -5,14 +5,17 @@
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { FactKind } from '../../../session/frames/narration.ts';
+import { isSameRequest } from '../../../session/frames/requests.ts';
 import { describeState } from '../../../session/frames/text/state.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
 import type { Moved } from '../../../session/open/call.ts';
 import { stopWords } from '../../../session/playback/text/stops.ts';
+import { nameRequest } from '../../format/requests.ts';
 import type { AnnouncementLevel } from '../../stage/announcement-level.ts';
 import { timeToRead } from '../../store/playback/caption-pause.ts';
 import { runKey } from '../../store/state/run-key.ts';
 import { selectPlaying, type UiState, type UiStore } from '../../store/state/state.ts';
+import { captionForFrame } from '../caption/content.ts';
 import { captionText } from '../caption/words.ts';
 
 /** A screen's own words, which replace the caption once. An empty text keeps the announcer silent. */
@@ -66,8 +69,8 @@ export function createAnnouncements(store: UiStore): (listener: Listener) => str
   };
 }
 
-function currentMoment({ landed, info, stopped }: UiState): Moved | null {
-  return landed === null || info === null ? null : { frame: landed, info, stopped };
+function currentMoment({ landed, info, stopped, storyLine }: UiState): Moved | null {
+  return landed === null || info === null ? null : { frame: landed, info, stopped, storyLine };
 }
 
 function isTurningPoint({ caption, cursor, narration }: Frame): boolean {
@@ -85,10 +88,22 @@ function describeMove(moment: Moved, before: Moved | null, level: AnnouncementLe
   if (moment.frame === before?.frame) return '';
   const news = findNews(moment, before);
   if (news === '') return moment.stopped === null ? '' : wholeSentence(stopWords(moment.stopped));
-  const told = join(news, failureText(moment), remark);
+  // The caption may be about another event of the same instant, and a listener cannot glance at the story.
+  const storyLine = moment.frame.cursor === before?.frame.cursor ? '' : withoutMarks(moment.storyLine ?? '');
+  const lead = news.includes(storyLine) ? '' : storyLine;
+  const told = join(lead, describeAddedPayment(moment, before), news, failureText(moment), remark);
   if (level !== 'every event') return told;
   const event = eventText(moment);
   return join(told, told.includes(event) ? '' : event, describeState(moment.frame));
+}
+
+/** The caption of the start names only the first payment, also after Pay. */
+function describeAddedPayment({ frame, info }: Moved, before: Moved | null): string {
+  const isSameStart = before?.frame.at === 0 && before.info.scenario.id === info.scenario.id;
+  if (!isSameStart || captionForFrame(frame, info).kind !== 'start') return '';
+  const known = before.frame.requests?.rows;
+  const added = frame.requests?.rows.find((row) => known?.every((old) => !isSameRequest(old, row)));
+  return added === undefined ? '' : `${nameRequest(added)}.`;
 }
 
 /**

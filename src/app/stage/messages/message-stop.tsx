@@ -1,6 +1,6 @@
 /** A button over the mark of the message that has the keyboard focus. It moves with the mark. */
 
-import { type RefObject, useEffect, useRef } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
@@ -40,9 +40,8 @@ export function MessageStop({ flight, layer, layout, onLeave }: MessageStopProps
     place();
     return clock.subscribe(place);
   }, [clock, flight, layer, layout]);
-  // The focus follows from message to message.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the id is what changes.
-  useEffect(() => button.current?.focus(), [flight.id]);
+  // The previous message's button has just gone, and the focus must not seem lost.
+  useLayoutEffect(() => button.current?.focus({ preventScroll: true }), []);
   return (
     <button
       ref={button}

@@ -34,6 +34,7 @@ export function PaymentList({ frame, box, onPlaced }: PaymentListProps): ReactNo
   const places = JSON.stringify(list.places);
   useLayoutEffect(() => onPlaced(JSON.parse(places)), [places, onPlaced]);
   const heading = frame.viewer === undefined ? ['Payments'] : [`Known to R${frame.viewer}`, 'Payments'];
+  const restForms = countRest(list);
   const lineAt = (top: number): Box => ({ ...box, left: box.left + PADDING.x, top, bottom: top + LEADING });
   const drawLine = (forms: readonly string[], top: number): ReactNode => (
     <Label lines={[{ forms, tone: 'muted' }]} box={lineAt(top)} near={{ x: 0, y: 0 }} />
@@ -42,9 +43,14 @@ export function PaymentList({ frame, box, onPlaced }: PaymentListProps): ReactNo
     <g className="payment-list" fontSize={TEXT}>
       {drawLine(heading, box.top - 1)}
       {list.rows.map((row) => (
-        <Row key={followedId(row.request)} row={row} frame={frame} />
+        <Row
+          key={followedId(row.request)}
+          row={row}
+          frame={frame}
+          rest={row === list.rows.at(-1) ? restForms[0] : undefined}
+        />
       ))}
-      {drawLine(countRest(list), list.moreTop)}
+      {drawLine(restForms, list.moreTop)}
     </g>
   );
 }
@@ -56,7 +62,14 @@ function countRest({ rows, more: { waiting, answered } }: PlacedList): readonly 
   return answered === 0 ? [`${rest} waiting`, rest] : [`${rest}, ${groupDigits(waiting)} waiting`, rest];
 }
 
-function Row({ row, frame }: { readonly row: PlacedRow; readonly frame: Frame }): ReactNode {
+interface RowProps {
+  readonly row: PlacedRow;
+  readonly frame: Frame;
+  /** The count of the payments without a row. The arrow keys cannot reach it, so the last row tells it. */
+  readonly rest: string | undefined;
+}
+
+function Row({ row, frame, rest }: RowProps): ReactNode {
   const named = useNamed();
   const mark = useMarks();
   const { request, box, tag, title, titleLeft, lines, seats } = row;
@@ -64,6 +77,9 @@ function Row({ row, frame }: { readonly row: PlacedRow; readonly frame: Frame })
   const left = box.left + PADDING.x;
   const top = box.top + PADDING.y;
   const texts = [...title, ...lines];
+  // Firefox joins the lines of a drawing without spaces: "Alice to Tom25 USDon its way".
+  const spokenTexts = texts.map(({ text, isTyped }) => (isTyped ? text : named(text))).join(', ');
+  const description = describeRow(row, frame);
   const seatsTop = top + texts.length * LEADING + 1;
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons.
@@ -72,7 +88,7 @@ function Row({ row, frame }: { readonly row: PlacedRow; readonly frame: Frame })
       role="button"
       tabIndex={-1}
       aria-pressed={followed !== undefined && 'client' in followed && isSameRequest(followed, request)}
-      aria-description={named(describeRow(row, frame))}
+      aria-description={named(rest === undefined ? description : `${description}. And ${rest}`)}
       data-client={request.client}
       data-timestamp={request.timestamp}
       {...mark(markKey.endpoint(request.client))}
@@ -96,7 +112,9 @@ function Row({ row, frame }: { readonly row: PlacedRow; readonly frame: Frame })
           </text>
         )}
       </g>
-      <g className="label">
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML elements. */}
+      {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: only the row is interactive. */}
+      <g className="label" role="group" aria-label={spokenTexts}>
         {texts.map((line, index) => (
           <RowView
             key={line.text}
@@ -107,14 +125,17 @@ function Row({ row, frame }: { readonly row: PlacedRow; readonly frame: Frame })
           />
         ))}
       </g>
-      {seats.map((seat, index) => (
-        <Seat
-          key={seat.senders.join() || -1 - index}
-          seat={seat}
-          frame={frame}
-          box={{ ...box, left, right: box.right - PADDING.x, top: seatsTop + index * SEAT.pitch }}
-        />
-      ))}
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: the description tells the replies. */}
+      <g aria-hidden="true">
+        {seats.map((seat, index) => (
+          <Seat
+            key={seat.senders.join() || -1 - index}
+            seat={seat}
+            frame={frame}
+            box={{ ...box, left, right: box.right - PADDING.x, top: seatsTop + index * SEAT.pitch }}
+          />
+        ))}
+      </g>
     </g>
   );
 }

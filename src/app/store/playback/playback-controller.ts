@@ -213,7 +213,7 @@ export class PlaybackController {
   }
 
   private async arrive(moved: Moved, more: Partial<UiState> = {}): Promise<void> {
-    const { frame, info, stopped } = moved;
+    const { frame, info, stopped, storyLine } = moved;
     const { clock, engine } = this.dependencies;
     clock.set(more.displayTime ?? frame.at);
     const [displayTime, reach] = [frame.at, info.length];
@@ -228,6 +228,7 @@ export class PlaybackController {
       isAfterDeliver: false,
       displayTime,
       stopped,
+      storyLine,
       spoken: '',
       ...more,
     });
@@ -306,7 +307,7 @@ export class PlaybackController {
 
   private async stopOnTheWay(frame: Frame, { info }: Moved): Promise<void> {
     const { engine, clock } = this.dependencies;
-    this.store.setState({ frame, info, landed: frame, displayTime: clock.time() });
+    this.store.setState({ frame, info, landed: frame, displayTime: clock.time(), storyLine: undefined });
     await engine.pausedAt(frame.cursor);
     this.store.setState({ verdicts: await engine.verdicts(frame.cursor) });
   }

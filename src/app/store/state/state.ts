@@ -100,6 +100,8 @@ export interface UiState extends PanelState, Preferences, ToolState, TeachingSta
   readonly isAfterStep: boolean;
   /** True if Deliver or Play has led here, so the user has seen the captions before this one. */
   readonly isAfterDeliver: boolean;
+  /** The text of the turning point, if Skip ahead has led here. */
+  readonly storyLine?: string | undefined;
   readonly verdicts: readonly PageVerdict[];
   /** The clock's time at rest. During an animation clock.ts is ahead of it. */
   readonly displayTime: TimeUs;
