@@ -60,6 +60,38 @@ it('a search for words shows its progress, and ends when the filter is cleared',
   expect(store.getState()).toMatchObject({ search: null, searched: null });
 });
 
+/** Searches the long run, and calls `interrupt` at the search's first pause. */
+async function searchInterrupted(interrupt) {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1_000));
+  onTestFinished(() => clock.mockRestore());
+  const engine = createEngine();
+  const { store, actions } = pageOnFake({ engine });
+  await actions.open(source, end);
+  let interrupted: unknown;
+  const answerPart = engine.answerPart;
+  vi.spyOn(engine, 'answerPart').mockImplementation(async (...asked) => {
+    const answer = await answerPart(...asked);
+    if (asked[1] === 'search' && interrupted === undefined) {
+      interrupted = interrupt(actions);
+      await interrupted;
+    }
+    return answer;
+  });
+  await actions.setFilter({ words: 'slot 1' });
+  return { engine, state: store.getState() };
+}
+
+it('a search does not go on in the next scenario', async () => {
+  const { state } = await searchInterrupted((actions) => actions.open(SHORT));
+  expect(state).toMatchObject({ search: null, searched: null });
+});
+
+it('a search that a replica’s view interrupts finds only what that replica knows', async () => {
+  const { engine, state } = await searchInterrupted((actions) => actions.setLocalView(1));
+  expect(state.search.found).toEqual(await engine.search({ words: 'slot 1' }));
+});
+
 /** Calls `interrupt` when the page first shows a progress. */
 async function openUntilProgress(interrupt) {
   let now = 0;

@@ -19,17 +19,24 @@ export function createSearchActions(
 ): Pick<ToolActions, 'setFilter' | 'clearFilter' | 'walkFound'> {
   const { getState: get, setState: set } = store;
   let asked = 0;
-  const find = async (restMs: number) => {
+  const find = async (restMs: number): Promise<void> => {
     const mine = ++asked;
     set({ searched: null });
     if (restMs > 0) await new Promise((resolve) => setTimeout(resolve, restMs));
     // The visitor may have typed more in the meantime.
     if (mine !== asked) return;
-    const query = toQuery(get().filter);
-    if (query === null) return set({ search: null });
-    const observer = { progress: (searched: number) => set({ searched }), isStopped: () => mine !== asked };
-    const found = await inParts(engine, observer).search(query);
-    if (mine === asked) set({ search: { query, found, length: get().info?.length ?? 0 }, searched: null });
+    const { filter, info } = get();
+    const query = toQuery(filter);
+    if (query === null || info === null) return set({ search: null });
+    // Opening another scenario clears the filter.
+    const isStopped = (): boolean => mine !== asked || get().filter !== filter;
+    const progress = (searched: number): void => set({ searched });
+    const found = await inParts(engine, { progress, isStopped }).search(query);
+    if (mine !== asked) return;
+    if (isStopped()) return set({ searched: null });
+    // A long search pauses, so the user may have changed the run or chosen a replica's view meanwhile.
+    if (runKey(get().info ?? info) !== runKey(info)) return find(0);
+    set({ search: { query, found, length: info.length }, searched: null });
   };
   const setFilter = async (changes: Partial<Filter>, restMs = 0) => {
     set({ filter: { ...get().filter, ...changes } });
