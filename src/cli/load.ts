@@ -114,6 +114,9 @@ async function find(cli: Cli, file: string): Promise<Checked<FoundScenario>> {
       other ? `expected ${scenarioFile.name}, ${other}, at ${file}` : `${parsed.problem} of ${file}`,
     );
   }
+  const given = isSessionFile(parsed.value) ? parsed.value.session.scenario : null;
+  // A session's scenario is compared with the built-in one of its id, which may belong to another protocol.
+  if (given !== null && typeof given !== 'string') await loadCatalogued(given.id);
   const loaded = await retryWithAllLoaded(() => loadedFrom(parsed.value, cli.known));
   if (!loaded.ok) return refuse(`${loaded.problem} of ${file}`);
   const rowsNotice = written.ok ? builtInRowsNotice(written.value.value) : null;

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { findSource } from '../../src/assembly/on-demand/catalogue.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { leastScenario } from '../support/known.ts';
 
@@ -63,6 +64,14 @@ describe('sim', () => {
     expect(JSON.parse(call('run', file, '--json').stdout)).toMatchObject({ traceHash });
     writeFileSync(file, JSON.stringify({ ...scenario, protocol: { id: 'unknown', replicas: 4 } }));
     expect(call('run', file).stderr).toContain('pbft');
+  });
+
+  it('excuses the expectations of a session that plays a built-in scenario with another protocol', () => {
+    const file = join(folder, 'other-protocol.json');
+    const protocol = { id: 'raft', replicas: 4 };
+    const scenario = { ...findSource('primary-crash', {}), protocol, expect: { view: 99 } };
+    writeFileSync(file, JSON.stringify({ version: 1, session: { scenario, commands: [] } }));
+    expect(call('run', file).status).toBe(0);
   });
 
   it('ends with 1 when expectations fail', () => {
