@@ -41,6 +41,7 @@ export function ComparePage() {
   const hash = hashOfShown({ protocols, script: shown.script });
   const [stoppedHash, setStoppedHash] = useState<string | null>(null);
   const isStopped = stoppedHash === hash;
+  if (stoppedHash !== null && !isStopped) setStoppedHash(null);
   // An address that cannot be read runs nothing in its place.
   const wanted = unread === null && !isStopped ? protocols : [];
   const asked = useResults(wanted, [shown.script], { replays: true, probes: true });

@@ -38,6 +38,7 @@ export function usePoints({ ids, last }: ProtocolsWanted, loads: readonly Load[]
   const key = JSON.stringify([ids, last, loads]);
   const [stoppedKey, setStoppedKey] = useState<string | null>(null);
   const isStopped = stoppedKey === key;
+  if (stoppedKey !== null && !isStopped) setStoppedKey(null);
   const choose = ({ usual }: Offer): readonly string[] =>
     ids ?? (last && usual.includes(last) ? usual.slice(0, usual.indexOf(last) + 1) : usual);
   const listJobs = (offer: Offer): readonly Job[] =>
