@@ -91,7 +91,7 @@ export function Term({ word, meaning, onOpen }: TermProps) {
         className="term"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to open the tooltip.
         tabIndex={0}
-        aria-describedby={open ? id : undefined}
+        aria-describedby={open && meaning ? id : undefined}
         onFocus={show}
       >
         {word}
