@@ -68,8 +68,8 @@ describe('sim', () => {
 
   it('excuses the expectations of a session that plays a built-in scenario with another protocol', () => {
     const file = join(folder, 'other-protocol.json');
-    const protocol = { id: 'raft', replicas: 4 };
-    const scenario = { ...findSource('primary-crash', {}), protocol, expect: { view: 99 } };
+    const protocol = { id: 'hotstuff', replicas: 4 };
+    const scenario = { ...findSource('primary-crash', {}), protocol };
     writeFileSync(file, JSON.stringify({ version: 1, session: { scenario, commands: [] } }));
     expect(call('run', file).status).toBe(0);
   });
