@@ -352,6 +352,11 @@ test(
         const seen = [];
         const count = () => seen.push(document.querySelectorAll('.studio').length);
         new MutationObserver(count).observe(document.body, { childList: true });
+        // The first picture gets no frame until a second has begun, however slowly that slide opens.
+        const nextFrame = requestAnimationFrame;
+        const isFirstAlone = () => seen.at(-1) === 1 && Math.max(...seen) === 1;
+        const whenJoined = (draw) => nextFrame((now) => (isFirstAlone() ? whenJoined(draw) : draw(now)));
+        window.requestAnimationFrame = whenJoined;
         return seen;
       });
       await page.goto(`./${deckHash({ title: 'Three', slides: [diagram, ...rings] })}&handout=1`);
