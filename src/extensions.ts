@@ -2,7 +2,7 @@
  * What single features add to the base's page. Every first visit loads this file, so all that is not tiny
  * comes with `import()`.
  */
-import type { Extensions } from './app/routes/extensions.ts';
+import type { Extensions } from './app/extensions/extensions.ts';
 import { lazyPart, lazyScreen } from './app/widgets/lazy-part.tsx';
 import { findLiarOffer } from './features/course/challenges/ui/liar-offer.ts';
 import { served as provedProtocols } from './features/proofs/protocols/served.ts';

@@ -7,7 +7,7 @@
 import './app/widgets/shared.css';
 import { type ReactNode, StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { type SiteParts, setExtensions } from './app/routes/extensions.ts';
+import { type SiteParts, setExtensions } from './app/extensions/extensions.ts';
 import { SCREEN_FACTS, screenForHash } from './app/routes/screens.ts';
 import { App } from './app/shell/app.tsx';
 import { prepareEmbed } from './app/shell/embed/prepare.ts';

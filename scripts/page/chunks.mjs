@@ -88,6 +88,7 @@ export function unnumberedSharedFiles() {
 const RARE_PARTS = [
   /^(custom|embed|manual|protocol|terms|unknown)-screen-/,
   /^(branches|loop|mailbox|members|metrics|search|simplified|teach-with)-panel-/,
+  /^(change-story|lie-editor|network-tab|note-strip|stage-table)-/,
   /^(custom-protocol|footer|open-files|results|sandbox|site-notice|table)-/,
 ];
 

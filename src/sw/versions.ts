@@ -17,7 +17,7 @@ export interface CacheManifest {
   readonly archives: readonly Archive[];
   /** The files that are in no archive. */
   readonly files: readonly BuiltFile[];
-  /** The large files of a feature, which are kept only once it asks. Their paths begin with `assets/NAME.`. */
+  /** A feature's large files, which are kept only once it asks. Their paths begin with `assets/NAME.`. */
   readonly extra: { readonly name: string; readonly files: readonly BuiltFile[] };
 }
 

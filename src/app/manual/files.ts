@@ -1,6 +1,6 @@
 /** Fetches the files of the manual, which scripts/page/manual/site.mjs writes as compressed JSON. */
 import { useEffect, useState } from 'react';
-import { extensions } from '../routes/extensions.ts';
+import { extensions } from '../extensions/extensions.ts';
 
 export interface Contents {
   /** The title of every page, by its id. */

@@ -1,6 +1,6 @@
 /** The protocols that have a page. The page finds each `about.ts` by its folder, and loads no protocol. */
 import type { About } from '../../protocols/about.ts';
-import { extensions } from './extensions.ts';
+import { extensions } from '../extensions/extensions.ts';
 
 const files = import.meta.glob<About>('../../protocols/*/about.ts', { eager: true, import: 'about' });
 

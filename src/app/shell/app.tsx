@@ -4,9 +4,9 @@
  */
 
 import { type ComponentType, type ReactNode, useEffect } from 'react';
+import { extensions } from '../extensions/extensions.ts';
 import { SiteNoticeSlot } from '../parts/site-notice-slot.ts';
 import { WithNames } from '../parts/with-names.tsx';
-import { extensions } from '../routes/extensions.ts';
 import { featureScreens } from '../routes/features.ts';
 import { SCREEN_FACTS, type Screen, useScreen } from '../routes/screens.ts';
 import { LabScreen } from '../screens/labs/lab-screen.tsx';

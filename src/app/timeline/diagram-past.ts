@@ -16,7 +16,7 @@ const pasts = new WeakMap<object, DiagramData>();
 
 /**
  * Fills empty data up to the last act.
- * @param diagram stands for the diagram that asks. Each has its own past, because they fetch at the same time.
+ * @param diagram stands for the diagram that asks. Each has its own past, because they fetch side by side.
  */
 export async function fillPast(
   data: DiagramData,

@@ -3,9 +3,9 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { buildManual } from '../../../scripts/page/manual/site.mjs';
+import { setExtensions } from '../../../src/app/extensions/extensions.ts';
 import { GLOSSARY } from '../../../src/app/format/glossary.ts';
 import { parseManualHash } from '../../../src/app/manual/address.ts';
-import { setExtensions } from '../../../src/app/routes/extensions.ts';
 import { labEntries } from '../../../src/app/routes/lab-entries.ts';
 import { abouts } from '../../../src/app/routes/protocols.ts';
 import { questionHash } from '../../../src/app/routes/scenario-hash.ts';

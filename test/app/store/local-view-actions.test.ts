@@ -1,7 +1,7 @@
 /** Where a seat cannot be left or taken: what is said, and what is offered. */
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { setExtensions } from '../../../src/app/routes/extensions.ts';
+import { setExtensions } from '../../../src/app/extensions/extensions.ts';
 import { createLocalViewActions } from '../../../src/app/store/actions/local-view-actions.ts';
 import type { UiStore } from '../../../src/app/store/state/state.ts';
 import type { EngineApi } from '../../../src/engine/engine.ts';

@@ -10,7 +10,7 @@ import { serve } from '../../../scripts/static-server.mjs';
 
 const SOURCES = /^(docs|public|scripts|src|LICENSE|index\.html|.*\.(json|md|ts))$/;
 const OF_FEATURES = [fromRoot('src/features'), fromRoot('src/sandbox-screen.tsx')];
-const NO_EXTENSIONS = `import type { Extensions } from './app/routes/extensions.ts';
+const NO_EXTENSIONS = `import type { Extensions } from './app/extensions/extensions.ts';
 export const extensions: Extensions = {};
 `;
 

@@ -177,7 +177,9 @@ export const CONTAINMENT = {
 
   async 'a draft is fenced as it is under grade'(page, host) {
     const { solution } = readStage(2);
-    expect(await judgeIn(page, host, withHonestCode(solution))).toMatchObject({ status: 'passed' });
+    const hasUsing = await page.evaluate(() => 'dispose' in Symbol);
+    const honestCode = withHonestCode(solution, hasUsing);
+    expect(await judgeIn(page, host, honestCode)).toMatchObject({ status: 'passed' });
     const refused = [
       ['globalThis.DEBUG = false;', '', /its own objects/],
       ['Array.prototype.count = () => 0;', '', /its own objects/],

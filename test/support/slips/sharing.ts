@@ -94,7 +94,9 @@ export function withSharing(code: string, declaration: string, statement: string
   return `${declaration}\n${code.replace('start(me) {', () => `start(me) { ${statement}`)}`;
 }
 
-export function withHonestCode(code: string): string {
-  const checks = honest.map(([, expression], at) => `if (!(${expression})) throw new Error('honest ${at}');`);
-  return withSharing(code, honest.map(([declaration]) => declaration).join('\n'), checks.join('\n'));
+/** @param hasUsing false for a browser whose JavaScript has no `using` yet */
+export function withHonestCode(code: string, hasUsing = true): string {
+  const samples = honest.filter((sample) => hasUsing || !/\busing /.test(sample.join()));
+  const checks = samples.map(([, test], at) => `if (!(${test})) throw new Error('honest ${at}');`);
+  return withSharing(code, samples.map(([declaration]) => declaration).join('\n'), checks.join('\n'));
 }

@@ -55,7 +55,8 @@ export function summariseHeld(board: Board, width: number, font: number): string
     const isEven = same.every(({ heldFor }) => formatDuration(heldFor) === time);
     const replicas = [...new Set(same.map(({ replica }) => replica))];
     const requests = new Set(same.map(({ client, timestamp }) => `${client} ${timestamp}`));
-    return `${nameWithCount(oldest, requests.size - 1)}, ${isEven ? '' : 'up to '}${time} at ${groupName(replicas)}`;
+    const name = nameWithCount(oldest, requests.size - 1);
+    return `${name}, ${isEven ? '' : 'up to '}${time} at ${groupName(replicas)}`;
   });
   const hasOthers = held.some(({ others }) => others > 0);
   const lines = phrases.map((_, omitted) => {

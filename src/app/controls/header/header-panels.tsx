@@ -1,7 +1,7 @@
 /** The panels below the header's buttons. They load with their forms when the first one is opened. */
 
 import type { ComponentProps, ReactNode } from 'react';
-import { extensions } from '../../routes/extensions.ts';
+import { extensions } from '../../extensions/extensions.ts';
 import { useRuns } from '../../store/hooks/use-catalogue.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { DropDownPanel } from '../../widgets/drop-down-panel.tsx';

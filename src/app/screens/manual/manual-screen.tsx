@@ -1,8 +1,8 @@
 /** The manual: a side bar, and beside it the page that the address names. */
 import type { ReactNode } from 'react';
+import { extensions } from '../../extensions/extensions.ts';
 import { parseManualHash } from '../../manual/address.ts';
 import { useManualFile } from '../../manual/files.ts';
-import { extensions } from '../../routes/extensions.ts';
 import { UnknownAddress } from '../../routes/unknown-address.ts';
 import { useHash, usePath } from '../../routes/use-route.ts';
 import { Button } from '../../widgets/button.tsx';

@@ -1,7 +1,7 @@
 /** The bar of every screen: the way home, five labelled links, one search and one menu. */
 import { Ellipsis, Search as SearchIcon } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
-import { extensions } from '../../routes/extensions.ts';
+import { extensions } from '../../extensions/extensions.ts';
 import { NAV_PAGES, navPageOf, type Screen } from '../../routes/screens.ts';
 import { type Pages, useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';

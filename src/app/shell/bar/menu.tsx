@@ -5,11 +5,11 @@
 
 import { BookOpen, CircleQuestionMark, Download, FolderOpen, History, Link } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
+import { extensions } from '../../extensions/extensions.ts';
 import { manualHash } from '../../manual/address.ts';
 import { hasManual } from '../../manual/files.ts';
 import { findHelpPage } from '../../manual/help.ts';
 import { saveSession } from '../../parts/save-session.ts';
-import { extensions } from '../../routes/extensions.ts';
 import { screenForHash } from '../../routes/screens.ts';
 import { toSessionFile } from '../../routes/session-link.ts';
 import { RecentList } from '../../storage/recent.tsx';

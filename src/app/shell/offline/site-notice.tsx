@@ -5,7 +5,7 @@
 
 import { CircleAlert } from 'lucide-react';
 import { Fragment, type ReactNode, useState } from 'react';
-import { extensions } from '../../routes/extensions.ts';
+import { extensions } from '../../extensions/extensions.ts';
 import { useOffline } from '../../store/state/offline.ts';
 import { Button } from '../../widgets/button.tsx';
 import { AnchoredPopover } from '../../widgets/popover.tsx';

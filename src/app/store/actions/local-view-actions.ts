@@ -1,9 +1,9 @@
 /** Store actions that narrow the view: to what one replica knows, or to a replica or payment to follow. */
 
 import type { EngineApi } from '../../../engine/engine.ts';
+import { extensions } from '../../extensions/extensions.ts';
 import { followedName } from '../../format/followed.ts';
 import { sentenceCase } from '../../format/names.ts';
-import { extensions } from '../../routes/extensions.ts';
 import { selectCursor, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
 

@@ -3,7 +3,7 @@
 /** No parameter of ours has one of these names, or an underscore as in `utm_source`. */
 const TRACKER = /[?&](?:amp;)*(?:[a-z]{0,9}_\w*|[a-z]{0,4}clid|igshid|ref|si|source|trk|usp)=[^?&]*/gi;
 
-/** @param isMailed true for a screen whose addresses are sent by mail, and hold no punctuation of their own */
+/** @param isMailed true for a screen whose addresses are sent by mail, and have no punctuation */
 export function repairHash(hash: string, isMailed?: (screen: string) => boolean): string {
   const [, screen = ''] = /^#(?:\/|%2f)([a-z-]+)/.exec(hash.toLowerCase()) ?? [];
   const isSent = isMailed?.(screen);

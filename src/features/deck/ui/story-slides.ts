@@ -40,7 +40,7 @@ export async function addStorySlides(page: Sandbox): Promise<void> {
   actions.announce(`The story has become ${count}.`);
 }
 
-/** Plays a copy of the run to its end. Null if the user has stopped that, or has gone on with something else. */
+/** Plays a copy of the run to its end. Null if the user has stopped that, or has moved on. */
 async function listAllPoints({ store, engine }: Sandbox): Promise<readonly TurningPoint[] | null> {
   const key = selectOutcomeKey(store.getState());
   let shown: UiState['progress'] = null;

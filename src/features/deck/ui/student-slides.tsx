@@ -3,8 +3,8 @@
  * the address names no run, and the visitor's own sandbox stays as it is.
  */
 import { type ReactNode, useEffect, useState } from 'react';
+import { extensions } from '../../../app/extensions/extensions.ts';
 import { WithNames } from '../../../app/parts/with-names.tsx';
-import { extensions } from '../../../app/routes/extensions.ts';
 import { replaceAddress } from '../../../app/routes/history.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { initialState, type UiStore } from '../../../app/store/state/state.ts';

@@ -1,6 +1,6 @@
 /** The way to a proof from the sandbox's algorithm. */
 import type { ReactNode } from 'react';
-import type { ProofLinkProps } from '../../../app/routes/extensions.ts';
+import type { ProofLinkProps } from '../../../app/extensions/extensions.ts';
 import { proofHash } from './route.ts';
 
 export function ProofLink({ question, ...props }: ProofLinkProps): ReactNode {

@@ -1,5 +1,5 @@
 /** The menu's item on the screen of a situation. The first visit loads this file. */
-import type { SaveItem } from '../../../app/routes/extensions.ts';
+import type { SaveItem } from '../../../app/extensions/extensions.ts';
 
 export const saveItem: SaveItem = {
   screen: 'situation',

@@ -1,5 +1,5 @@
 /** The challenge of naming a run's hidden liar. The first visit loads this file. */
-import type { Extensions } from '../../../../app/routes/extensions.ts';
+import type { Extensions } from '../../../../app/extensions/extensions.ts';
 
 export const findLiarOffer: NonNullable<Extensions['findLiarOffer']> = ({ scenario, seed }) =>
   scenario.id === 'hidden-liar'

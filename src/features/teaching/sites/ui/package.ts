@@ -1,5 +1,5 @@
 /** Recognises the page of a SCORM package. The first visit loads this file. */
-import type { SiteParts } from '../../../../app/routes/extensions.ts';
+import type { SiteParts } from '../../../../app/extensions/extensions.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 
 export function startIfPackage(engine: EngineApi): Promise<SiteParts> | null {

@@ -1,7 +1,7 @@
 /** Starts the page inside a SCORM package: it opens the package's course, and reports to the course site. */
 
 import type { ReactNode } from 'react';
-import type { SiteParts } from '../../../../app/routes/extensions.ts';
+import type { SiteParts } from '../../../../app/extensions/extensions.ts';
 import type { EngineApi } from '../../../../engine/engine.ts';
 import { readChallenge } from '../../../course/challenges/model/challenge.ts';
 import { challengeCalls } from '../../../course/challenges/ui/calls.ts';

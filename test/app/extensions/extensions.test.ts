@@ -2,8 +2,8 @@
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
+import { setExtensions } from '../../../src/app/extensions/extensions.ts';
 import { hasManual } from '../../../src/app/manual/files.ts';
-import { setExtensions } from '../../../src/app/routes/extensions.ts';
 import { hasProof } from '../../../src/app/routes/protocols.ts';
 import { actionForKey } from '../../../src/app/screens/sandbox/keys.ts';
 import { isOrdinaryVisit } from '../../../src/app/shell/preload.ts';
