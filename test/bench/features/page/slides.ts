@@ -8,6 +8,8 @@ import { WAIT_MS } from '../timed.ts';
 import { type Timing, timeOnPage, waitForCopy } from './timing.ts';
 
 const SLIDES_PER_RUN = 6;
+/** The page beside this one refuses links of a later edition. */
+const RELEASED_EDITION = 10;
 const slides = await recordSlides(60);
 
 /** A crash in one protocol after another, with a slide after each delivery. */
@@ -19,7 +21,8 @@ async function recordSlides(count: number): Promise<readonly Slide[]> {
     for (let slide = 0; slide < SLIDES_PER_RUN; slide++) {
       await run.play(1);
       const { info, frame } = run.now();
-      recorded.push({ link: `#${encodeLink(info.session)}?at=${frame.cursor}` });
+      const file = { ...info.session, session: { ...info.session.session, edition: RELEASED_EDITION } };
+      recorded.push({ link: `#${encodeLink(file)}?at=${frame.cursor}` });
     }
   }
   return recorded;
