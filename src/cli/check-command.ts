@@ -1,6 +1,6 @@
 /** Declares `check`. */
 import type { Command } from './command.ts';
-import { optionFlag, searchFlags } from './flags.ts';
+import { optionFlag, protocolFlag, searchFlags } from './flags.ts';
 
 export const check: Command = {
   name: 'check',
@@ -16,13 +16,7 @@ export const check: Command = {
   },
   takesProtocolFile: true,
   flags: {
-    '--protocol': {
-      value: 'P',
-      isRequired: true,
-      isId: true,
-      isPositional: true,
-      help: 'The id of a built-in protocol, or a protocol file.',
-    },
+    '--protocol': protocolFlag,
     '--bug': {
       value: 'LIST',
       help: 'Plant these bugs, separated by commas. Each removes a rule of the protocol.',

@@ -71,3 +71,11 @@ export const searchFlags = {
   '--cores': coresFlag,
   '--out': { value: 'FILE', help: 'Save the attack as a session file for "run".' },
 } satisfies Command['flags'];
+
+export const protocolFlag: Flag = {
+  value: 'P',
+  isRequired: true,
+  isId: true,
+  isPositional: true,
+  help: 'The id of a built-in protocol, or a protocol file.',
+};

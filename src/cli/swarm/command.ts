@@ -1,6 +1,6 @@
 /** Declares `swarm`. */
 import type { Command } from '../command.ts';
-import { coresFlag } from '../flags.ts';
+import { coresFlag, protocolFlag } from '../flags.ts';
 
 export const swarm: Command = {
   name: 'swarm',
@@ -14,13 +14,7 @@ export const swarm: Command = {
   },
   takesProtocolFile: true,
   flags: {
-    '--protocol': {
-      value: 'P',
-      isRequired: true,
-      isId: true,
-      isPositional: true,
-      help: 'The id of a built-in protocol, or a protocol file.',
-    },
+    '--protocol': protocolFlag,
     '--seeds': { value: 'A..B', isRequired: true, help: 'Run every seed from A to B, inclusive.' },
     '--deep': {
       help:

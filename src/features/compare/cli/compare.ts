@@ -70,7 +70,8 @@ function parseScripts(given: Arguments): Checked<readonly CompareScript[]> {
   const numbers = readNumbers(given, ['--replicas']);
   if (!numbers.ok) return numbers;
   const read = numbers.value;
-  const [network, fault] = [nameAt(given, '--network', networkNames), nameAt(given, '--fault', faultNames)];
+  const network = nameAt(given, '--network', networkNames);
+  const fault = nameAt(given, '--fault', faultNames);
   if (!network.ok) return network;
   if (!fault.ok) return fault;
   const shared = {
